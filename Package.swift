@@ -17,6 +17,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         system("CCurl", "libcurl", [.apt(["libcurl4-openssl-dev"]), .brew(["curl"])]),
         system("CZlib", "zlib", [.apt(["zlib1g-dev"])]),
         .target(name: "CBanderaMessages", dependencies: ["CBanderaProtobufC"]),
+        .target(name: "CGRPCMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CBanderaPatterns", dependencies: ["CBanderaPCRE2"]),
         .target(name: "CSQLiteFiles"),
         .target(name: "CSendRing", linkerSettings: [.linkedLibrary("uring")]),
@@ -122,11 +123,16 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
         ),
         library(
+            "GRPCProtocol",
+            "BanderaClientProtocol BanderaCrypto BanderaWire CGRPCMessages CZlib",
+            safe: false
+        ),
+        library(
             "Gateway",
             """
-            BanderaClientProtocol BanderaCrypto BanderaPlatform BanderaTLS BanderaUsage
-            BanderaValues BanderaWire CZlib Doors FlagStore Flags NIOCore NIOHTTP1 NIOHTTP2 NIOPosix
-            Service
+            BanderaClientProtocol BanderaCrypto BanderaPlatform BanderaTLS BanderaTransport
+            BanderaUsage BanderaValues BanderaWire CZlib Doors FlagStore Flags GRPCProtocol NIOCore
+            NIOHPACK NIOHTTP1 NIOHTTP2 NIOPosix Service
             """
         ),
         library("MCP", "BanderaClientProtocol BanderaWire Doors Flags Gateway NIOCore Service"),
@@ -207,8 +213,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "bandera-fuzz",
             """
             Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire Experiments
-            FlagStore Flags Gateway Ledger Linearizability MCP Panel PeerProtocol Raft RaftStorage
-            Replica Simulation
+            FlagStore Flags GRPCProtocol Gateway Ledger Linearizability MCP Panel PeerProtocol Raft
+            RaftStorage Replica Simulation
             """
         ),
     ],
@@ -306,6 +312,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             Flags Gateway NIOCore NIOEmbedded NIOHTTP1 PropertyTestKit RepositoryTestKit Service
             """
         ),
+        tests("GRPCProtocolTests", "BanderaClientProtocol BanderaWire CZlib GRPCProtocol"),
         tests("MCPTests", "Flags MCP"),
         tests(
             "PanelTests",
@@ -490,7 +497,7 @@ func dependencies(_ modules: String) -> [Target.Dependency] {
         "swift-log": "Logging",
         "swift-metrics": "Metrics",
         "swift-nio": "NIOCore NIOEmbedded NIOHTTP1 NIOPosix",
-        "swift-nio-http2": "NIOHTTP2",
+        "swift-nio-http2": "NIOHPACK NIOHTTP2",
         "swift-numerics": "RealModule",
         "swift-service-lifecycle": "ServiceLifecycle UnixSignals",
     ]

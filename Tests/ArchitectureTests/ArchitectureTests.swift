@@ -79,6 +79,7 @@ struct ArchitectureTests {
                 "BanderaWire", "BanderaClientProtocol", "PeerProtocol",
             ]
         )
+        #expect(importers("CGRPCMessages") == ["GRPCProtocol"])
         #expect(importers("CBanderaProtobufC") == [])
         #expect(importers("CMallocCount") == ["bandera-bench"])
     }

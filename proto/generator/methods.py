@@ -161,10 +161,10 @@ def page(contract: Contract, found: list[Method]) -> str:
     lines = [
         "# Methods",
         "",
-        "What a node answers at its client port. This page is generated from `proto/`, which has every field.",
+        "What a node answers at its client port and over [gRPC](../Clients/GRPC.md). This page is generated from `proto/`,",
+        "which has every field.",
         "",
-        "A call is a request and its answer in protobuf, each a message of a gRPC-style stream over TLS 1.3. The",
-        "right is one of `AccessAction`; [the table of roles](../Guides/Tenants.md) says who has it.",
+        "The right is one of `AccessAction`; [the table of roles](../Guides/Tenants.md) says who has it.",
         "",
         "| method | request, answer | right, and where it must hold | what |",
         "|---|---|---|---|",

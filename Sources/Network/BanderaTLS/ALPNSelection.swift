@@ -40,7 +40,7 @@ enum ALPNSelection {
     }
 
     static let selectForPublic: SSL_CTX_alpn_select_cb_func = {
-        _,
+        ssl,
         selected,
         selectedCount,
         offer,
@@ -51,6 +51,11 @@ enum ALPNSelection {
         }
         let context = Unmanaged<TLSContext>.fromOpaque(argument).takeUnretainedValue()
         let offered = Self.names(UnsafeBufferPointer(start: offer, count: Int(count)))
+        if context.configuration.acceptsMembers,
+            !offered.contains(where: { $0.elementsEqual("http/1.1".utf8) })
+        {
+            SSL_set_verify(ssl, SSL_VERIFY_PEER, nil)
+        }
         for own in context.configuration.publicProtocols {
             guard let name = offered.first(where: { $0.elementsEqual(own.utf8) }) else { continue }
             selected.pointee = name.baseAddress

@@ -5,10 +5,17 @@ internal import CBanderaOpenSSL
 /// Runs inside the handshake, so that a refused peer gets an alert and no byte of data.
 enum PeerVerification {
     /// Verifies the chain (authority, validity, purpose), then the leaf's identity.
+    ///
+    /// The argument is set for a public server, which ignores a certificate of another authority, such as a proxy's.
     static let callback: @convention(c) (OpaquePointer?, UnsafeMutableRawPointer?) -> CInt = {
         store,
-        _ in
-        guard X509_verify_cert(store) == 1 else { return 0 }
+        publicServer in
+        guard X509_verify_cert(store) == 1 else {
+            guard publicServer != nil, Self.unknownIssuer.contains(X509_STORE_CTX_get_error(store))
+            else { return 0 }
+            X509_STORE_CTX_set_error(store, X509_V_OK)
+            return 1
+        }
         let ssl = X509_STORE_CTX_get_ex_data(store, SSL_get_ex_data_X509_STORE_CTX_idx())
         guard let ssl, let leaf = X509_STORE_CTX_get0_cert(store),
             let io = LoopBIO.io(of: SSL_get_rbio(OpaquePointer(ssl)))
@@ -35,6 +42,11 @@ enum PeerVerification {
             return 0
         }
     }
+
+    private static let unknownIssuer = [
+        X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY, X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT,
+        X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN, X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE,
+    ]
 
     /// A verified leaf, if its identity is well formed (X509-SVID, sections 2 to 5), `peers` accepts
     /// it, and it was not revoked.
@@ -100,6 +112,7 @@ extension TLSContext {
         }
         SSL_CTX_set_verify(self.handle, mode, nil)
         SSL_CTX_set_verify_depth(self.handle, CInt(TLSLimits.chainDepthMax))
-        SSL_CTX_set_cert_verify_callback(self.handle, PeerVerification.callback, nil)
+        let publicServer = self.configuration.isPublic ? UnsafeMutableRawPointer(self.handle) : nil
+        SSL_CTX_set_cert_verify_callback(self.handle, PeerVerification.callback, publicServer)
     }
 }

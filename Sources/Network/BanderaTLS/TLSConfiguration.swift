@@ -45,6 +45,7 @@ package struct TLSConfiguration: Sendable {
     /// What a server for the public speaks, best first; empty for the cluster's own ports, which speak
     /// `alpn` alone.
     package private(set) var publicProtocols: [String] = []
+    private(set) var acceptsMembers = false
 
     /// A server for browsers and others that have nothing of the cluster.
     ///
@@ -65,6 +66,22 @@ package struct TLSConfiguration: Sendable {
             handshakeTimeoutMilliseconds: TLSLimits.publicHandshakeTimeoutMilliseconds
         )
         configuration.publicProtocols = protocols
+        return configuration
+    }
+
+    /// Makes a public server accept the certificates of a cluster from clients that speak only HTTP/2.
+    ///
+    /// Those of gRPC do. Browsers also offer HTTP/1.1, so they are not asked and show no prompt.
+    package func acceptingMembers(
+        of cluster: String,
+        authority: PEM,
+        judge: CertificateJudge
+    ) -> TLSConfiguration {
+        var configuration = self
+        configuration.authority = authority
+        configuration.peers = .member(cluster: cluster)
+        configuration.judge = judge
+        configuration.acceptsMembers = true
         return configuration
     }
 

@@ -84,7 +84,9 @@ package final class TLSContext: @unchecked Sendable {
             authorities: authorities
         )
         try context.restrictProtocol()
-        if !configuration.isPublic { try context.trust(configuration.authority) }
+        if !configuration.isPublic || configuration.acceptsMembers {
+            try context.trust(configuration.authority)
+        }
         if let own { try context.use(own) }
         context.verifyPeers()
         try context.negotiateProtocol()

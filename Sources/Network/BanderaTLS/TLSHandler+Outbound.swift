@@ -91,6 +91,7 @@ extension TLSHandler {
         let promise = Self.merge(writes, on: context.eventLoop)
         do throws(TLSError) {
             try self.encrypt(writes, context)
+            if promise == nil, self.buffers.outputBytes > 0, self.joinBatch() { return }
             self.send(context, promise: promise)
         } catch {
             promise?.fail(error)

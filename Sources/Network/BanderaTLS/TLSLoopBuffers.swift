@@ -38,7 +38,7 @@ package final class TLSLoopBuffers {
         self.gathered.deallocate()
     }
 
-    /// Runs `body`, and gives what it writes with `writeNow` to `sender` at once.
+    /// Runs `body`, and gives what it writes without a promise to `sender` at once.
     package func batchWrites(through sender: some BatchSender, _ body: () -> Void) {
         self.batch.gather(for: sender, body)
     }

@@ -45,6 +45,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("backup") { BackupFuzz.run($0) },
         FuzzTarget("history") { HistoryFuzz.run($0) },
         FuzzTarget("web-request") { WebFuzz.run($0) },
+        FuzzTarget("grpc") { GRPCFuzz.run($0) },
         FuzzTarget("mcp") { MCPFuzz.run($0) },
         FuzzTarget("guardrail") { GuardrailFuzz.run($0) },
         FuzzTarget("form") { FormFuzz.run($0) },

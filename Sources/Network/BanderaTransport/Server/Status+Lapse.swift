@@ -1,12 +1,12 @@
-internal import BanderaTLS
-internal import BanderaWire
+package import BanderaTLS
+package import BanderaWire
 
 extension Status {
     /// What the holder of a certificate is told when its connection ends for it.
     ///
     /// Waiting does not help against a revocation. In the other cases a client connects again, with the
     /// renewed certificate if there is one.
-    init(_ lapse: CertificateJudge.Lapse, of identity: PeerIdentity?) {
+    package init(_ lapse: CertificateJudge.Lapse, of identity: PeerIdentity?) {
         let holder = identity.map { " of \($0.path)" } ?? ""
         switch lapse {
         case .revoked:

@@ -74,11 +74,11 @@ final class NodeCertificates: Sendable {
         self.webServer = try configuration.web?.certificate.map {
             certificate throws(TLSError) in
             try RenewableTLSContext(
-                .publicServer(
+                TLSConfiguration.publicServer(
                     certificate: .file(certificate.path),
                     key: .file(certificate.key),
                     protocols: NodeLimits.webProtocols
-                )
+                ).acceptingMembers(of: cluster, authority: .file(paths.authority), judge: judge)
             )
         }
         self.judge = judge

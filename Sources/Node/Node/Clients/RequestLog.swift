@@ -31,27 +31,54 @@ final class RequestLog: Sendable {
             "operation": "\(pending.name)", "duration_ms": .stringConvertible(duration),
         ]
         let call = (pending.call as? KeyedCall)?.outer ?? pending.call
-        if let call = call as? WebCall { metadata["request_id"] = "\(call.requestID)" }
+        if let id = (call as? WebCall)?.requestID ?? (call as? GRPCCall)?.requestID {
+            metadata["request_id"] = "\(id)"
+        }
         self.warn("slow operation", metadata)
     }
 
+    /// Logs a call of gRPC, with the HTTP status of the same meaning.
+    func answered(_ call: GRPCCall, status: Int) {
+        self.log(status: status, since: call.startedAt, isHeld: call.isHeld) {
+            [
+                "request_id": "\(call.requestID)", "method": "gRPC", "path": "\(call.path)",
+                "client": "\(call.clientAddress)",
+            ]
+        }
+    }
+
     private func answered(_ call: WebCall, status: Int, since start: NIODeadline) {
-        let duration = Self.milliseconds(since: start)
-        func metadata() -> Logger.Metadata {
+        let isUnready =
+            status == 503 && call.request.address.path == [MonitoringPath.readyz.rawValue]
+        self.log(status: status, since: start, isHeld: call.isHeld, isExpected: isUnready) {
             [
                 "request_id": "\(call.requestID)", "method": "\(call.request.verb)",
                 "path": "\(Self.redacted(call.request.address.path))",
                 "client": "\(call.clientAddress)",
-                "status": .stringConvertible(status), "duration_ms": .stringConvertible(duration),
             ]
         }
-        let isUnready =
-            status == 503 && call.request.address.path == [MonitoringPath.readyz.rawValue]
-        if status >= 500, !isUnready {
+    }
+
+    /// - Parameter isExpected: whether a status of 500 or more is no failure.
+    private func log(
+        status: Int,
+        since start: NIODeadline,
+        isHeld: Bool,
+        isExpected: Bool = false,
+        request: () -> Logger.Metadata
+    ) {
+        let duration = Self.milliseconds(since: start)
+        func metadata() -> Logger.Metadata {
+            var metadata = request()
+            metadata["status"] = .stringConvertible(status)
+            metadata["duration_ms"] = .stringConvertible(duration)
+            return metadata
+        }
+        if status >= 500, !isExpected {
             self.warn("request failed", metadata())
         } else if status == 401 || status == 403 {
             self.logger.info("request denied", metadata: metadata())
-        } else if duration >= self.slowMilliseconds, !call.isHeld {
+        } else if duration >= self.slowMilliseconds, !isHeld {
             self.warn("slow request", metadata())
         } else {
             self.logger.debug("request answered", metadata: metadata())

@@ -31,6 +31,10 @@ struct MountedDoors {
                 MonitoringDoor(loop: loop),
                 FileDoor(),
             ],
+            grpc: GRPCDoor(host: loop) { [metrics = loop.metrics] call, status in
+                metrics.count { $0.responses.count(status, at: .grpc) }
+                node.requestLog.answered(call, status: status)
+            },
             commonHeaders: NodeHeaders.identity(
                 node: node.local.id.rawValue,
                 region: node.local.region

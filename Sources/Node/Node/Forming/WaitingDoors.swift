@@ -41,9 +41,13 @@ final class WaitingClientDoor: TransportService {
 
 /// The HTTP port of a waiting node: it is live, and unavailable for everything else.
 final class WaitingWebDoor: GatewayService {
+    let grpc: GRPCDoor?
     private let board: WaitingBoard
 
-    init(_ board: WaitingBoard) { self.board = board }
+    init(_ board: WaitingBoard) {
+        self.board = board
+        self.grpc = GRPCDoor(refusal: { board.reason.withLock { $0.status(isDetailed: false) } })
+    }
 
     func received(_ call: WebCall) {
         let isLiveness = [["livez"], ["healthz"]].contains(call.request.address.path)

@@ -2,7 +2,7 @@
 struct ResponseCounts: Sendable {
     /// The part of the HTTP port that a request was for.
     enum Door: UInt8, CaseIterable, Sendable {
-        case api, ofrep, mcp, panel, monitoring, other
+        case api, ofrep, grpc, mcp, panel, monitoring, other
 
         /// - Parameter root: the first part of the path.
         init(_ root: String?) {

@@ -64,6 +64,25 @@ package enum GatewayLimits {
     static let followTimeout = TimeAmount.seconds(2)
     /// How often a followed answer that does not change sends a heartbeat.
     static let heartbeatInterval = TimeAmount.seconds(10)
+    /// Streams of an HTTP/2 connection: requests, and all together once it has carried a call of gRPC.
+    static let requestStreamsMax = 100
+    static let callStreamsMax = 1_000
+    /// Resets of a connection; each cancelled or expired call of gRPC is one.
+    static let resets = (count: 5_000, window: TimeAmount.seconds(5))
+    /// Pings and settings of a connection; clients of gRPC ping once per round trip to measure bandwidth.
+    static let controlFrames = (count: 500, window: TimeAmount.milliseconds(10))
+    /// How long an HTTP/2 connection is quiet before a ping, and how long the answer may take.
+    static let pingInterval = TimeAmount.seconds(45)
+    /// A request of gRPC, as in the binary protocol; one that is kept before its caller is known.
+    static let messageBytesMax = 1 << 20
+    static let anonymousMessageBytesMax = 16 << 10
+    /// The largest response that clients of gRPC take by default.
+    static let responseBytesDefault = 4 << 20
+    /// Incomplete requests and unread responses of gRPC on one connection.
+    static let connectionReceivedBytesMax = 16 << 20
+    static let connectionUnsentBytesMax = 32 << 20
+    /// What a frame in a queue costs besides its content.
+    static let queuedFrameBytes = 256
     /// Requests of one organization that run in tasks, on one event loop.
     static let tasksPerOrganizationMax = 64
     /// How long a task waits for one call.

@@ -1,9 +1,9 @@
 internal import BanderaPlatform
 package import BanderaTLS
+internal import BanderaTransport
 internal import Flags
 package import NIOCore
 internal import NIOHTTP1
-internal import NIOHTTP2
 
 /// The part of a gateway that lives on one event loop.
 ///
@@ -13,14 +13,13 @@ package final class GatewayLoop {
     let service: any GatewayService
     let proxy: ReverseProxy
     let commonHeaders: [WebResponse.Field]
-    private let tlsBuffers = TLSLoopBuffers()
-    private var exchanges: [WebExchange] = []
+    private var exchanges: [any Exchange] = []
     /// Those of HTTP/2, whose streams come and go.
     private var connections: [ObjectIdentifier: any Channel] = [:]
     /// The time by the last tick: exact enough for timeouts, and cheap to ask for.
     private(set) var now: NIODeadline
     private var isTicking = false
-    private var isDraining = false
+    private(set) var isDraining = false
     private var drained: EventLoopPromise<Void>?
     /// For the header `Date`, made anew when a second has passed.
     private var dateAndSecond = ("", Int.min)
@@ -42,70 +41,55 @@ package final class GatewayLoop {
 
     /// Puts TLS, if any, and HTTP on an accepted channel.
     package func accept(_ channel: any Channel, tls: TLSContext?) throws {
-        guard let tls else { return try self.speakHTTP1(channel) }
+        guard let tls else { return try self.acceptPlain(channel) }
         let pipeline = channel.pipeline.syncOperations
-        try pipeline.addHandler(TLSHandler(context: tls, buffers: self.tlsBuffers))
+        // With the buffers of the binary protocol, the pushes of both leave in one batch.
+        let secured = TLSHandler(context: tls, buffers: self.eventLoop.tlsBuffers)
+        try pipeline.addHandler(secured)
         try pipeline.addHandler(
             ProtocolChoice { [self] protocolName in
                 if protocolName == "h2" {
-                    try self.speakHTTP2(channel)
+                    try self.speakHTTP2(channel, tls: secured)
                 } else {
-                    try self.speakHTTP1(channel)
+                    try pipeline.addHandler(Self.makeHTTP1Decoder())
+                    try pipeline.addHandler(HTTP1Handler())
+                    try pipeline.addHandler(WebExchange(loop: self, isHTTP1: true))
                 }
             }
         )
     }
 
-    private func speakHTTP1(_ channel: any Channel) throws {
+    /// Treats a connection as one of HTTP/1.1, with its timeouts, until its first bytes say otherwise.
+    private func acceptPlain(_ channel: any Channel) throws {
+        let pipeline = channel.pipeline.syncOperations
+        let (writer, exchange) = (HTTP1Handler(), WebExchange(loop: self, isHTTP1: true))
+        try pipeline.addHandler(
+            PrefaceChoice { [self] isHTTP2 in
+                guard isHTTP2 else {
+                    let decoder = Self.makeHTTP1Decoder()
+                    return try pipeline.addHandler(decoder, position: .before(writer))
+                }
+                try self.speakHTTP2(channel, tls: nil, replacing: [writer, exchange])
+            }
+        )
+        try pipeline.addHandler(writer)
+        try pipeline.addHandler(exchange)
+    }
+
+    private static func makeHTTP1Decoder() -> ByteToMessageHandler<HTTPRequestDecoder> {
         var limits = NIOHTTPDecoderLimitConfiguration()
         limits.maxHeaderFieldSize = GatewayLimits.headBytesMax
         limits.maxHeaderListSize = GatewayLimits.headBytesMax
         limits.maxHeaderFieldCount = GatewayLimits.headerFieldsMax
-        let pipeline = channel.pipeline.syncOperations
-        try pipeline.addHandler(
-            ByteToMessageHandler(HTTPRequestDecoder(limitConfiguration: limits))
-        )
-        try pipeline.addHandler(HTTP1Handler())
-        try pipeline.addHandler(WebExchange(loop: self, isHTTP1: true))
+        return ByteToMessageHandler(HTTPRequestDecoder(limitConfiguration: limits))
     }
 
-    private func speakHTTP2(_ channel: any Channel) throws {
-        var connection = NIOHTTP2Handler.ConnectionConfiguration()
-        connection.initialSettings = [
-            HTTP2Setting(parameter: .maxConcurrentStreams, value: 100),
-            HTTP2Setting(parameter: .maxHeaderListSize, value: GatewayLimits.headBytesMax),
-        ]
+    private func speakHTTP2(
+        _ channel: any Channel,
+        tls: TLSHandler?,
+        replacing handlers: [any RemovableChannelHandler] = []
+    ) throws {
         let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
-        let management = NIOHTTP2ServerConnectionManagementHandler(
-            eventLoop: self.eventLoop,
-            configuration: .init(
-                maxIdleTime: GatewayLimits.keepAliveTimeout,
-                maxAge: nil,
-                maxGraceTime: nil,
-                keepalive: nil
-            )
-        )
-        let pipeline = channel.pipeline.syncOperations
-        // Waits a little longer than the management, for clients that do not answer its farewell.
-        try pipeline.addHandler(
-            IdleStateHandler(allTimeout: GatewayLimits.keepAliveTimeout + GatewayLimits.headTimeout)
-        )
-        _ = try pipeline.configureHTTP2Pipeline(
-            mode: .server,
-            connectionConfiguration: connection,
-            streamConfiguration: NIOHTTP2Handler.StreamConfiguration(),
-            streamDelegate: management.http2StreamDelegate
-        ) { stream in
-            stream.eventLoop.makeCompletedFuture {
-                let pipeline = stream.pipeline.syncOperations
-                try pipeline.addHandler(HTTP2FramePayloadToHTTP1ServerCodec())
-                try pipeline.addHandler(HTTP2Handler())
-                try pipeline.addHandler(WebExchange(loop: bound.value, isHTTP1: false))
-            }
-        }
-        try pipeline.addHandler(ConnectionStart())
-        try pipeline.addHandler(management)
-        try pipeline.addHandler(ConnectionEnd())
         let id = ObjectIdentifier(channel)
         self.connections[id] = channel
         channel.closeFuture.whenComplete { _ in
@@ -113,22 +97,26 @@ package final class GatewayLoop {
             loop.connections[id] = nil
             loop.checkDrained()
         }
+        for handler in handlers {
+            channel.pipeline.syncOperations.removeHandler(handler, promise: nil)
+        }
+        try HTTP2Connection.speak(on: channel, tls: tls, loop: self)
         if self.isDraining { Self.end(channel) }
     }
 
     /// Lets the open streams of an HTTP/2 connection end, and has the client open no more.
-    private static func end(_ connection: any Channel) {
+    static func end(_ connection: any Channel) {
         connection.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
     }
 
-    func add(_ exchange: WebExchange) {
+    func add(_ exchange: any Exchange) {
         exchange.slot = self.exchanges.count
         self.exchanges.append(exchange)
         if self.isDraining { exchange.drain() }
         self.scheduleTick()
     }
 
-    func remove(_ exchange: WebExchange) {
+    func remove(_ exchange: any Exchange) {
         let last = self.exchanges.removeLast()
         if last !== exchange {
             self.exchanges[exchange.slot] = last
@@ -230,30 +218,6 @@ private final class ProtocolChoice: ChannelInboundHandler, RemovableChannelHandl
         } catch {
             context.close(promise: nil)
         }
-    }
-
-    func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        context.close(promise: nil)
-    }
-}
-
-/// Tells the handlers behind it that the connection is open: it was before they came.
-private final class ConnectionStart: ChannelInboundHandler {
-    typealias InboundIn = HTTP2Frame
-
-    func handlerAdded(context: ChannelHandlerContext) {
-        let bound = NIOLoopBound(context, eventLoop: context.eventLoop)
-        context.eventLoop.execute { bound.value.fireChannelActive() }
-    }
-}
-
-/// Closes an HTTP/2 connection on which nothing happens, or on which something went wrong.
-private final class ConnectionEnd: ChannelInboundHandler {
-    typealias InboundIn = HTTP2Frame
-
-    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        if event is IdleStateHandler.IdleStateEvent { context.close(promise: nil) }
-        context.fireUserInboundEventTriggered(event)
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {

@@ -2,6 +2,8 @@
 package protocol GatewayService: AnyObject {
     /// Headers of every response; read once.
     var commonHeaders: [WebResponse.Field] { get }
+    /// Takes the calls of gRPC; without it they are ordinary requests.
+    var grpc: GRPCDoor? { get }
 
     /// A request has arrived whole.
     ///
@@ -19,4 +21,5 @@ package protocol GatewayService: AnyObject {
 
 extension GatewayService {
     package var commonHeaders: [WebResponse.Field] { [] }
+    package var grpc: GRPCDoor? { nil }
 }

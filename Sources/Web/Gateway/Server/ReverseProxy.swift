@@ -27,6 +27,11 @@ package struct ReverseProxy: Sendable {
         self.ignored = ignored
     }
 
+    /// Whether a request says that it has passed a proxy, trusted or not.
+    static func isForwarded(_ request: WebRequest) -> Bool {
+        self.headers.contains(where: request.headers.contains(name:))
+    }
+
     /// Removes the prefix from the path, and applies or removes the headers of a proxy.
     ///
     /// A path without the prefix is served too: some proxies remove it, and probes do not know it.
@@ -38,7 +43,7 @@ package struct ReverseProxy: Sendable {
                 query: request.address.query
             )
         }
-        guard Self.headers.contains(where: request.headers.contains(name:)) else { return }
+        guard Self.isForwarded(request) else { return }
         let peer = peer()
         guard self.trusts(peer) else {
             for name in Self.headers { request.headers.remove(name: name) }

@@ -91,17 +91,7 @@ package final class WebCall: HoldableCall {
         self.respond(self.dialect.response(to: packed, of: self.request))
     }
 
-    package func answer(evaluation body: [UInt8]) {
-        do throws(WireError) {
-            let response = try EvaluateResponse.decode(body)
-            self.isStale = response.isStale
-            self.answer(response)
-        } catch {
-            self.refuse(
-                Status(code: .internal, message: "the answer of the other node cannot be read")
-            )
-        }
-    }
+    package func answer(evaluation body: [UInt8]) { self.answerDecoding(evaluation: body) }
 
     package func refuse(_ status: Status) {
         guard !self.isWatching else { return self.endStream() }
@@ -159,3 +149,18 @@ package final class WebCall: HoldableCall {
 
 @available(*, unavailable)
 extension WebCall: Sendable {}
+
+extension ServiceCall {
+    /// Ends the call with another node's evaluation, which says itself whether it is stale.
+    func answerDecoding(evaluation body: [UInt8]) {
+        do throws(WireError) {
+            let response = try EvaluateResponse.decode(body)
+            self.isStale = response.isStale
+            self.answer(response)
+        } catch {
+            self.refuse(
+                Status(code: .internal, message: "the answer of the other node cannot be read")
+            )
+        }
+    }
+}

@@ -22,6 +22,7 @@ extension WebDoor {
 /// Hands each HTTP request of an event loop to the first door that serves its path.
 package final class WebRouter: GatewayService {
     package let commonHeaders: [WebResponse.Field]
+    package let grpc: GRPCDoor?
     private let host: any DoorHost
     private let doors: [any WebDoor]
     private let count: (Int, WebCall?) -> Void
@@ -33,6 +34,7 @@ package final class WebRouter: GatewayService {
     package init(
         host: any DoorHost,
         doors: [any WebDoor],
+        grpc: GRPCDoor? = nil,
         commonHeaders: [WebResponse.Field] = [],
         count: @escaping (Int, WebCall?) -> Void,
         observe: @escaping (WebCall) -> Void
@@ -41,6 +43,7 @@ package final class WebRouter: GatewayService {
         self.count = count
         self.host = host
         self.doors = doors
+        self.grpc = grpc
         self.observe = observe
     }
 

@@ -1,4 +1,3 @@
-internal import BanderaCrypto
 internal import BanderaValues
 internal import BanderaWire
 internal import NIOCore
@@ -7,7 +6,7 @@ internal import NIOHTTP1
 /// Reads the requests of one connection, or the one request of an HTTP/2 stream, and writes the responses.
 ///
 /// Never more than one request at a time: `HTTP1Handler` keeps the next ones.
-final class WebExchange: ChannelInboundHandler {
+final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchange {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundOut = WebOutput
 
@@ -39,9 +38,7 @@ final class WebExchange: ChannelInboundHandler {
     private var hasBegunResponse = false
     /// Whether streams end with their connection.
     private let isHTTP1: Bool
-    /// The last token that was shown.
-    private var knownToken: (text: String, hash: String)?
-    /// The place among those of the loop.
+    private var knownToken = KnownToken()
     var slot = -1
 
     init(loop: GatewayLoop, isHTTP1: Bool) {
@@ -159,7 +156,7 @@ final class WebExchange: ChannelInboundHandler {
         let call = WebCall(
             request,
             id: self.loop.requestID(for: request),
-            tokenHash: self.tokenHash(of: request),
+            tokenHash: self.knownToken.hash(of: request),
             deadline: deadline,
             exchange: self
         )
@@ -167,16 +164,6 @@ final class WebExchange: ChannelInboundHandler {
         self.state = .answering
         self.call = call
         self.loop.service.received(call)
-    }
-
-    /// The hash of the request's token: mostly the same as before.
-    private func tokenHash(of request: WebRequest) -> String? {
-        let token = request.token
-        guard !token.isEmpty else { return nil }
-        if let known = self.knownToken, known.text == token { return known.hash }
-        let hash = SHA256.hex(Array(token.utf8))
-        self.knownToken = (token, hash)
-        return hash
     }
 
     /// Answers a request before it is whole; what is still to come may be much, so the connection ends.
@@ -308,7 +295,6 @@ final class WebExchange: ChannelInboundHandler {
         }
     }
 
-    /// The node stops: no more requests, and streams end.
     func drain() {
         // A stream of HTTP/2 ends with its request anyway, which may still be on its way.
         if self.isHTTP1 { self.keepsAlive = false }
@@ -321,7 +307,6 @@ final class WebExchange: ChannelInboundHandler {
         }
     }
 
-    /// Ends what the grace period did not.
     func cut() { self.context?.close(promise: nil) }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
@@ -359,7 +344,7 @@ extension Status {
         detail: ErrorDetail(reason: "BODY_TOO_LARGE")
     )
 
-    fileprivate static let receivedTooSlowly = Status(
+    static let receivedTooSlowly = Status(
         code: .deadlineExceeded,
         message: "the request did not arrive within "
             + "\(GatewayLimits.receiveTimeout.nanoseconds / 1_000_000_000) seconds",

@@ -16,7 +16,7 @@ enum WebOutput {
 /// Writes responses of HTTP/1.1, each in one piece, and lets in one request at a time.
 ///
 /// Streams end with their connection, so that what is sent to thousands needs no frame for each.
-final class HTTP1Handler: ChannelDuplexHandler {
+final class HTTP1Handler: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
     typealias OutboundIn = WebOutput
