@@ -130,9 +130,9 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Gateway",
             """
-            BanderaClientProtocol BanderaCrypto BanderaPlatform BanderaTLS BanderaTransport
-            BanderaUsage BanderaValues BanderaWire CZlib Doors FlagStore Flags GRPCProtocol NIOCore
-            NIOHPACK NIOHTTP1 NIOHTTP2 NIOPosix Service
+            BanderaClientProtocol BanderaCrypto BanderaPlatform BanderaReleases BanderaTLS
+            BanderaTransport BanderaUsage BanderaValues BanderaWire CZlib Doors FlagStore Flags
+            GRPCProtocol NIOCore NIOHPACK NIOHTTP1 NIOHTTP2 NIOPosix Service
             """
         ),
         library("MCP", "BanderaClientProtocol BanderaWire Doors Flags Gateway NIOCore Service"),

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from contract import Field, Kind, Message, Method
 from names import camel
@@ -13,6 +13,11 @@ ENVIRONMENT = "EnvironmentID"
 # The operations that can be scheduled, and be part of a change set.
 PARTS = """createFlag updateFlag archiveFlag restoreFlag deleteFlag setOverride removeOverride startRelease startExperiment
 stopExperiment putSegment removeSegment putCompany removeCompany putPlan removePlan putEnvironment putOrganization""".split()
+# The lists that the service answers whole, and of which HTTP has pages: see `ListWindow`.
+WINDOWED = """listOrganizations listEnvironments listPlans listMembers listTokens listTokensPlatform channels accounts
+releasePlans codeScans revocations""".split()
+# What HTTP assumes for a parameter whose 0 has a meaning of its own.
+DEFAULTS = {"days": "30"}
 
 
 @dataclass
@@ -50,7 +55,17 @@ def rest(contract: Contract, operation: Operation) -> list[Property]:
     """What the path does not say of a message."""
     left = [one for one in contract.properties(operation.message) if json_name(one) not in operation.variables]
     # Of several lists in one answer a path is about one.
-    return [one for one in left if not operation.part or json_name(one).startswith(operation.part)]
+    shared = ("limit", "search") if operation.name == "listCompanys" else ()
+    left = [one for one in left if json_name(one).startswith((operation.part, *shared))]
+    left = [replace(one, default=DEFAULTS.get(one.name, one.default)) for one in left]
+    return left + (window(contract) if operation.name in WINDOWED else [])
+
+
+def window(contract: Contract) -> list[Property]:
+    """The parameters of a page, as other lists declare them."""
+    docs = {"after": "Items after the one with this name.", "limit": "The maximum number of items. 0 = all."}
+    declared = contract.properties(contract.messages["bandera.v1.ListFlagsRequest"])
+    return [replace(one, doc=docs[one.name], field=replace(one.source, doc=docs[one.name])) for one in declared if one.name in docs]
 
 
 def json_name(one: Property) -> str:
@@ -84,7 +99,6 @@ def operations(contract: Contract, found: list[Method], case: Callable[[Method],
             only = f', only: "{part}"' if part else ""
             if item := element(path, part):
                 only += f', item: try reader.text("{item}")'
-            call = f".read({request}, MethodCall.{case(method)}{only})"
             name = case(method)
             if part:
                 name = "get" + part.capitalize().removesuffix("s") if item else "list" + part.capitalize()
@@ -92,6 +106,9 @@ def operations(contract: Contract, found: list[Method], case: Callable[[Method],
             if any(one.name == name for one in made):
                 # The same of no organization.
                 name += "Platform"
+            if name in WINDOWED:
+                only += ", window: try ListWindow(reader)"
+            call = f".read({request}, MethodCall.{case(method)}{only})"
             made.append(Operation(name, verb, path, part, message, method.doc, method, call, tool))
     commands = contract.messages["bandera.v1.WriteRequest"].choices[0]
     made += changes(contract, commands.members, lambda command: f".change({command})")
@@ -141,6 +158,8 @@ def read(one: Property) -> str:
     """How a property is read from a request."""
     if one.field is not None and one.field.options.get("negated"):
         return f'try !reader.bool("{json_name(one)}", default: false)'
+    if one.name in DEFAULTS:
+        return f'try reader.whole("{json_name(one)}", default: {DEFAULTS[one.name]})'
     if one.type == "Timestamp" and one.default:
         return f'try reader.momentIfAny("{json_name(one)}") ?? {one.default}'
     return member(one)[2].replace("EvaluationContext()", 'EvaluationContext("")')

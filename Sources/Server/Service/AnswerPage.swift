@@ -11,28 +11,30 @@ package struct AnswerPage<Element> {
     package let hasMore: Bool
 
     /// - Parameters:
-    ///   - countMax: how many elements there may be.
+    ///   - limit: how many elements the caller asks for; 0 for as many as fit.
     ///   - message: an answer with one element, by which its bytes are measured.
     init(
         _ all: some Sequence<Element>,
         for context: ServiceContext,
-        countMax: Int = .max,
+        limit: UInt32,
         measuredAs message: (Element) -> some WireMessage
     ) {
-        self.init(all, countMax: countMax, bytesMax: context.pageBytesMax) {
-            message($0).encode().count
-        }
+        self.init(all, limit: limit, bytesMax: context.pageBytesMax, measuredAs: message)
     }
 
     /// - Parameters:
+    ///   - limit: how many elements the caller asks for; 0 for as many as fit.
     ///   - bytesMax: how many bytes the elements may have together.
     ///   - message: an answer with one element, by which its bytes are measured.
     package init(
         _ all: some Sequence<Element>,
+        limit: UInt32 = 0,
         bytesMax: Int,
         measuredAs message: (Element) -> some WireMessage
     ) {
-        self.init(all, countMax: .max, bytesMax: bytesMax) { message($0).encode().count }
+        self.init(all, countMax: ServiceLimits.count(limit), bytesMax: bytesMax) {
+            message($0).encode().count
+        }
     }
 
     /// Reads at most one element beyond the page.

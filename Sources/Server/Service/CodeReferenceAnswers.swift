@@ -7,7 +7,12 @@ extension ScanKeysRequest: ServedRequest {
     package func answer(
         in context: ServiceContext
     ) throws(Status) -> AnswerSource<ScanKeysResponse> {
-        let flags = try FlagPortion(of: self.environment, after: self.after, in: context)
+        let flags = try FlagPortion(
+            of: self.environment,
+            after: self.after,
+            limit: self.limit,
+            in: context
+        )
         return .computed(for: self.environment.organization) {
             let page = flags.page(of: \.key.rawValue) {
                 ScanKeysResponse(revision: .zero, keys: [$0])
@@ -38,7 +43,12 @@ extension CodeReferencesRequest: ServedRequest {
     package func answer(
         in context: ServiceContext
     ) throws(Status) -> AnswerSource<CodeReferencesResponse> {
-        let flags = try FlagPortion(of: self.environment, after: self.after, in: context)
+        let flags = try FlagPortion(
+            of: self.environment,
+            after: self.after,
+            limit: self.limit,
+            in: context
+        )
         let scans = context.store.codeScans(in: self.environment)
         let only = context.store.flag(self.environment, FlagKey(self.flag))?.flag
         guard self.flag.isEmpty || only != nil else {
@@ -67,11 +77,18 @@ extension RemovalListRequest: ServedRequest {
     package func answer(
         in context: ServiceContext
     ) throws(Status) -> AnswerSource<RemovalListResponse> {
-        let flags = try FlagPortion(of: self.environment, after: self.after, in: context)
+        let flags = try FlagPortion(
+            of: self.environment,
+            after: self.after,
+            limit: self.limit,
+            in: context
+        )
         let (store, now, authority) = (context.store, context.now, context.caller.authority)
         return .records(of: self.environment.organization) { ledger, _ in
             let check = RemovalCheck(self, in: store, ledger, now: now, for: authority)
-            let page = flags.page(of: check.removal) {
+            let page = flags.page {
+                $0.belongs(to: self.owner) ? check.removal(of: $0) : nil
+            } measuredAs: {
                 RemovalListResponse(revision: .zero, flags: [$0])
             }
             return RemovalListResponse(
@@ -89,16 +106,23 @@ private struct FlagPortion {
 
     let revision: Revision
     private let view: EnvironmentView
-    private let after: FlagKey?
+    private let after: String
+    private let count: Int
     private let bytesMax: Int
 
-    init(of environment: EnvironmentID, after: String, in context: ServiceContext) throws(Status) {
+    init(
+        of environment: EnvironmentID,
+        after: String,
+        limit: UInt32,
+        in context: ServiceContext
+    ) throws(Status) {
         guard let view = context.store.view(of: environment) else {
             throw .noEnvironment(environment)
         }
         self.revision = context.store.applied
         self.view = view
-        self.after = after.isEmpty ? nil : FlagKey(after)
+        self.after = after
+        self.count = ServiceLimits.count(limit, most: Self.countMax)
         self.bytesMax = context.pageBytesMax
     }
 
@@ -109,10 +133,10 @@ private struct FlagPortion {
     ) -> (elements: [Element], hasMore: Bool) {
         var elements: [Element] = []
         var bytes = 0
-        for stored in self.view.flags(after: self.after, includeArchived: true) {
-            guard let next = element(stored.flag) else { continue }
+        for flag in self.view.laterFlags(after: self.after, includeArchived: true) {
+            guard let next = element(flag) else { continue }
             bytes += message(next).encode().count
-            let fits = bytes <= self.bytesMax && elements.count < Self.countMax
+            let fits = bytes <= self.bytesMax && elements.count < self.count
             guard fits || elements.isEmpty else { return (elements, true) }
             elements.append(next)
         }

@@ -19,13 +19,13 @@ extension ExperimentsRequest: ServedRequest {
         }
         let (source, now, bytesMax) = (context.signals, context.now, context.pageBytesMax)
         return .computed(for: self.environment.organization) {
-            let analyzed = selected.map { stored in
+            let analyzed = selected.lazy.map { stored -> Experiment in
                 var experiment = stored.experiment
                 let signals = store.signals(of: experiment, from: source)
                 experiment.result = experiment.analyzed(stored.data, signals: signals, now: now)
                 return experiment
             }
-            let page = AnswerPage(analyzed, bytesMax: bytesMax) {
+            let page = AnswerPage(analyzed, limit: self.limit, bytesMax: bytesMax) {
                 ExperimentsResponse(revision: revision, experiments: [$0])
             }
             return ExperimentsResponse(

@@ -42,17 +42,19 @@ extension ListFlagsRequest: ServedRequest {
         let revision = context.store.applied
         let bytesMax = context.pageBytesMax
         let isPerson = context.caller.mayReadNames
+        let (query, now) = (try FlagQuery(self), context.now)
         return .computed(for: self.environment.organization) {
-            let flags = view.flags(
-                after: self.after.isEmpty ? nil : FlagKey(self.after),
-                includeArchived: self.includeArchived
-            )
-            let page = AnswerPage(flags.lazy.map(\.flag), bytesMax: bytesMax) {
+            let includeArchived = self.includeArchived || self.state == .archived
+            // Filters see only what the caller may read, or they would reveal the rest.
+            let flags = view.laterFlags(after: self.after, includeArchived: includeArchived).lazy
+                .map { isPerson ? $0 : $0.withoutNames }
+                .filter { query.admits($0, at: now) }
+            let page = AnswerPage(flags, limit: self.limit, bytesMax: bytesMax) {
                 ListFlagsResponse(revision: revision, flags: [$0])
             }
             return ListFlagsResponse(
                 revision: revision,
-                flags: isPerson ? page.elements : page.elements.map(\.withoutNames),
+                flags: page.elements,
                 hasMore: page.hasMore
             )
         }
@@ -69,12 +71,15 @@ extension SegmentsRequest: ServedRequest {
         let revision = context.store.applied
         let bytesMax = context.pageBytesMax
         let isPerson = context.caller.mayReadNames
+        try TextSearch.check(self.search)
         return .computed(for: self.environment.organization) {
             let segments =
                 self.key.isEmpty
                 ? view.segments(after: self.after.isEmpty ? nil : self.after)
                 : view.compiledSegment(self.key).map { [$0.segment] } ?? []
-            let page = AnswerPage(segments, bytesMax: bytesMax) {
+            let search = TextSearch(self.search)
+            let found = segments.lazy.filter { search.matches([$0.key, $0.definition.name]) }
+            let page = AnswerPage(found, limit: self.limit, bytesMax: bytesMax) {
                 SegmentsResponse(revision: revision, segments: [$0])
             }
             return SegmentsResponse(

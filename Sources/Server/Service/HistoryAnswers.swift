@@ -97,7 +97,11 @@ extension CallCountsRequest: ServedRequest {
         let bytesMax = context.pageBytesMax
         return .records(of: self.organization) { [selection] ledger, _ throws(Status) in
             let found = try Status.reading { () throws(LedgerError) in try ledger.calls(selection) }
-            let page = AnswerPage(found.rows.map { HourlyCalls($0) }, bytesMax: bytesMax) {
+            let page = AnswerPage(
+                found.rows.map { HourlyCalls($0) },
+                limit: self.limit,
+                bytesMax: bytesMax
+            ) {
                 CallCountsResponse(revision: found.revision, calls: [$0])
             }
             return CallCountsResponse(

@@ -65,8 +65,11 @@ extension MetricsRequest: ServedRequest {
         guard self.flag.isEmpty else {
             return store.metrics(self.environment, FlagKey(self.flag)).map { [$0] } ?? []
         }
-        let limit = ServiceLimits.metricsPerAnswerMax + 1
-        return store.metrics(in: self.environment, after: self.after, limit: limit)
+        return store.metrics(in: self.environment, after: self.after, limit: self.count + 1)
+    }
+
+    private var count: Int {
+        ServiceLimits.count(self.limit, most: ServiceLimits.metricsPerAnswerMax)
     }
 
     private func page(
@@ -76,7 +79,7 @@ extension MetricsRequest: ServedRequest {
     ) -> MetricsResponse {
         let page = AnswerPage(
             metrics,
-            countMax: ServiceLimits.metricsPerAnswerMax,
+            countMax: self.count,
             bytesMax: bytesMax
         ) { MetricsResponse(revision: .zero, metrics: [$0]).encode().count }
         return MetricsResponse(

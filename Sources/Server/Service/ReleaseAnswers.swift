@@ -17,7 +17,8 @@ extension ReleasesRequest: ServedRequest {
         let revision = context.store.applied
         let page = AnswerPage(
             releases.lazy.filter { self.after == .zero || $0.id < self.after },
-            for: context
+            for: context,
+            limit: self.limit
         ) { ReleasesResponse(revision: revision, releases: [$0]) }
         return .state(
             ReleasesResponse(revision: revision, releases: page.elements, hasMore: page.hasMore)
@@ -37,7 +38,8 @@ extension ProposalsRequest: ServedRequest {
         let revision = context.store.applied
         let page = AnswerPage(
             proposals.lazy.filter { self.after == .zero || $0.id < self.after },
-            for: context
+            for: context,
+            limit: self.limit
         ) { ProposalsResponse(revision: revision, proposals: [$0]) }
         let answer = ProposalsResponse(
             revision: revision,
@@ -70,8 +72,10 @@ extension AlertsRequest: ServedRequest {
             alerts.lazy.filter { alert in
                 (self.after == .zero || alert.id < self.after)
                     && (environment.isEmpty || alert.environment.environment == environment)
+                    && (self.flag.isEmpty || alert.flag.rawValue == self.flag)
             },
-            for: context
+            for: context,
+            limit: self.limit
         ) { AlertsResponse(revision: revision, alerts: [$0]) }
         return .state(
             AlertsResponse(revision: revision, alerts: page.elements, hasMore: page.hasMore)

@@ -77,6 +77,10 @@ package struct PackedAnswer: Sendable {
     package var type = "application/json"
     /// Whether it repeats the answer to an earlier request with the same idempotency key.
     package var isReplayed = false
+    /// The path of what a change has made, below the root of the HTTP API; empty when it has none.
+    package var location: [String] = []
+    /// Whether the answer is sent in gzip; the tag is that of the plain body.
+    package var isCompressed = false
 
     package init(body: [UInt8]) { self.body = body }
 }

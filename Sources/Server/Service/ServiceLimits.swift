@@ -57,8 +57,14 @@ package enum ServiceLimits {
 
     /// How many rows of history an answer has at most, as the caller asked or as the node allows.
     static func rows(_ limit: UInt32) -> Int {
-        limit == 0 ? Self.historyRowsMax : min(Int(limit), Self.historyRowsMax)
+        Self.count(limit, most: Self.historyRowsMax)
     }
+    /// How many elements a page has for the `limit` of a request, in which 0 asks for the most.
+    static func count(_ limit: UInt32, most: Int = .max) -> Int {
+        limit == 0 ? most : min(Int(limit), most)
+    }
+    /// Flags that a list takes from the store at once.
+    static let flagsPerBatch = 128
     /// Events that wait on a node for a log entry: so many of servers, and as many of `client_sdk` tokens.
     package static let eventsPendingMax = 400_000
     /// How much earlier than the node's clock a served evaluation is dated: the outcomes of its

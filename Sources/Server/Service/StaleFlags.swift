@@ -15,16 +15,18 @@ extension StaleFlagsRequest: ServedRequest {
         let long = StaleFlag.cutoff(days: self.days, before: now)
         let scans = context.store.codeScans(in: self.environment)
         let revision = context.store.applied
-        let bytesMax = context.pageBytesMax
+        let (bytesMax, isPerson) = (context.pageBytesMax, context.caller.mayReadNames)
         return .records(of: self.environment.organization) { ledger, _ in
             let history = ledger.flagHistory(in: self.environment)
-            let flags = view.flags(after: self.after.isEmpty ? nil : FlagKey(self.after))
-            let stale = flags.compactMap { stored in
-                var stale = StaleFlag(stored.flag, in: view, now: now, before: long, history)
-                stale?.codeReferences = FlagReferences(to: stored.flag, in: scans).count
+            let flags = view.laterFlags(after: self.after).lazy
+                .map { isPerson ? $0 : $0.withoutNames }
+                .filter { $0.belongs(to: self.owner) }
+            let stale = flags.compactMap { flag -> StaleFlag? in
+                var stale = StaleFlag(flag, in: view, now: now, before: long, history)
+                stale?.codeReferences = FlagReferences(to: flag, in: scans).count
                 return stale
             }
-            let page = AnswerPage(stale, bytesMax: bytesMax) {
+            let page = AnswerPage(stale, limit: self.limit, bytesMax: bytesMax) {
                 StaleFlagsResponse(revision: .zero, flags: [$0])
             }
             return StaleFlagsResponse(

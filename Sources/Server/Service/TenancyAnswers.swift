@@ -36,13 +36,10 @@ extension TenancyRequest: ServedRequest {
                 companies: company.map { [$0] } ?? []
             )
         }
-        let found =
-            self.wantsCompanies ? Self.companies(store, of: only, after: self.companiesAfter) : []
-        let page = AnswerPage(
-            found,
-            countMax: ServiceLimits.companiesPerAnswerMax,
-            size: \.packedBytesMax
-        )
+        try TextSearch.check(self.search)
+        let count = ServiceLimits.count(self.limit, most: ServiceLimits.companiesPerAnswerMax)
+        let found = self.wantsCompanies ? self.companies(store, of: only, count: count + 1) : []
+        let page = AnswerPage(found, countMax: count, size: \.packedBytesMax)
         // The next pages of companies come alone.
         guard self.companiesAfter.isEmpty else {
             return TenancyResponse(
@@ -76,21 +73,23 @@ extension TenancyRequest: ServedRequest {
         )
     }
 
-    /// One company more than an answer may have, if there are so many.
-    private static func companies(
-        _ store: FlagStore,
-        of only: String?,
-        after id: String
-    ) -> [Company] {
-        let limit = ServiceLimits.companiesPerAnswerMax + 1
-        if let only { return store.companies(of: only, after: id, limit: limit) }
+    /// The first companies that the request selects, of one organization or of all.
+    private func companies(_ store: FlagStore, of only: String?, count: Int) -> [Company] {
+        let (search, after) = (TextSearch(self.search), self.companiesAfter)
         var companies: [Company] = []
-        for organization in store.organizations where companies.count < limit {
-            companies += store.companies(
-                of: organization.id,
-                after: id,
-                limit: limit - companies.count
-            )
+        for id in only.map({ [$0] }) ?? store.organizations.map(\.id) where companies.count < count
+        {
+            let room = count - companies.count
+            guard !search.isEmpty else {
+                companies += store.companies(of: id, after: after, limit: room)
+                continue
+            }
+            var found: [Company] = []
+            store.visitCompanies(of: id) { company in
+                guard company.id > after, search.matches([company.id, company.name]) else { return }
+                found.append(company)
+            }
+            companies += found.sorted { $0.id < $1.id }.prefix(room)
         }
         return companies
     }

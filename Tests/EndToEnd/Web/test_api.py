@@ -144,7 +144,7 @@ def test_operation(case, generated_organization):
 
 def test_options_names_the_methods(operator, address):
     allowed = operator.options(address(FLAG)).headers["allow"].split(", ")
-    assert set(allowed) - {"HEAD", "OPTIONS"} == {"GET", "PATCH", "DELETE"}
+    assert set(allowed) - {"HEAD", "OPTIONS"} == {"GET", "PUT", "PATCH", "DELETE"}
 
 
 def test_other_methods_for_publications_are_not_allowed(operator, address):

@@ -70,7 +70,7 @@ def balancer(tmp_path):
 
 @pytest.mark.parametrize("mode, version", [("auto", "2026-07-28"), ("legacy", "2025-11-25")])
 def test_the_tools_are_those_of_the_page_and_all_reads_work(team, transport, mode, version):
-    known = team.flag | {"organization": team.name, "days": 30, "other": "staging"}
+    known = team.flag | {"organization": team.name, "other": "staging"}
     with connect(transport, team.token, mode) as assistant:
         assert assistant.client.protocol_version == version
         tools = assistant.tools()

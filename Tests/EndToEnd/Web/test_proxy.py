@@ -73,6 +73,8 @@ def test_addresses_in_answers_lead_through_the_proxy(site):
     client = site.client(site.token(new_name(), "server_sdk"))
     rules = client.get(site.origin + client.post(f"{site.environment}/publications").json()["rules"])
     assert "night" in client.get(site.origin + rules.headers["content-location"]).text
+    made = site.operator.put(f"{site.environment}/flags/located", json={})
+    assert site.origin + made.headers["location"] == made.url
     site.operator.change("PATCH", f"{site.environment}/flags/night", {"name": "Night"})
     following = site.operator.get(f"{site.environment}/flags/night/history?limit=1").links["next"]["url"]
     assert site.operator.get(site.origin + following).ok

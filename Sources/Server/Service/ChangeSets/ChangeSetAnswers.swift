@@ -26,7 +26,11 @@ extension ChangeSetsRequest: ServedRequest {
             isVisible(set) && (self.after == .zero || set.id < self.after)
                 && (self.includeFinished || set.isWaiting) && (!self.scheduled || set.at != nil)
         }
-        let page = AnswerPage(sets.map { $0.seen(by: authority) }, for: context) {
+        let page = AnswerPage(
+            sets.lazy.map { $0.seen(by: authority) },
+            for: context,
+            limit: self.limit
+        ) {
             ChangeSetsResponse(revision: store.applied, changeSets: [$0])
         }
         return .state(
@@ -113,7 +117,11 @@ extension InboxRequest: ServedRequest {
         let stamp = WriteRequest(command: .openSession)
             .stamp(after: context.store, by: caller, at: context.now)
         let proposals = context.store.proposals(of: self.organization, awaiting: stamp)
-        let page = AnswerPage(proposals.filter { $0.id > self.after }, for: context) {
+        let page = AnswerPage(
+            proposals.filter { $0.id > self.after },
+            for: context,
+            limit: self.limit
+        ) {
             InboxResponse(revision: revision, proposals: [$0])
         }
         return .state(

@@ -22,7 +22,7 @@ extension CompareRequest: ServedRequest {
                         state.store.segment($0, key)?.definition
                     }
             }
-            let page = AnswerPage(all, bytesMax: bytesMax) {
+            let page = AnswerPage(all, limit: self.limit, bytesMax: bytesMax) {
                 CompareResponse(revision: state.store.applied, differences: [$0])
             }
             return CompareResponse(

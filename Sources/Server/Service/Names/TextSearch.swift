@@ -1,10 +1,22 @@
+internal import BanderaWire
+
 /// A search for words, without regard to letter case or Spanish accents.
-package struct TextSearch {
+package struct TextSearch: Sendable {
     private let words: [[UInt8]]
 
     package init(_ text: String) {
         self.words = Self.folded(text).split { $0 <= 0x20 }.prefix(ServiceLimits.searchWordsMax)
             .map(Array.init)
+    }
+
+    /// Refuses a search of a request that is too long.
+    static func check(_ text: String) throws(Status) {
+        guard text.utf8.count > ServiceLimits.searchBytesMax else { return }
+        throw Status(
+            code: .invalidArgument,
+            message: "the search has more than \(ServiceLimits.searchBytesMax) bytes: shorten it",
+            detail: ErrorDetail(reason: "invalid")
+        )
     }
 
     /// The text in lower case and without accents.

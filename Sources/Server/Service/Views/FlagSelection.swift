@@ -28,9 +28,12 @@ package struct FlagSelection {
         parameter: (String) -> String
     ) {
         guard let view else { return }
-        let search = TextSearch(parameter("q"))
-        let (plan, region, tag) = (parameter("plan"), parameter("region"), parameter("tag"))
-        let (owner, wanted) = (parameter("owner"), parameter("state"))
+        var query = FlagQuery(search: parameter("q"))
+        (query.plan, query.region) = (parameter("plan"), parameter("region"))
+        (query.owner, query.tags) = (parameter("owner"), [parameter("tag")].filter { !$0.isEmpty })
+        // A row does not show the description, so nobody would see why it matches.
+        query.searchesDescriptions = false
+        let wanted = parameter("state")
         var found: [(revision: UInt64, key: FlagKey)] = []
         for stored in view.unsortedFlags {
             let flag = stored.flag
@@ -39,14 +42,7 @@ package struct FlagSelection {
             self.regions.formUnion(audience.regions)
             self.tags.formUnion(labels.tags)
             if !labels.owner.isEmpty { self.owners.insert(labels.owner) }
-            guard Self.admits(audience.plans, plan),
-                Self.admits(audience.regions, region),
-                owner.isEmpty || labels.owner == owner,
-                tag.isEmpty || labels.tags.contains(tag),
-                search.matches(
-                    [flag.key.rawValue, flag.name, labels.owner] + labels.tags
-                )
-            else { continue }
+            guard query.admits(flag) else { continue }
             let state = flag.isArchived ? Self.archived : flag.status.rawValue
             self.counts[state, default: 0] += 1
             if wanted.isEmpty ? !flag.isArchived : wanted == state || stale[flag.key] != nil {
@@ -56,9 +52,5 @@ package struct FlagSelection {
         }
         self.counts[""] = self.counts.filter { $0.key != Self.archived }.values.reduce(0, +)
         self.keys = found.sorted { $0.revision > $1.revision }.map(\.key)
-    }
-
-    private static func admits(_ list: [String], _ value: String) -> Bool {
-        value.isEmpty || list.isEmpty || list.contains(value)
     }
 }

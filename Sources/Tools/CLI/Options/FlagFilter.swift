@@ -1,12 +1,14 @@
+internal import BanderaClientProtocol
 internal import Flags
+internal import Service
 
 /// Conditions on the fields of a flag: `status=active`, or `owner` for any owner.
 struct FlagFilter {
     private let conditions: [(field: Flag.Field, text: String?)]
-    /// The state that a flag must have at a moment.
-    var state: (state: FlagSearchOptions.State, time: Timestamp)?
-    /// What its key, name or description must have, in lower case.
-    var text: String?
+    /// The filters that nodes know, too; those of earlier releases ignore them.
+    var query = FlagQuery()
+    /// The moment of the state that the query names.
+    var time = Timestamp(milliseconds: 0)
 
     /// Reads conditions; fields have the names of the JSON output.
     init(_ texts: [String]) throws(CommandFailure) {
@@ -27,7 +29,7 @@ struct FlagFilter {
 
     /// Whether the conditions ask for archived flags.
     var wantsArchived: Bool {
-        self.state?.state == .archived
+        self.query.state == .archived
             || self.conditions.contains { condition in
                 condition.field == .archived
                     && condition.text.map { Self.has(.bool(true), $0) } ?? true
@@ -36,11 +38,7 @@ struct FlagFilter {
 
     /// Whether a flag meets all of them.
     func admits(_ flag: Flag) -> Bool {
-        if let state, FlagSearchOptions.State(flag, at: state.time) != state.state { return false }
-        if let text {
-            let texts = [flag.key.rawValue, flag.name, flag.description]
-            guard texts.contains(where: { $0.lowercased().contains(text) }) else { return false }
-        }
+        guard self.query.admits(flag, at: self.time) else { return false }
         return self.conditions.allSatisfy { condition in
             let value = flag.value(of: condition.field)
             guard let text = condition.text else {

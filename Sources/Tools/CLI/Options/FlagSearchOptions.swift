@@ -1,43 +1,19 @@
 internal import ArgumentParser
+internal import BanderaClientProtocol
 internal import Flags
+internal import Service
 
 /// The options of `flag list` that select flags.
 struct FlagSearchOptions: ParsableArguments {
-    /// What people call the state of a flag: its status, and whether its dates have come.
-    enum State: String, CaseIterable {
-        case draft
-        case notStarted = "not_started"
-        case active
-        case ended
-        case paused
-        case completed
-        case rolledBack = "rolled_back"
-        case archived
-
-        init(_ flag: Flags.Flag, at now: Timestamp) {
-            guard !flag.isArchived else {
-                self = .archived
-                return
-            }
-            switch flag.status {
-            case .draft: self = .draft
-            case .paused: self = .paused
-            case .completed: self = .completed
-            case .rolledBack: self = .rolledBack
-            case .active:
-                self =
-                    flag.isEarly(at: now) ? .notStarted : flag.hasEnded(at: now) ? .ended : .active
-            }
-        }
-    }
+    private static let states = FlagState.allCases.filter { $0 != .any }.map(\.rawValue)
 
     @Option(
         help: ArgumentHelp(
-            "Only flags with this status: \(State.allCases.map(\.rawValue).joined(separator: ", ")). "
+            "Only flags with this status: \(Self.states.joined(separator: ", ")). "
                 + "Active flags whose dates have not come or are over are not_started or ended.",
             valueName: "status"
         ),
-        completion: .list(State.allCases.map(\.rawValue))
+        completion: .list(Self.states)
     )
     var status: String?
 
@@ -51,7 +27,7 @@ struct FlagSearchOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Only flags with this text in their key, name or description.",
+            "Only flags with these words in their key, name, description, owner or tags.",
             valueName: "text"
         )
     )
@@ -72,19 +48,23 @@ struct FlagSearchOptions: ParsableArguments {
 extension FlagSearchOptions {
     /// The checked conditions on a flag.
     func filter(at now: Timestamp = SystemClock.now) throws(CommandFailure) -> FlagFilter {
-        var filter = try FlagFilter(
-            self.conditions + self.tag.map { "tags=\($0)" }
-                + (self.owner.map { ["owner=\($0)"] } ?? [])
+        let (tags, owner) = (
+            self.tag.map { $0[...].trimmingSpaces }, self.owner?[...].trimmingSpaces
         )
+        // An empty name asks for flags without one, which a query cannot say.
+        var filter = try FlagFilter(
+            self.conditions + (tags.contains("") ? ["tags="] : []) + (owner == "" ? ["owner="] : [])
+        )
+        filter.query = FlagQuery(search: self.search ?? "")
+        (filter.query.tags, filter.query.owner) = (tags.filter { !$0.isEmpty }, owner ?? "")
+        filter.time = now
         if let status {
             let name = status.lowercased().replacing("-", with: "_")
-            guard let state = State(rawValue: name) else {
-                let all = State.allCases.map(\.rawValue)
-                throw .usage(Texts.invalidChoice(status, option: "--status", all))
+            guard let state = FlagState(rawValue: name), state != .any else {
+                throw .usage(Texts.invalidChoice(status, option: "--status", Self.states))
             }
-            filter.state = (state, now)
+            filter.query.state = state
         }
-        filter.text = self.search?.lowercased()
         return filter
     }
 }

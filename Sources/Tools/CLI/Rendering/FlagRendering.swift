@@ -86,7 +86,7 @@ enum FlagRendering {
 
     /// The status, and whether the flag's dates have not come or are over.
     static func status(_ flag: Flag, at now: Timestamp = SystemClock.now) -> String {
-        switch FlagSearchOptions.State(flag, at: now) {
+        switch FlagState(of: flag, at: now) {
         case .notStarted: "active, not started"
         case .ended: "active, ended"
         case let state: state.rawValue

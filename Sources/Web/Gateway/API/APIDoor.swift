@@ -27,6 +27,9 @@ package struct APIDoor: WebDoor {
             PublishedDoor(host: self.host).publish(call)
         } else if FollowedAnswers.isAskedFor(call.request) {
             self.followed.follow(call)
+        } else if let environment = Self.revised(by: call.request) {
+            // A follower may lack the change that the client has just made on another node.
+            CatchUpCall.run(for: call, in: environment, on: self.host) { self.dispatch(call) }
         } else {
             self.dispatch(call)
         }
@@ -57,6 +60,7 @@ package struct APIDoor: WebDoor {
     private func watch(_ request: WatchRequest, for call: WebCall) throws(Status) {
         var request = request
         if request.context == nil { request.level = try call.request.level() }
+        call.explainsEnd = request.level == 0
         let stream: any WatchClient =
             request.level == 0
             ? EventStream(call, in: .news, of: request.environment)
@@ -82,7 +86,12 @@ package struct APIDoor: WebDoor {
             )
         }
         let found = try APIRouter.read(call.request) {
-            self.flag(at: path, for: caller.authority)?.document
+            guard path.count == 3 else {
+                return self.flag(at: path, for: caller.authority)?.document
+            }
+            return self.environment(of: call.request).flatMap {
+                caller.authority.permits(.manageTenancy, in: $0.id) ? $0.document : nil
+            }
         }
         if case .topology = found.asked, let id = call.request.header("bandera-stream") {
             call.hasStream = self.streams.isOpen(id)
@@ -94,7 +103,32 @@ package struct APIDoor: WebDoor {
         if case .topology = found.asked, caller.authority.role == .clientSDK {
             call.packer = PublicTopologyPacker(base: found.packer)
         }
+        if let refusal = found.refusal {
+            try self.host.authorize(found.asked, by: caller)
+            throw refusal
+        }
+        call.compressAnswer()
+        self.showWritten(found.asked, in: call, to: caller.authority)
         return found
+    }
+
+    /// Has the answer of a creation or a proposal name and show what it has made.
+    private func showWritten(_ asked: MethodCall, in call: WebCall, to authority: Authority) {
+        guard case .write(let write) = asked, write.isProposal || call.request.verb != "PATCH"
+        else { return }
+        call.willAnswer = { [host = self.host] answer in
+            WrittenObject.add(write, to: &answer, in: host.store, for: authority)
+        }
+    }
+
+    /// The environment of a request that is an `ObjectRevision`.
+    private static func revised(by request: WebRequest) -> EnvironmentID? {
+        guard request.verb == "PUT" || request.verb == "PATCH" else { return nil }
+        let path = Array(request.address.path.dropFirst(APIRouter.root.count))
+        guard path.first == "environments",
+            request.verb == "PUT" ? path.count == 5 && path[3] == "flags" : path.count == 3
+        else { return nil }
+        return EnvironmentID(organization: path[1], environment: path[2])
     }
 
     /// Whether a node that is behind answers, and says so; everything else is better asked of another node.

@@ -13,6 +13,8 @@ struct WriteOptions: Sendable {
     var at: String?
     var choosesClientSide = false
     var writesFloats = false
+    /// When the object was created, and by which command if this request repeats that one.
+    var creation: (revision: Revision, command: Command)?
 }
 
 /// Everything that a request says, wherever it stands.
@@ -44,6 +46,11 @@ struct APIParameters {
         self.document = .null
         try Self.check(request.address.query.count, "parameters in the address")
         for parameter in request.address.query {
+            if parameter.name == "tag" {
+                try route.check(parameter)
+                try add(Value.Field(name: "tag", value: try Self.tags(in: request.address)))
+                continue
+            }
             guard request.address.query.count(where: { $0.name == parameter.name }) == 1 else {
                 throw FlagsError(
                     .invalidDocument,
@@ -68,7 +75,7 @@ struct APIParameters {
                 throw FlagsError(.invalidDocument, "the body must be a JSON object")
             }
             try Self.check(members.count, "members in the body")
-            for member in members { try add(member) }
+            for member in members { try add(try Self.member(member, of: route)) }
         case .member(let name):
             guard !request.body.isEmpty else { throw Self.noBody }
             var body = try route.value(request.body)
@@ -103,6 +110,33 @@ struct APIParameters {
         )
     }
 
+    /// The values of the parameter `tag`, which can be repeated, or list several with commas.
+    private static func tags(in address: WebAddress) throws(FlagsError) -> Value {
+        let tags = address.query.filter { $0.name == "tag" }
+            .flatMap { $0.value.split(separator: ",") }
+        try Self.check(tags.count, "tags")
+        return .array(tags.map { .string(String($0)) })
+    }
+
+    /// A member of a body as the contract has it: there, a list of web origins is one text.
+    private static func member(
+        _ member: Value.Field,
+        of route: APIRoute
+    ) throws(FlagsError) -> Value.Field {
+        if route.verb == .patch, member.value == .null { throw Self.notNull(member.name) }
+        guard member.name == "web_origins", case .array = member.value else { return member }
+        let origins = try DocumentReader(opening: .object([member]), "the body").texts(member.name)
+        return Value.Field(name: member.name, value: .string(origins.joined(separator: " ")))
+    }
+
+    private static func notNull(_ name: String) -> FlagsError {
+        FlagsError(
+            .invalidDocument,
+            "\(name) cannot be null: leave it out to keep it",
+            member: name
+        )
+    }
+
     /// What a `PATCH` changes: a flag can be read, edited and sent back as a whole.
     private static func changes(
         _ members: [Value.Field],
@@ -110,11 +144,7 @@ struct APIParameters {
     ) throws(FlagsError) -> [Value.Field] {
         for member in members
         where member.value == .null && !FlagPatch.isRemovable(member.name) {
-            throw FlagsError(
-                .invalidDocument,
-                "\(member.name) cannot be null: leave it out to keep it",
-                member: member.name
-            )
+            throw Self.notNull(member.name)
         }
         guard members.contains(where: { FlagPatch.isFixed($0.name) }),
             case .object(let fields)? = present()

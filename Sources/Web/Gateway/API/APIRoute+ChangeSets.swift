@@ -105,7 +105,7 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("differences"), .name("other")],
         body: .none,
-        names: ["environment", "other", "flags", "after", "at_least"]
+        names: ["environment", "other", "flags", "after", "at_least", "limit"]
     ) { reader throws(FlagsError) in
         let flags = try reader.text("flags", default: "").split(separator: ",")
         let request = CompareRequest(
@@ -113,7 +113,8 @@ extension APIRoute {
             other: try reader.text("other"),
             flags: flags.map { String($0) },
             after: try reader.text("after", default: ""),
-            atLeast: try reader.revision("at_least")
+            atLeast: try reader.revision("at_least"),
+            limit: try reader.whole("limit", default: 0)
         )
         return .read(request, MethodCall.compareEnvironments)
     }

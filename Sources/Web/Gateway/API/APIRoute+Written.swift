@@ -6,9 +6,9 @@ internal import Service
 /// Operations whose requests say something else than the contract's messages.
 extension APIRoute {
     static let written: [APIRoute] = [
-        .getEnvironment, .events, .eventsForContext, .restoreFlag, .createToken,
+        .getEnvironment, .getProposal, .events, .eventsForContext, .restoreFlag, .createToken,
         .createPlatformToken,
-        .revokePlatformToken,
+        .getPlatformToken, .revokePlatformToken,
         .revokeCertificates, .correctTime, .reportUsage, .reportObservations, .acknowledge, .report,
     ]
 
@@ -25,6 +25,24 @@ extension APIRoute {
             only: "environments",
             item: environment.description
         )
+    }
+
+    private static let getProposal = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("proposals"), .name("id")],
+        body: .none,
+        names: ["environment", "id", "at_least"]
+    ) { reader throws(FlagsError) in
+        let id = try reader.revision("id")
+        // The list begins with the newest proposal that is older than `after`.
+        let request = ProposalsRequest(
+            environment: try reader.environment("environment"),
+            includeFinished: true,
+            atLeast: try reader.revision("at_least"),
+            after: Revision(id.rawValue &+ 1),
+            limit: 1
+        )
+        return .read(request, MethodCall.proposals, only: "proposals", item: "\(id)")
     }
 
     private static let events = Self.events(.get, body: .none)
@@ -96,6 +114,16 @@ extension APIRoute {
         body: .members,
         names: Self.tokenNames
     ) { reader throws(FlagsError) in try Self.token(reader, of: "") }
+
+    private static let getPlatformToken = APIRoute(
+        .get,
+        [.word("tokens"), .name("id")],
+        body: .none,
+        names: ["id"]
+    ) { reader throws(FlagsError) in
+        let request = TenancyRequest(wantsCompanies: false, wantsAccess: true)
+        return .read(request, MethodCall.tenancy, only: "tokens", item: try reader.text("id"))
+    }
 
     private static let revokePlatformToken = APIRoute(
         .delete,

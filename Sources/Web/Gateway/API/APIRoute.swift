@@ -127,17 +127,24 @@ struct APICall {
     let packer: any AnswerPacker
     /// The secret of a new token, which is shown this once.
     var secret: String?
+    /// Set if the change depends on its object as it is now.
+    var revision: ObjectRevision?
 
     /// - Parameters:
     ///   - list: the only list of the answer that is meant.
     ///   - item: the only element of the list that is meant.
+    ///   - window: the page of a list that the service answers whole.
     static func read<Request: ServedRequest>(
         _ request: Request,
         _ call: (Request) -> MethodCall,
         only list: String? = nil,
-        item: String? = nil
+        item: String? = nil,
+        window: ListWindow = ListWindow()
     ) -> APICall {
-        APICall(kind: .read(call(request)), packer: DocumentPacker(request, only: list, item: item))
+        APICall(
+            kind: .read(call(request)),
+            packer: DocumentPacker(request, only: list, item: item, window: window)
+        )
     }
 
     static func change(_ command: Command) -> APICall {

@@ -10,6 +10,7 @@ package enum APIRouter {
 
     private static let routes =
         APIRoute.declared + APIRoute.written + APIRoute.ofChangeSets + APIRoute.ofFiles
+        + APIRoute.ofRevisions
 
     /// What is called, and how it is answered.
     package struct Found {
@@ -18,6 +19,8 @@ package enum APIRouter {
         package let asked: MethodCall
         /// Set if the request continues the watch that is asked for, instead of opening it.
         var acknowledgement: StreamAcknowledgement?
+        /// Ends the call instead, once it is known that the caller has the right to it.
+        var refusal: Status?
 
         package var isEvaluation: Bool {
             switch self.asked {
@@ -29,7 +32,7 @@ package enum APIRouter {
 
     /// Reads a request.
     ///
-    /// - Parameter present: what a `PATCH` changes, as it is now.
+    /// - Parameter present: what a `PATCH` or `PUT` changes, as it is now.
     package static func read(
         _ request: WebRequest,
         present: () -> Value? = { nil }
@@ -37,11 +40,15 @@ package enum APIRouter {
         let (route, variables) = try self.route(of: request)
         do throws(FlagsError) {
             let parameters = try APIParameters(request, for: route, variables, present)
-            let call = try route.read(try parameters.reader(of: route.names))
+            var call = try route.read(try parameters.reader(of: route.names))
                 .withChannelOptions(parameters.terms)
             try parameters.terms.checkTime(of: call)
             try parameters.terms.checkConfirmation(of: call)
-            return Self.found(call, of: request, on: parameters.terms)
+            var terms = parameters.terms
+            let refusal = try call.revise(present, on: &terms)
+            var found = Self.found(call, of: request, on: terms)
+            found.refusal = refusal
+            return found
         } catch {
             throw Status(
                 code: .invalidArgument,

@@ -19,8 +19,9 @@ struct ChangePacker: AnswerPacker {
         guard let response = message as? WriteResponse else {
             preconditionFailure("a change was answered with \(type(of: message))")
         }
+        let creation = self.terms.creation.flatMap { $0.revision == response.revision ? $0 : nil }
         let answer = WriteAnswer(
-            self.command,
+            creation?.command ?? self.command,
             isDryRun: self.terms.isDryRun,
             isProposal: self.terms.isProposal,
             response

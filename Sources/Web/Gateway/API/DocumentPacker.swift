@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaTLS
 internal import BanderaWire
 internal import Flags
@@ -9,11 +10,18 @@ struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
     private let request: Request
     private let list: String?
     private let item: String?
+    private let window: ListWindow
 
-    init(_ request: Request, only list: String? = nil, item: String? = nil) {
+    init(
+        _ request: Request,
+        only list: String? = nil,
+        item: String? = nil,
+        window: ListWindow = ListWindow()
+    ) {
         self.request = request
         self.list = list
         self.item = item
+        self.window = window
     }
 
     func pack(_ message: some WireMessage) -> PackedAnswer {
@@ -21,20 +29,21 @@ struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
             preconditionFailure("\(Request.self) was answered with \(type(of: message))")
         }
         guard let list, let lists = answer as? any ListedAnswer else {
-            return self.pack(answer, self.request.document(of: answer))
+            return self.packWhole(answer)
         }
         let organization = (self.request as? TenancyRequest)?.organization ?? ""
-        let items = lists.items(of: list, organization)
+        var items = lists.items(of: list, organization)
         guard let item else {
+            let next = self.window.cut(&items, by: \.name)
             var json = JSONWriter()
             json.beginObject()
             json.name(list)
-            json.value(.array(items.map(\.document)))
+            json.value(.array(items.map { $0.document() }))
             if list == "companies", let tenancy = answer as? TenancyResponse {
                 json.member("has_more", tenancy.hasMoreCompanies)
             }
             json.endObject()
-            return self.packed(json.bytes, of: answer)
+            return self.packed(json.bytes, of: answer, after: next)
         }
         guard let found = items.first(where: { $0.name == item }) else {
             var missing = PackedAnswer(body: [])
@@ -45,32 +54,65 @@ struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
             )
             return missing
         }
-        var packed = self.pack(answer, found.document)
+        var json = JSONWriter()
+        json.value(found.document())
+        var packed = PackedAnswer(body: json.bytes)
         packed.tag = "\(found.revision)"
         return packed
     }
 
-    private func pack(_ answer: Request.Answer, _ document: some JSONAnswer) -> PackedAnswer {
+    private func packWhole(_ answer: Request.Answer) -> PackedAnswer {
+        var (page, next) = (answer, String?.none)
+        if var whole = answer as? any WholeList {
+            next = whole.cut(to: self.window)
+            page = whole as? Request.Answer ?? answer
+        }
         var json = JSONWriter()
-        document.write(to: &json)
-        return self.packed(json.bytes, of: answer)
+        self.request.document(of: page).write(to: &json)
+        return self.packed(json.bytes, of: answer, after: next)
     }
 
-    private func packed(_ body: [UInt8], of answer: Request.Answer) -> PackedAnswer {
+    /// - Parameter name: that of the last item, if the window has left out later ones.
+    private func packed(
+        _ body: [UInt8],
+        of answer: Request.Answer,
+        after name: String?
+    ) -> PackedAnswer {
         var packed = PackedAnswer(body: body)
+        packed.next = self.next(after: answer)
+        if let name {
+            packed.next = ("after", name)
+            packed.addMember("has_more") { $0.bool(true) }
+        }
         packed.tag = (answer as? GetFlagResponse).map { "\($0.flag.revision)" } ?? ""
         // That of a long text takes time, which others need not wait for here.
-        if packed.tag.isEmpty, body.count > 16 << 10 { packed.tag = EntityTag.text(of: body) }
-        packed.next = Self.next(after: answer)
+        if packed.tag.isEmpty, body.count > 16 << 10 {
+            packed.tag = EntityTag.text(of: packed.body)
+        }
         packed.refusal = (answer as? ReleaseWaitResponse)?.failure
+        if let id = (answer as? ChangeResponse)?.id, id != .zero,
+            let set = self.request as? any ChangeSetMessage
+        {
+            packed.location = ["organizations", set.organization, "change-sets", "\(id)"]
+        }
         return packed
     }
 
-    private static func next(after answer: Request.Answer) -> (name: String, value: String)? {
+    private func next(after answer: Request.Answer) -> (name: String, value: String)? {
         switch answer {
         case let history as HistoryResponse: history.next.map { ("before", "\($0)") }
         case let audit as AuditResponse where audit.hasMore:
-            audit.rows.last.map { ("after", "\($0.id)") }
+            audit.rows.last.map {
+                (
+                    (self.request as? AuditRequest)?.newestFirst == true ? "before" : "after",
+                    "\($0.id)"
+                )
+            }
+        case let ranked as RankOrganizationsResponse:
+            (self.request as? RankOrganizationsRequest).flatMap { request in
+                let end = UInt64(request.offset) + UInt64(ranked.organizations.count)
+                return end < ranked.matching ? ("offset", "\(end)") : nil
+            }
         case let tenancy as TenancyResponse where tenancy.hasMoreCompanies:
             tenancy.companies.last.map { ("companies_after", $0.id) }
         case let compared as CompareResponse where compared.hasMore:
@@ -85,6 +127,16 @@ struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
     }
 }
 
+extension PackedAnswer {
+    /// Adds a member to a body that is a JSON object with at least one.
+    mutating func addMember(_ name: String, _ write: (inout JSONWriter) -> Void) {
+        var json = JSONWriter()
+        json.name(name)
+        write(&json)
+        self.body.insert(contentsOf: [UInt8(ascii: ",")] + json.bytes, at: self.body.count - 1)
+    }
+}
+
 /// An answer with lists that have addresses of their own.
 private protocol ListedAnswer {
     func items(of list: String, _ organization: String) -> [ListedItem]
@@ -94,7 +146,7 @@ private protocol ListedAnswer {
 private struct ListedItem {
     let name: String
     let revision: Revision
-    let document: Value
+    let document: () -> Value
 }
 
 extension TenancyResponse: ListedAnswer {
@@ -104,9 +156,11 @@ extension TenancyResponse: ListedAnswer {
             _ all: [Item],
             _ name: (Item) -> String,
             _ revision: (Item) -> Revision,
-            _ document: (Item) -> Value = { $0.document }
+            _ document: @escaping (Item) -> Value = { $0.document }
         ) -> [ListedItem] {
-            all.map { ListedItem(name: name($0), revision: revision($0), document: document($0)) }
+            all.map { item in
+                ListedItem(name: name(item), revision: revision(item)) { document(item) }
+            }
         }
         return switch list {
         case "organizations": items(self.organizations, \.id, \.revision)
@@ -128,8 +182,16 @@ extension TenancyResponse: ListedAnswer {
 
 extension SegmentsResponse: ListedAnswer {
     fileprivate func items(of list: String, _ organization: String) -> [ListedItem] {
-        self.segments.map {
-            ListedItem(name: $0.key, revision: $0.revision, document: $0.document)
+        self.segments.map { segment in
+            ListedItem(name: segment.key, revision: segment.revision) { segment.document }
+        }
+    }
+}
+
+extension ProposalsResponse: ListedAnswer {
+    fileprivate func items(of list: String, _ organization: String) -> [ListedItem] {
+        self.proposals.map { proposal in
+            ListedItem(name: "\(proposal.id)", revision: proposal.revision) { proposal.document }
         }
     }
 }

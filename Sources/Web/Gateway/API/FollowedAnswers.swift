@@ -37,6 +37,7 @@ final class FollowedAnswers {
             )
             return
         }
+        call.explainsEnd = true
         let followed = FollowedAnswer(call)
         self.followed[ObjectIdentifier(call)] = followed
         self.ask(again: followed)

@@ -21,6 +21,10 @@ package struct ProblemDialect: WebDialect {
                 )
             )
         }
+        if !answer.location.isEmpty {
+            let path = (APIRouter.root + answer.location).map(WebAddress.encode)
+            headers.append(("location", ([request.prefix] + path).joined(separator: "/")))
+        }
         if isRead, !tag.isEmpty, request.hasTag(tag) {
             return WebResponse(status: 304, headers: headers)
         }

@@ -33,6 +33,11 @@ package enum ServerSentEvent {
         Array("event: update\ndata: ".utf8) + answer + Array("\n\n".utf8)
     }
 
+    /// The problem document with which a stream ends.
+    static func problem(_ document: [UInt8]) -> [UInt8] {
+        Array("event: problem\ndata: ".utf8) + document + Array("\n\n".utf8)
+    }
+
     /// What stays the same for as long as an answer does.
     package static func tag(of answer: [UInt8]) -> String { EntityTag.text(of: answer) }
 

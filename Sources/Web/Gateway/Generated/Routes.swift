@@ -238,7 +238,7 @@ extension APIRoute {
         .read(
             StaleFlagsRequest(
                 environment: try reader.environment("environment"),
-                days: try reader.whole("days"),
+                days: try reader.whole("days", default: 30),
                 atLeast: try reader.revision("at_least"),
                 after: try reader.text("after", default: ""),
                 limit: try reader.whole("limit", default: 0),
@@ -269,14 +269,15 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("code-scans")],
         body: .none,
-        names: ["environment", "at_least"]
+        names: ["environment", "at_least", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             CodeScansRequest(
                 environment: try reader.environment("environment"),
                 atLeast: try reader.revision("at_least")
             ),
-            MethodCall.codeScans
+            MethodCall.codeScans,
+            window: try ListWindow(reader)
         )
     }
 
@@ -309,7 +310,7 @@ extension APIRoute {
                 environment: try reader.environment("environment"),
                 atLeast: try reader.revision("at_least"),
                 after: try reader.text("after", default: ""),
-                days: try reader.whole("days"),
+                days: try reader.whole("days", default: 30),
                 limit: try reader.whole("limit", default: 0),
                 owner: try reader.text("owner", default: "")
             ),
@@ -478,16 +479,20 @@ extension APIRoute {
         .get,
         [.word("cluster"), .word("revocations")],
         body: .none,
-        names: ["at_least"]
+        names: ["at_least", "after", "limit"]
     ) { reader throws(FlagsError) in
-        .read(RevocationsRequest(atLeast: try reader.revision("at_least")), MethodCall.revocations)
+        .read(
+            RevocationsRequest(atLeast: try reader.revision("at_least")),
+            MethodCall.revocations,
+            window: try ListWindow(reader)
+        )
     }
 
     private static let listOrganizations = APIRoute(
         .get,
         [.word("organizations")],
         body: .none,
-        names: []
+        names: ["after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             TenancyRequest(
@@ -500,7 +505,8 @@ extension APIRoute {
                 search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
-            only: "organizations"
+            only: "organizations",
+            window: try ListWindow(reader)
         )
     }
 
@@ -530,7 +536,7 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("environments")],
         body: .none,
-        names: ["organization"]
+        names: ["organization", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             TenancyRequest(
@@ -543,7 +549,8 @@ extension APIRoute {
                 search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
-            only: "environments"
+            only: "environments",
+            window: try ListWindow(reader)
         )
     }
 
@@ -551,7 +558,7 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("plans")],
         body: .none,
-        names: ["organization"]
+        names: ["organization", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             TenancyRequest(
@@ -564,7 +571,8 @@ extension APIRoute {
                 search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
-            only: "plans"
+            only: "plans",
+            window: try ListWindow(reader)
         )
     }
 
@@ -660,7 +668,7 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("companies")],
         body: .none,
-        names: ["organization", "companies_after"]
+        names: ["organization", "companies_after", "limit", "search"]
     ) { reader throws(FlagsError) in
         .read(
             TenancyRequest(
@@ -681,7 +689,7 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("members")],
         body: .none,
-        names: ["organization"]
+        names: ["organization", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             TenancyRequest(
@@ -694,7 +702,8 @@ extension APIRoute {
                 search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
-            only: "members"
+            only: "members",
+            window: try ListWindow(reader)
         )
     }
 
@@ -702,7 +711,7 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("tokens")],
         body: .none,
-        names: ["organization"]
+        names: ["organization", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             TenancyRequest(
@@ -715,7 +724,8 @@ extension APIRoute {
                 search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
-            only: "tokens"
+            only: "tokens",
+            window: try ListWindow(reader)
         )
     }
 
@@ -723,7 +733,7 @@ extension APIRoute {
         .get,
         [.word("tokens")],
         body: .none,
-        names: []
+        names: ["after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             TenancyRequest(
@@ -736,7 +746,8 @@ extension APIRoute {
                 search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
-            only: "tokens"
+            only: "tokens",
+            window: try ListWindow(reader)
         )
     }
 
@@ -1008,14 +1019,15 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("channels")],
         body: .none,
-        names: ["organization", "at_least"]
+        names: ["organization", "at_least", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             ChannelsRequest(
                 organization: try reader.text("organization"),
                 atLeast: try reader.revision("at_least")
             ),
-            MethodCall.channels
+            MethodCall.channels,
+            window: try ListWindow(reader)
         )
     }
 
@@ -1128,14 +1140,15 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("accounts")],
         body: .none,
-        names: ["organization", "at_least"]
+        names: ["organization", "at_least", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             AccountsRequest(
                 organization: try reader.text("organization"),
                 atLeast: try reader.revision("at_least")
             ),
-            MethodCall.accounts
+            MethodCall.accounts,
+            window: try ListWindow(reader)
         )
     }
 
@@ -1143,14 +1156,15 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("release-plans")],
         body: .none,
-        names: ["organization", "at_least"]
+        names: ["organization", "at_least", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             ReleasePlansRequest(
                 organization: try reader.text("organization"),
                 atLeast: try reader.revision("at_least")
             ),
-            MethodCall.releasePlans
+            MethodCall.releasePlans,
+            window: try ListWindow(reader)
         )
     }
 

@@ -32,6 +32,7 @@ package struct PublishedDoor: WebDoor {
             try self.host.checkCurrent()
             try self.locate(call, text, purpose)
             call.packer = found.packer
+            call.compressAnswer()
             return (found.asked, [])
         }
     }

@@ -53,7 +53,7 @@ enum CrossOrigin {
     private static let allowed = "access-control-allow-origin"
     private static let exposed: WebResponse.Field = (
         "access-control-expose-headers",
-        "etag, idempotent-replayed, link, retry-after, x-request-id, " + NodeHeaders.names
+        "etag, idempotent-replayed, link, location, retry-after, x-request-id, " + NodeHeaders.names
     )
 
     private static func allow(_ origin: String) -> [WebResponse.Field] {

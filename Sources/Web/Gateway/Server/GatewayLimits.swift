@@ -42,6 +42,10 @@ package enum GatewayLimits {
     static let outboundBytesMax = 256 << 10
     /// A shorter frame is sent without compression, which would only delay it.
     static let compressedBytesMin = 2 << 10
+    /// A shorter answer is sent without compression.
+    static let compressedAnswerBytesMin = 8 << 10
+    /// An event loop compresses no longer answer, because other requests would wait.
+    static let compressedOnLoopBytesMax = 256 << 10
     /// How long an SDK's stream is quiet before a heartbeat: at least, and by how much longer at most.
     static let quietMin = TimeAmount.seconds(2)
     static let quietJitter = TimeAmount.milliseconds(750)

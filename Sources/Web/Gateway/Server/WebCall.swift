@@ -78,6 +78,10 @@ package final class WebCall: HoldableCall {
     package private(set) var isHeld = false
     /// Receives the HTTP status before the response is sent, except for streams.
     package var willRespond: ((WebCall, Int) -> Void)?
+    /// Completes an answer on the event loop, before the dialect reads it.
+    var willAnswer: ((inout PackedAnswer) -> Void)?
+    /// Whether a stream says in a last event that its token or its object is gone.
+    var explainsEnd = false
     /// Whether somebody still waits.
     package var isOpen: Bool { self.exchange != nil }
     /// The IP address of the client, also behind trusted proxies; empty if the connection is closed.
@@ -88,18 +92,28 @@ package final class WebCall: HoldableCall {
     package func answer(_ packed: PackedAnswer) {
         if let refusal = packed.refusal { return self.refuse(refusal) }
         if packed.isReplayed { self.headers.append(("idempotent-replayed", "true")) }
-        self.respond(self.dialect.response(to: packed, of: self.request))
+        var packed = packed
+        self.willAnswer?(&packed)
+        var response = self.dialect.response(to: packed, of: self.request)
+        if packed.isCompressed { response.markCompressed() }
+        self.respond(response)
     }
 
     package func answer(evaluation body: [UInt8]) { self.answerDecoding(evaluation: body) }
 
     package func refuse(_ status: Status) {
-        guard !self.isWatching else { return self.endStream() }
         var response = self.dialect.response(
             to: status,
             of: self.request,
             requestID: self.requestID
         )
+        guard !self.isWatching else {
+            // After other failures, clients connect again.
+            if self.explainsEnd, [401, 403, 404].contains(response.status) {
+                self.send(ByteBuffer(bytes: ServerSentEvent.problem(response.body)))
+            }
+            return self.endStream()
+        }
         if !CrossOrigin.isAllowed(by: self.headers) { response.headers += CrossOrigin.failure }
         self.respond(response)
     }

@@ -56,7 +56,7 @@ extension Tool {
             switches: [],
             place: "key",
             listing:
-                #"{"name":"list_stale_flags","description":"List stale flags with the value to keep in the code, or what blocks their removal.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Only flags after this key"},"days":{"type":"integer","description":"The number of days that all users must have had the same variation"},"limit":{"type":"integer","description":"The maximum number of flags in the response"},"owner":{"type":"string","description":"Only flags of this owner"}},"required":["environment","days"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_stale_flags","description":"List stale flags with the value to keep in the code, or what blocks their removal.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Only flags after this key"},"days":{"type":"integer","description":"The number of days that all users must have had the same variation"},"limit":{"type":"integer","description":"The maximum number of flags in the response"},"owner":{"type":"string","description":"Only flags of this owner"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",
@@ -64,7 +64,7 @@ extension Tool {
             switches: [],
             place: "",
             listing:
-                #"{"name":"list_environments","description":"List the environments of an organization.","inputSchema":{"type":"object","properties":{"organization":{"type":"string"}},"required":["organization"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_environments","description":"List the environments of an organization.","inputSchema":{"type":"object","properties":{"organization":{"type":"string"},"after":{"type":"string","description":"Items after the one with this name"},"limit":{"type":"integer","description":"The maximum number of items"}},"required":["organization"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",

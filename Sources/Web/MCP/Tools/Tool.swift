@@ -68,7 +68,11 @@ struct Tool: Sendable {
         let hasBody = self.verb != "GET" && file == nil
         let given = rest.objectFields.filter { $0.value != .null }
         if !hasBody, !given.isEmpty {
-            target += "?" + WebAddress.encode(query: given.map { ($0.name, $0.value.description) })
+            // A list is a parameter that is repeated.
+            let query = given.flatMap { field in
+                (field.value.arrayItems ?? [field.value]).map { (field.name, $0.description) }
+            }
+            target += "?" + WebAddress.encode(query: query)
         }
         guard let address = WebAddress(target) else {
             throw FlagsError(.invalidText, "an argument is too long or has invalid characters")

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Flags
+internal import Service
 
 /// The command `bandera flag list`.
 struct FlagListCommand: AsyncParsableCommand {
@@ -23,11 +24,11 @@ struct FlagListCommand: AsyncParsableCommand {
         try await ClusterSession.run(self.connection, doing: Texts.cannot("list", "flags")) {
             session in
             let environment = try session.settings.requiredEnvironment()
-            var found = try await session.client.listFlags(
-                in: environment,
-                includeArchived: self.archived || filter.wantsArchived,
-                isLinearizable: self.freshness.linearizable
-            )
+            var rest = filter.query.request(in: environment)
+            rest.includeArchived = self.archived || filter.wantsArchived
+            var first = rest
+            first.isLinearizable = self.freshness.linearizable
+            var found = try await session.client.portions(first, rest: rest)
             found.flags = found.flags.filter(filter.admits)
             session.answer(FlagRendering.document(found))
         }
