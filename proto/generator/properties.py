@@ -238,7 +238,8 @@ class Contract:
             if item.type_name == VALUE_FIELD:
                 build, read = "fields", "readFields"
         else:
-            type, build, read = "String", "strings", "readIdentifiers"
+            type, build = "String", "strings"
+            read = "readTexts" if item.options.get("text") else "readIdentifiers"
         if not most:
             sys.exit(f"{item.name}: say how many there may be: (max), or (list_max) of the message")
         fill = [

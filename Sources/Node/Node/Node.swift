@@ -96,7 +96,7 @@ package final class Node: Sendable {
             node: notifications.node
         )
         self.steering = Task { await worker.run() }
-        self.groupWatch = Task { await notifications.node.group?.run(on: clients[0]) }
+        self.groupWatch = Task { await notifications.node.group?.run(on: clients[0], consensus) }
         self.clientServer = clientServer
         self.peerServer = peerServer
         self.webServer = webServer

@@ -35,6 +35,16 @@ func readIdentifiers(
     )
 }
 
+/// Reads a list of what people read, such as warnings.
+func readTexts(
+    _ count: Int,
+    _ array: UnsafeMutablePointer<ProtobufCBinaryData>?,
+    max: Int,
+    _ field: String
+) throws(WireError) -> [String] {
+    try readStrings(count, array, max: max, byteCountMax: ClientProtocolLimits.textBytesMax, field)
+}
+
 /// Reads a number that is neither infinite nor none.
 func finite(_ number: Double, _ field: String) throws(WireError) -> Double {
     guard number.isFinite else {

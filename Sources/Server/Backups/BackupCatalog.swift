@@ -25,8 +25,11 @@ package struct BackupCatalog {
     package var newest: Timestamp? { self.entries.last?.time }
 
     /// The names of all but the newest `count` backups.
-    package func expired(keeping count: Int) -> [String] {
-        self.entries.dropLast(count).map(\.name)
+    ///
+    /// Those after `revision` stay: they are all that is left of a lost cluster with the same name.
+    package func expired(keeping count: Int, upTo revision: UInt64) -> [String] {
+        let own = self.entries.filter { BackupName($0.name)?.revision ?? 0 <= revision }
+        return own.dropLast(count).map(\.name)
     }
 
     /// Such as `acme-flags-20261225T101500Z-r4711.backup`.

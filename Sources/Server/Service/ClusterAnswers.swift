@@ -40,7 +40,8 @@ extension StatusResponse {
             time: context.now.milliseconds,
             links: report.links,
             drill: drill ?? "",
-            absentNodes: isOperator ? context.absentNodes() : []
+            absentNodes: isOperator ? context.absentNodes() : [],
+            clusterID: isOperator ? context.store.cluster.id : 0
         )
     }
 }

@@ -118,7 +118,7 @@ def test_listing_and_downloading_survive_faults_and_expiring_credentials(aws, tm
 
 def test_errors_name_the_cause(aws, tmp_path):
     cluster = Cluster(tmp_path, 1)
-    for key in "two/a-20200101T000000Z-r1", "two/b-20200101T000000Z-r1", "late/a-20990101T000000Z-r1":
+    for key in "two/a-20200101T000000Z-r1", "two/b-20200101T000000Z-r1", "late/a-20990101T000000Z-r1", "anew/a-20200101T000000Z-r9", "anew/a-20200102T000000Z-r4":
         aws.client.put_object(Bucket="backups", Key=f"{key}.backup", Body=b"")
     aws.client.put_object(Bucket="backups", Key="año+1", Body=backup_file(2 << 20)[:-1])
     base, listing = cluster.variables, "cluster list-backups s3://backups"
@@ -143,6 +143,7 @@ def test_errors_name_the_cause(aws, tmp_path):
         "s3://backups/none --newest": "has no scheduled backup",
         "s3://backups/two --newest": "has backups of a, b",
         "s3://backups/two --name a-20200101T000000Z-r1.backup": "not a Bandera backup",
+        "s3://backups/anew --newest": "lacks the data of a-20200101T000000Z-r9",
         "s3://backups/late --newest": "correct this machine's clock",
     }.items():
         refused(cluster, f"cluster verify-backup {arguments}", text)

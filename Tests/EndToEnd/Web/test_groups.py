@@ -187,7 +187,7 @@ def test_a_group_is_formed_once_and_outlives_its_volumes(group):
 
 def test_two_recovered_nodes_report_each_other(group):
     def finding():
-        checks = json.loads(group.run(f"cluster health -o json --endpoint {host(0)}:{CLIENT}").stdout)["checks"]
+        checks = json.loads(group.run(f"cluster health -o json --endpoint {host(0)}:{CLIENT}").stdout).get("checks", [])
         return next(((check["status"], check["message"]) for check in checks if check["name"] == "group"), ("ok", ""))
 
     for ordinal in range(3):
@@ -205,14 +205,25 @@ def test_two_recovered_nodes_report_each_other(group):
     wait_until(lambda: finding()[0] == "critical", 90)
     assert "member-1" in finding()[1] and "second cluster" in group.log(0)
 
-    group.lose(1)
     shutil.rmtree(group.folder / "data-2")
-    group.start(1)
     group.start(2)
+    wait_until(lambda: "belong to two clusters" in group.log(2), 90)
+
+    group.lose(1)
+    group.start(1)
     group.await_voters(1, 102, 103)
     wait_until(lambda: finding()[0] == "ok", 90)
     root = requests.get(f"http://{host(0)}:{WEB}/", headers={"Accept": "text/html"}, allow_redirects=False, timeout=60)
     assert root.headers["Location"] == "/panel"
+
+    # The second cluster has an id that the first one knows, and at first no address of the others.
+    group.lose(0)
+    group.start(0, BANDERA__GROUP__COUNT="1")
+    group.json(f"cluster init --endpoint {host(0)}:{CLIENT}")
+    wait_until(lambda: finding()[0] == "critical", 90)
+    group.kill(0)
+    group.start(0)
+    wait_until(lambda: finding()[1].count("second cluster") == 2, 90)
 
 
 def test_a_mistake_starts_no_single_node(tmp_path):

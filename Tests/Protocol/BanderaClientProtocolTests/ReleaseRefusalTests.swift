@@ -271,6 +271,12 @@ import WireTestKit
         return WriteResponse(revision: Revision(1), previews: [preview])
     }
 
+    @Test func aLongWarningDoesNotHideAnAnswer() throws {
+        var answer = WriteResponse(revision: Revision(1))
+        answer.warnings = [String(repeating: "w", count: 2_000)]
+        #expect(try WriteResponse.decode(answer.encode()) == answer)
+    }
+
     @Test func documentsMayNestDeeperThanTheValuesInThem() throws {
         let deepest = self.response(levels: ClientProtocolLimits.documentDepthMax)
         #expect(try WriteResponse.decode(deepest.encode()) == deepest)

@@ -106,7 +106,11 @@ final class BackupSchedule: Sendable {
                 "milliseconds": "\(elapsed)",
             ]
         )
-        for name in catalog.expired(keeping: self.settings.keep - 1) { try store.remove(name) }
+        let expired = catalog.expired(
+            keeping: self.settings.keep - 1,
+            upTo: header.revision.rawValue
+        )
+        for name in expired { try store.remove(name) }
         return interval - elapsed
     }
 

@@ -57,8 +57,8 @@ final class ConsensusLoop {
     var isTurnScheduled = false
     var timer: Scheduled<Void>?
     var timerDue = Tick.never
-    /// Nodes that hold another cluster's log, and said so.
-    private var foreign: Set<NodeID> = []
+    /// Nodes that hold another cluster's log, and when they last said so.
+    private var foreign: [NodeID: NIODeadline] = [:]
     /// Who led when that was last logged.
     var reportedLeader: NodeID?
     var isTimingReported = false
@@ -181,9 +181,14 @@ extension ConsensusLoop {
 // MARK: - Another cluster
 
 extension ConsensusLoop {
+    /// The nodes of another cluster that still call this one.
+    var foreignPeers: [NodeID] {
+        self.foreign.filter { self.eventLoop.now < $0.value + .seconds(15) }.keys.sorted()
+    }
+
     /// Tells the operator once that a node was founded apart from this one.
     func reportForeign(_ peer: NodeID) {
-        guard self.foreign.insert(peer).inserted else { return }
+        guard self.foreign.updateValue(self.eventLoop.now, forKey: peer) == nil else { return }
         let advice =
             self.surroundings?.configuration.group == nil
             ? "a node joins with an empty data folder, \"join\": true, and without --initialize"

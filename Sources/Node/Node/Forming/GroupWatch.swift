@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 internal import Logging
 internal import NIOCore
@@ -29,14 +30,17 @@ final class GroupWatch: Sendable {
     }
 
     /// Compares until the task is cancelled.
-    func run(on client: NIOLoopBound<ClientLoop>) async {
+    func run(on client: NIOLoopBound<ClientLoop>, _ consensus: NIOLoopBound<ConsensusLoop>) async {
         while (try? await Task.sleep(for: Self.pause)) != nil {
-            let (answers, answer) = AsyncStream.makeStream(of: ClusterObservation?.self)
-            client.eventLoop.execute { client.value.observeCluster { answer.yield($0) } }
-            guard let cluster = await answers.first(where: { _ in true }) ?? nil,
-                let leader = cluster.leader
+            let (views, view) = AsyncStream.makeStream(of: (ClusterObservation?, UInt64).self)
+            client.eventLoop.execute {
+                client.value.observeCluster { view.yield(($0, client.value.store.cluster.id)) }
+            }
+            guard case (let cluster?, let id)? = await views.first(where: { _ in true }),
+                let callers = try? await consensus.eventLoop.submit({ consensus.value.foreignPeers }
+                ).get()
             else { continue }
-            let absent = await self.compare(with: cluster.members, ledBy: leader)
+            let absent = await self.compare(with: cluster, id: id) + self.strangers(among: callers)
             for node in absent where node.isInOtherCluster && !self.absent.contains(node) {
                 self.logger.error("\(node.finding.text(in: .english))")
             }
@@ -45,22 +49,21 @@ final class GroupWatch: Sendable {
     }
 
     /// Asks only the nodes that are not healthy members, so a complete cluster makes no calls.
-    private func compare(with members: [NodeStatus], ledBy leader: UInt64) async -> [AbsentNode] {
+    private func compare(with cluster: ClusterObservation, id: UInt64) async -> [AbsentNode] {
         let configuration = self.configuration
         let answers = await configuration.askOthers { node -> AbsentNode? in
-            let member = members.first { configuration.isSamePlace($0.id, node.id.rawValue) }
+            let member = cluster.members.first {
+                configuration.isSamePlace($0.id, node.id.rawValue)
+            }
             guard member?.health != .healthy else { return nil }
             var isInOtherCluster = false
             if case .running(let view) = await MemberCaller(configuration).look(
                 at: node.clientAddress
             ) {
-                // A member that is behind can lack this node or its leader, and has no leader then.
-                let ids = view.nodes.map(\.id)
-                isInOtherCluster =
-                    view.leader.map(ids.contains) == true && !ids.contains(leader)
-                    && !ids.contains(configuration.node.rawValue)
+                isInOtherCluster = ![0, id].contains(view.clusterID)
             }
-            guard member == nil || isInOtherCluster else { return nil }
+            // Without a leader, this node's list of members can be old.
+            guard isInOtherCluster || member == nil && cluster.leader != nil else { return nil }
             return AbsentNode(
                 name: node.name,
                 clientAddress: node.clientAddress,
@@ -68,5 +71,14 @@ final class GroupWatch: Sendable {
             )
         }
         return answers.compactMap(\.answer)
+    }
+
+    /// The callers of another cluster that the configuration does not know, as after a lower count.
+    private func strangers(among callers: [NodeID]) -> [AbsentNode] {
+        callers.filter { caller in
+            !self.configuration.others.contains {
+                self.configuration.isSamePlace($0.id.rawValue, caller.rawValue)
+            }
+        }.map { AbsentNode(name: "node \($0.rawValue)", clientAddress: "", isInOtherCluster: true) }
     }
 }

@@ -48,6 +48,12 @@ struct Newcomer {
             case .silent(let cause): silent.append("\(member.name) (\(cause))")
             }
         }
+        guard Set(running.map(\.clusterID)).subtracting([0]).count <= 1 else {
+            return self.reason(
+                .leader,
+                "the other members belong to two clusters: see 'bandera cluster health' on them"
+            )
+        }
         guard running.isEmpty else { return try await self.enter(running) }
         guard silent.isEmpty else {
             return self.reason(

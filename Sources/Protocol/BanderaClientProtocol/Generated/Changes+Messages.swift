@@ -491,7 +491,7 @@ extension ExportResponse: WireStruct {
         let raw = message.pointee
         self.init(
             content: raw.content.array(),
-            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 125000, "warnings")
+            warnings: try readTexts(raw.n_warnings, raw.warnings, max: 125000, "warnings")
         )
     }
 }
@@ -1373,7 +1373,7 @@ extension ChangeResponse: WireStruct {
                 max: ListMax.objectChange,
                 "changes"
             ),
-            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 4096, "warnings"),
+            warnings: try readTexts(raw.n_warnings, raw.warnings, max: 4096, "warnings"),
             effects: try readMessages(raw.n_effects, raw.effects, max: 125000, "effects"),
             rights: try readMessages(
                 raw.n_rights,

@@ -203,12 +203,7 @@ extension ChannelSummary: WireStruct {
             name: try raw.name.identifier("name"),
             kind: try raw.kind.identifier("kind"),
             origin: try raw.origin.text("origin"),
-            recipients: try readIdentifiers(
-                raw.n_recipients,
-                raw.recipients,
-                max: 1024,
-                "recipients"
-            ),
+            recipients: try readTexts(raw.n_recipients, raw.recipients, max: 1024, "recipients"),
             events: try readIdentifiers(raw.n_events, raw.events, max: 64, "events"),
             environments: try readIdentifiers(
                 raw.n_environments,
@@ -345,12 +340,7 @@ extension PutChannelRequest: WireStruct {
             kind: try raw.kind.identifier("kind"),
             url: try raw.url.text("url"),
             secret: try raw.secret.text("secret"),
-            recipients: try readIdentifiers(
-                raw.n_recipients,
-                raw.recipients,
-                max: 1024,
-                "recipients"
-            ),
+            recipients: try readTexts(raw.n_recipients, raw.recipients, max: 1024, "recipients"),
             events: try readIdentifiers(raw.n_events, raw.events, max: 64, "events"),
             environments: try readIdentifiers(
                 raw.n_environments,

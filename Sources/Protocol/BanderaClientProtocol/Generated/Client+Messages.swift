@@ -1167,7 +1167,7 @@ extension WriteResponse: WireStruct {
                 max: ListMax.writePreview,
                 "previews"
             ),
-            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 4096, "warnings"),
+            warnings: try readTexts(raw.n_warnings, raw.warnings, max: 4096, "warnings"),
             effects: try readMessages(
                 raw.n_effects,
                 raw.effects,
@@ -2922,6 +2922,11 @@ package struct StatusResponse: Hashable, Sendable {
     /// The nodes of the answering node's configured group that are not members; only for
     /// operators.
     package var absentNodes: [AbsentNode]
+    /// Differs between clusters of the same name, and after a recovery or a restore; only for
+    /// operators.
+    ///
+    /// 0 = unknown.
+    package var clusterID: UInt64
 
     package init(
         nodes: [NodeStatus],
@@ -2935,7 +2940,8 @@ package struct StatusResponse: Hashable, Sendable {
         time: Int64 = 0,
         links: [NodeLink] = [],
         drill: String = "",
-        absentNodes: [AbsentNode] = []
+        absentNodes: [AbsentNode] = [],
+        clusterID: UInt64 = 0
     ) {
         self.nodes = nodes
         self.leader = leader
@@ -2949,6 +2955,7 @@ package struct StatusResponse: Hashable, Sendable {
         self.links = links
         self.drill = drill
         self.absentNodes = absentNodes
+        self.clusterID = clusterID
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2958,7 +2965,7 @@ package struct StatusResponse: Hashable, Sendable {
             && lhs.logEntries == rhs.logEntries && lhs.format == rhs.format
             && lhs.replicatedTime == rhs.replicatedTime && lhs.time == rhs.time
             && lhs.links == rhs.links && lhs.drill.isSame(as: rhs.drill)
-            && lhs.absentNodes == rhs.absentNodes
+            && lhs.absentNodes == rhs.absentNodes && lhs.clusterID == rhs.clusterID
     }
 }
 
@@ -2983,6 +2990,7 @@ extension StatusResponse: WireStruct {
         message.drill = arena.bytes(self.drill)
         message.n_absent_nodes = self.absentNodes.count
         message.absent_nodes = arena.messages(self.absentNodes)
+        message.cluster_id = self.clusterID
     }
 
     init(_ message: UnsafePointer<Bandera__V1__StatusResponse>) throws(WireError) {
@@ -3004,7 +3012,8 @@ extension StatusResponse: WireStruct {
                 raw.absent_nodes,
                 max: ListMax.absentNode,
                 "absent nodes"
-            )
+            ),
+            clusterID: raw.cluster_id
         )
     }
 }

@@ -132,7 +132,7 @@ extension InviteResponse: WireStruct {
             origin: try raw.origin.text("origin"),
             path: try raw.path.text("path"),
             expiresAt: Timestamp(milliseconds: raw.expires_at_ms),
-            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 64, "warnings")
+            warnings: try readTexts(raw.n_warnings, raw.warnings, max: 64, "warnings")
         )
     }
 }

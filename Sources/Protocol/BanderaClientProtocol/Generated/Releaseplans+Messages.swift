@@ -378,7 +378,7 @@ extension PreviewReleaseResponse: WireStruct {
                 max: ListMax.guardrail,
                 "guardrails"
             ),
-            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 4096, "warnings")
+            warnings: try readTexts(raw.n_warnings, raw.warnings, max: 4096, "warnings")
         )
     }
 }

@@ -112,10 +112,11 @@ extension StatusResponse {
 extension AbsentNode {
     /// The problem and the advice.
     package var finding: ClusterFinding {
-        ClusterFinding(
+        let place = self.clientAddress.isEmpty ? self.name : "\(self.name) (\(self.clientAddress))"
+        return ClusterFinding(
             check: .group,
             problem: self.isInOtherCluster
-                ? .secondCluster(self.name, self.clientAddress) : .nodeIsNoMember(self.name),
+                ? .secondCluster(place) : .nodeIsNoMember(self.name),
             advice: self.isInOtherCluster ? .keepOneCluster : .startOrLowerCount,
             isCritical: self.isInOtherCluster
         )

@@ -78,22 +78,22 @@ extension Phrase {
     )
 
     static let secondCluster = Phrase(
-        en: "{0} ({1}) belongs to a second cluster, so clients of this group see different flags.",
+        en: "{0} has the data of a second cluster, so clients of this group see different flags.",
         es:
-            "{0} ({1}) pertenece a un segundo clúster, así que los clientes de este grupo ven flags distintos."
+            "{0} tiene los datos de un segundo clúster, así que los clientes de este grupo ven flags distintos."
     )
     static let keepOneCluster = Phrase(
         en:
-            "Back up both clusters, and choose one. Stop the nodes of the other, empty their volumes, and start them with the group's settings.",
+            "Each can have changes that the other lacks: compare them with 'bandera export --endpoint ADDRESS', and choose one. Stop the nodes of the other, move the files of their volumes away, and start them with the group's settings.",
         es:
-            "Respalda ambos clústeres y elige uno. Detén los nodos del otro, vacía sus volúmenes e inícialos con la configuración del grupo."
+            "Cada uno puede tener cambios que el otro no tiene: compáralos con 'bandera export --endpoint ADDRESS' y elige uno. Detén los nodos del otro, mueve los archivos de sus volúmenes a otro lugar e inícialos con la configuración del grupo."
     )
     static let nodeIsNoMember = Phrase(
         en: "{0} is part of the group, but not a member of the cluster.",
         es: "{0} forma parte del grupo, pero no es miembro del clúster."
     )
     static let startOrLowerCount = Phrase(
-        en: "Start it with an empty volume, or lower 'group.count'.",
-        es: "Inícialo con un volumen vacío, o reduce 'group.count'."
+        en: "Start it and read its log, or lower 'group.count'.",
+        es: "Inícialo y lee su log, o reduce 'group.count'."
     )
 }

@@ -97,7 +97,7 @@ private struct AnswerRoom {
 
     mutating func take(warnings: [String]) -> [String] {
         // The decoder refuses a message with a longer text in a list.
-        let readable = warnings.filter { $0.utf8.count <= ClientProtocolLimits.identifierBytesMax }
+        let readable = warnings.filter { $0.utf8.count <= ClientProtocolLimits.textBytesMax }
         if readable.count < warnings.count { self.isCut = true }
         return self.take(readable) { $0.utf8.count }
     }

@@ -35,10 +35,10 @@ struct BackupChoice: ParsableArguments {
         }
     }
 
-    /// The passphrase of the option, or that of the configuration for its own destination.
-    func readPassphrase(_ node: NodeConfiguration?) throws -> String? {
+    /// The passphrase of the option, or that of the configuration for its destination and for encrypted files.
+    func readPassphrase(_ node: NodeConfiguration?, for header: BackupHeader) throws -> String? {
         if let given = try self.passphrase.read() { return given }
-        return self.file == nil ? try node?.backup?.passphrase() : nil
+        return self.file == nil || header.isEncrypted ? try node?.backup?.passphrase() : nil
     }
 
     /// Reads the header of the backup, and returns its path or URL too.
@@ -88,6 +88,13 @@ struct BackupChoice: ParsableArguments {
             throw BackupError(
                 "\(newest.text) is dated after \(SystemClock.now.rfc3339); correct this "
                     + "machine's clock, or choose a backup with --name"
+            )
+        }
+        // Revisions also grow through restores, so only a new cluster of the same name starts lower.
+        if let fuller = backups.last(where: { $0.revision > newest.revision }) {
+            throw BackupError(
+                "\(newest.text) is from a new cluster that lacks the data of \(fuller.text); "
+                    + "choose one with --name, or move the other cluster's backups away"
             )
         }
         return newest.text

@@ -19,8 +19,8 @@ enum RecoveryRendering {
             """
     }
 
-    static func document(_ report: SurvivorReport) -> Document {
-        Document(text: self.text(report)) { json in
+    static func document(_ report: SurvivorReport, isInGroup: Bool) -> Document {
+        Document(text: self.text(report, isInGroup: isInGroup)) { json in
             json.beginObject()
             json.member("node", report.node)
             json.member("last_term", report.lastTerm)
@@ -34,8 +34,11 @@ enum RecoveryRendering {
         }
     }
 
-    private static func text(_ report: SurvivorReport) -> String {
-        let next = "Start the node, then add nodes with new IDs: see 'bandera help cluster add'."
+    private static func text(_ report: SurvivorReport, isInGroup: Bool) -> String {
+        let next =
+            isInGroup
+            ? "Start the node; the others join it when their volumes are empty."
+            : "Start the node, then add nodes with new IDs: see 'bandera help cluster add'."
         guard report.needsRecovery else {
             return "Node \(report.node) is already the only voter.\n\(next)"
         }

@@ -118,7 +118,7 @@ struct ClusterCreateCommand: AsyncParsableCommand {
 
               \(status) bandera cluster status
 
-            Sign in to the panel within 10 minutes; 'bandera panel' prints another link.\(trust)
+            Sign in to the panel within 10 minutes; '\(status) bandera panel' prints another link.\(trust)
 
               \(link)
 

@@ -71,7 +71,8 @@ struct ClusterRecoverCommand: ParsableCommand {
             guard self.dryRun || !report.needsRecovery || report.recovery != nil else {
                 throw Confirmation.missing(name)
             }
-            StandardStreams.output(RecoveryRendering.document(report).rendered(format))
+            let document = RecoveryRendering.document(report, isInGroup: configuration.group != nil)
+            StandardStreams.output(document.rendered(format))
         } catch let error as NodeError {
             throw CommandFailure(.failed, "\(Texts.cannot("recover", "the cluster")): \(error)")
         }

@@ -90,8 +90,8 @@ struct ClusterRestoreCommand: AsyncParsableCommand {
     }
 
     private func restore(_ node: NodeConfiguration, _ seed: ClusterSeed) throws -> Document {
-        let passphrase = try self.backup.readPassphrase(node)
         let (reader, address) = try self.backup.open(node)
+        let passphrase = try self.backup.readPassphrase(node, for: reader.header)
         let header = reader.header
         guard header.cluster == node.cluster else {
             throw BackupError(

@@ -34,8 +34,9 @@ struct ClusterVerifyBackupCommand: ParsableCommand {
         let format = try self.output.format()
         try CommandFailure.reporting(Texts.cannot("verify", self.backup.subject)) {
             let node = try NodeConfiguration.given(self.config)
-            let passphrase = self.headerOnly ? nil : try self.backup.readPassphrase(node)
             let (reader, address) = try self.backup.open(node)
+            let passphrase =
+                self.headerOnly ? nil : try self.backup.readPassphrase(node, for: reader.header)
             if self.headerOnly {
                 StandardStreams.warn(
                     "only the header was read: the data may be damaged or incomplete"

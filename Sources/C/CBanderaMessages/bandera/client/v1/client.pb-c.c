@@ -12798,7 +12798,7 @@ const ProtobufCMessageDescriptor bandera__v1__node_backups__descriptor =
   (ProtobufCMessageInit) bandera__v1__node_backups__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descriptors[12] =
+static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descriptors[13] =
 {
   {
     "nodes",
@@ -12944,11 +12944,24 @@ static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "cluster_id",
+    133,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__StatusResponse, cluster_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__status_response__field_indices_by_name[] = {
   11,   /* field[11] = absent_nodes */
   3,   /* field[3] = answered_by */
   2,   /* field[2] = cluster */
+  12,   /* field[12] = cluster_id */
   10,   /* field[10] = drill */
   6,   /* field[6] = format */
   1,   /* field[1] = leader */
@@ -12963,7 +12976,7 @@ static const ProtobufCIntRange bandera__v1__status_response__number_ranges[2 + 1
 {
   { 1, 0 },
   { 130, 9 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor =
 {
@@ -12973,7 +12986,7 @@ const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor =
   "Bandera__V1__StatusResponse",
   "bandera.v1",
   sizeof(Bandera__V1__StatusResponse),
-  12,
+  13,
   bandera__v1__status_response__field_descriptors,
   bandera__v1__status_response__field_indices_by_name,
   2,  bandera__v1__status_response__number_ranges,

@@ -2444,10 +2444,14 @@ struct  Bandera__V1__StatusResponse
    */
   size_t n_absent_nodes;
   Bandera__V1__AbsentNode **absent_nodes;
+  /*
+   * Differs between clusters of the same name, and after a recovery or a restore; only for operators. 0 = unknown.
+   */
+  uint64_t cluster_id;
 };
 #define BANDERA__V1__STATUS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__status_response__descriptor) \
-    , 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0,NULL, {0,NULL}, 0,NULL }
+    , 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0,NULL, {0,NULL}, 0,NULL, 0 }
 
 
 /*
