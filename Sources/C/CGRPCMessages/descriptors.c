@@ -4510,7 +4510,7 @@ static const cgrpc_file files[] = {
         "\014newest_at_ms\030\002 \001(\003H\000R\012"
         "newestAtMs\022\032\012"
         "\007failing\030\003 \001(\010B\000R\007failingB\010\012"
-        "\006newest\042\306\003\012"
+        "\006newest\042\350\003\012"
         "\016StatusResponse\022,\012"
         "\005nodes\030\001 \003(\0132\026.bandera.v1.NodeStatusR\005nodes\022\030\012"
         "\006leader\030\002 \001(\004B\000R\006leader\022\030\012"
@@ -4527,7 +4527,9 @@ static const cgrpc_file files[] = {
         "\007time_ms\030\011 \001(\003B\000R\006timeMs\022-\012"
         "\005links\030\202\001 \003(\0132\024.bandera.v1.NodeLinkB\000R\005links\022\027\012"
         "\005drill\030\203\001 \001(\011B\000R\005drill\022<\012"
-        "\014absent_nodes\030\204\001 \003(\0132\026.bandera.v1.AbsentNodeB\000R\013absentNodes:\000\042u\012"
+        "\014absent_nodes\030\204\001 \003(\0132\026.bandera.v1.AbsentNodeB\000R\013absentNodes\022 \012"
+        "\012"
+        "cluster_id\030\205\001 \001(\004B\000R\011clusterId:\000\042u\012"
         "\012"
         "AbsentNode\022\022\012"
         "\004name\030\001 \001(\011R\004name\022%\012"
@@ -5130,7 +5132,7 @@ static const cgrpc_file files[] = {
         "\010Overview\022\033.bandera.v1.OverviewRequest\032\034.bandera.v1.OverviewResponse\042\000B[\012"
         "\012"
         "bandera.v1B\013ClientProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\354\274\003\012"
+        "Bandera.V1J\353\275\003\012"
         "\377\004\012"
         "\001\014\022\003\000\000\000\032\364\004 The main services of Bandera: flags, evaluation, releases, usage, tenants and the cluster.\012"
         "\012"
@@ -6363,6 +6365,9 @@ static const cgrpc_file files[] = {
         "k\012"
         "\004\004I\002\013\022\003\000\000\000\032^ The nodes of the answering node's configured group that are not members; only for operators.\012"
         "\012"
+        "}\012"
+        "\004\004I\002\014\022\003\000\000\000\032p Differs between clusters of the same name, and after a recovery or a restore; only for operators. 0 = unknown.\012"
+        "\012"
         "C\012"
         "\002\004J\022\003\000\000\000\0328 A node of a group that is not a member of the cluster.\012"
         "\012"
@@ -7585,7 +7590,7 @@ static const cgrpc_file files[] = {
         "\005\004\233\001\002\012"
         "\022\003\000\000\000\032J The uptime of the cluster. Absent if nothing was measured in the period.\012"
         "b\006proto3",
-        89496,
+        89657,
     },
     {
         "bandera/flags/v1/changesets.proto",

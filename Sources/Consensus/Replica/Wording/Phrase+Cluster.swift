@@ -48,7 +48,7 @@ extension Phrase {
     )
     static let writeOutcomeUnknown = Phrase(
         en:
-            "the leader was lost before it answered: the write may or may not have been made; read before you repeat it, or write within a session",
+            "the leader was lost before it answered: the write may or may not have been made; read before you repeat it, or write with an idempotency key or within a session",
         es:
             "se perdió el líder antes de que respondiera: comprueba si el cambio se guardó antes de repetirlo"
     )

@@ -30,6 +30,8 @@ package final class GRPCCall: HoldableCall {
     private(set) var deadline = NIODeadline.distantFuture
     private(set) var responseBytesMax = GatewayLimits.responseBytesDefault
     private(set) var encoding: String?
+    /// Whether the answer is that of an earlier call with the same idempotency key.
+    private(set) var isReplayed = false
     private let sentPath: String
     private let tokenHash: String?
 
@@ -113,6 +115,7 @@ package final class GRPCCall: HoldableCall {
 
     package func answer(_ packed: PackedAnswer) {
         if let refusal = packed.refusal { return self.refuse(refusal) }
+        self.isReplayed = packed.isReplayed
         self.stream?.answer(ByteBuffer(message: packed))
     }
 

@@ -261,6 +261,7 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
         if call.isStale {
             headers.add(name: NodeHeaders.stale.name, value: NodeHeaders.stale.value)
         }
+        if call.isReplayed { headers.add(name: "idempotent-replayed", value: "true") }
         headers.add(name: "x-request-id", value: call.requestID, indexing: .nonIndexable)
         return headers
     }
