@@ -18,7 +18,7 @@ JSON = "application/json"
 RECORDED = ("revision", "uploaded_at")
 # The members of a declared operation that describe its response.
 ANSWERS = ("answer", "creates", "yaml", "stream", "nothing")
-NODE_HEADERS = ("Bandera-Node", "Bandera-Region", "Bandera-Stale")
+NODE_HEADERS = ("Bandera-Node", "Bandera-Region", "Bandera-Stale", "X-Request-ID")
 VARIABLES = {"organization": "The ID of the organization.", "environment": "The name of the environment, such as `production`."}
 
 
@@ -59,7 +59,7 @@ def operation(components: Components, one: Operation) -> Endpoint:
         page = resolved(found["answer"].schema, components.schemas)["properties"]
         page.setdefault("has_more", described(SCALARS["bool"], "Whether there is another page."))
     doc = block.doc if block and block.doc else purpose(one)
-    return endpoint(components, one.name.replace("Companys", "Companies"), one.verb, path, doc, found)
+    return endpoint(components, one.name, one.verb, path, doc, found)
 
 
 def purpose(one: Operation) -> str:

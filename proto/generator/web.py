@@ -55,7 +55,7 @@ def rest(contract: Contract, operation: Operation) -> list[Property]:
     """What the path does not say of a message."""
     left = [one for one in contract.properties(operation.message) if json_name(one) not in operation.variables]
     # Of several lists in one answer a path is about one.
-    shared = ("limit", "search") if operation.name == "listCompanys" else ()
+    shared = ("limit", "search") if operation.name == "listCompanies" else ()
     left = [one for one in left if json_name(one).startswith((operation.part, *shared))]
     left = [replace(one, default=DEFAULTS.get(one.name, one.default)) for one in left]
     return left + (window(contract) if operation.name in WINDOWED else [])
@@ -102,7 +102,7 @@ def operations(contract: Contract, found: list[Method], case: Callable[[Method],
             name = case(method)
             if part:
                 name = "get" + part.capitalize().removesuffix("s") if item else "list" + part.capitalize()
-                name = name.replace("Companie", "Company")
+                name = name.replace("getCompanie", "getCompany")
             if any(one.name == name for one in made):
                 # The same of no organization.
                 name += "Platform"

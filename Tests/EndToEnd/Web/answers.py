@@ -6,8 +6,8 @@ from urllib.parse import urlsplit
 
 import jsonschema_rs
 
-# Headers that HTTP itself defines, or that browsers read; the document need not declare them.
-COMMON_HEADERS = re.compile("access-control-.*|content-.*|x-.*|cache-control|connection|date|server|transfer-encoding|vary")
+# The headers that the document must declare. The others are for browsers, caches and proxies.
+API_HEADERS = re.compile("bandera-.*|idempot.*|etag|link|location|retry-after|www-authenticate|x-request-id")
 
 
 def strict(part):
@@ -29,7 +29,9 @@ class API:
         self.document = document
         self.components = strict(document["components"])
         self.operations = {
-            one["operationId"]: (verb.upper(), path, one) for path, verbs in document["paths"].items() for verb, one in verbs.items()
+            one["operationId"]: (verb.upper(), path, one)
+            for path, verbs in document["paths"].items()
+            for verb, one in verbs.items()
         }
         # A path with a word comes before one with a variable in its place.
         self.routes = [
@@ -69,7 +71,7 @@ class API:
         if "$ref" in declared:
             declared = self.components["responses"][declared["$ref"].rpartition("/")[2]]
         known = {name.lower() for name in declared.get("headers", {})}
-        headers = {name.lower() for name in response.headers if not COMMON_HEADERS.fullmatch(name.lower())}
+        headers = {name.lower() for name in response.headers if API_HEADERS.fullmatch(name.lower())}
         problems = [f"the header {name} is not declared" for name in headers - known]
         media = response.headers.get("content-type", "").partition(";")[0]
         # Any answer can be followed as a stream, and a file can be YAML.

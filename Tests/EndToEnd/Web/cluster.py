@@ -34,8 +34,12 @@ def wait_until(condition, seconds=10):
 class Client(requests.Session):
     """An HTTP client with a token. Paths without a host go to the first node."""
 
+    # Functions that see every response of every client.
+    checks = []
+
     def __init__(self, token=None, token_id=None):
         super().__init__()
+        self.hooks["response"] = self.checks
         self.token = token
         self.token_id = token_id
         if token:

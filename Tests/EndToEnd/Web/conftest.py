@@ -1,13 +1,19 @@
+import os
+
 import pytest
 
 from answers import API
 from cluster import Client, Organization
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="session", autouse=True)
 def api():
-    """The OpenAPI document."""
-    return API(Client().get("/api/v1/openapi.json").json())
+    """The OpenAPI document. Every response that a `Client` gets in any test must match it."""
+    api = API(Client().get("/api/v1/openapi.json").json())
+    # Earlier releases have fewer members.
+    if "BANDERA_OLD_BINARY" not in os.environ:
+        Client.checks.append(api.check)
+    return api
 
 
 @pytest.fixture(scope="module")

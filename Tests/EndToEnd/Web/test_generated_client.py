@@ -20,7 +20,8 @@ def package(api, tmp_path_factory):
     # The hooks only format the code.
     (folder / "config.json").write_text('{"post_hooks": []}')
     options = "--path openapi.json --config config.json --meta none --output-path bandera_client --fail-on-warning"
-    subprocess.run([Path(sys.executable).with_name("openapi-python-client"), "generate", *options.split()], cwd=folder, check=True)
+    generator = Path(sys.executable).with_name("openapi-python-client")
+    subprocess.run([generator, "generate", *options.split()], cwd=folder, check=True)
     with pytest.MonkeyPatch.context() as patch:
         patch.syspath_prepend(folder)
         yield importlib.import_module("bandera_client")

@@ -10,7 +10,7 @@ extension APIRoute {
         .audit, .auditPlatform, .callCounts, .callCountsPlatform, .verifyHistory,
         .verifyHistoryPlatform, .status, .clusterHealth, .topology, .revocations,
         .listOrganizations, .getOrganization, .listEnvironments, .listPlans, .getPlan, .getCompany,
-        .getMember, .getToken, .listCompanys, .listMembers, .listTokens, .listTokensPlatform,
+        .getMember, .getToken, .listCompanies, .listMembers, .listTokens, .listTokensPlatform,
         .whoAmI, .releases, .waitForRelease, .experiments, .proposals, .alerts, .alertsPlatform,
         .queryUsage, .metrics, .overview, .overviewPlatform, .changeSets, .inbox, .notifications,
         .channels, .putChannel, .removeChannel, .testChannel, .invite, .withdrawInvitation,
@@ -664,7 +664,7 @@ extension APIRoute {
         )
     }
 
-    private static let listCompanys = APIRoute(
+    private static let listCompanies = APIRoute(
         .get,
         [.word("organizations"), .name("organization"), .word("companies")],
         body: .none,
