@@ -42,5 +42,6 @@ import Testing
         #expect(try !self.finds(flag, "--tag", "web", "--tag", "app"))
         #expect(try self.finds(flag, "--owner", "Ana@acme.example", "--search", "BÚSQ"))
         #expect(try !self.finds(flag, "--search", "pagos"))
+        #expect(try !self.finds(flag, "--search", "ana@acme"))
     }
 }

@@ -7,6 +7,10 @@ struct FlagFilter {
     private let conditions: [(field: Flag.Field, text: String?)]
     /// The filters that nodes know, too; those of earlier releases ignore them.
     var query = FlagQuery()
+    /// What the key, the name or the description must contain, in lower case.
+    ///
+    /// Narrower than the query's search for words: scripts act on the flags that they find.
+    var text = ""
     /// The moment of the state that the query names.
     var time = Timestamp(milliseconds: 0)
 
@@ -39,6 +43,9 @@ struct FlagFilter {
     /// Whether a flag meets all of them.
     func admits(_ flag: Flag) -> Bool {
         guard self.query.admits(flag, at: self.time) else { return false }
+        let texts = [flag.key.rawValue, flag.name, flag.description]
+        guard self.text.isEmpty || texts.contains(where: { $0.lowercased().contains(self.text) })
+        else { return false }
         return self.conditions.allSatisfy { condition in
             let value = flag.value(of: condition.field)
             guard let text = condition.text else {

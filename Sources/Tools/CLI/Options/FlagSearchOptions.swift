@@ -27,7 +27,7 @@ struct FlagSearchOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Only flags with these words in their key, name, description, owner or tags.",
+            "Only flags with this text in their key, name or description.",
             valueName: "text"
         )
     )
@@ -57,7 +57,7 @@ extension FlagSearchOptions {
         )
         filter.query = FlagQuery(search: self.search ?? "")
         (filter.query.tags, filter.query.owner) = (tags.filter { !$0.isEmpty }, owner ?? "")
-        filter.time = now
+        (filter.time, filter.text) = (now, self.search?.lowercased() ?? "")
         if let status {
             let name = status.lowercased().replacing("-", with: "_")
             guard let state = FlagState(rawValue: name), state != .any else {
