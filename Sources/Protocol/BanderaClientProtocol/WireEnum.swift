@@ -2,7 +2,7 @@ internal import BanderaWire
 
 /// An enum that travels as a generated one.
 protocol WireEnum: CaseIterable, Equatable {
-    associatedtype Raw: RawRepresentable, Equatable
+    associatedtype Raw: RawRepresentable<UInt32>, Equatable
 
     /// The C form.
     var raw: Raw { get }
@@ -12,7 +12,11 @@ extension WireEnum {
     /// Reads the C form: a newer peer's value is refused with its message.
     init(_ raw: Raw) throws(WireError) {
         guard let value = Self.allCases.first(where: { $0.raw == raw }) else {
-            throw WireError(code: .outOfRange, message: "unknown \(Self.self) \(raw.rawValue)")
+            let message =
+                raw.rawValue == 0
+                ? "a field of the enum \(Self.self) is not set; give it one of its values"
+                : "unknown \(Self.self) \(raw.rawValue)"
+            throw WireError(code: .outOfRange, message: message)
         }
         self = value
     }

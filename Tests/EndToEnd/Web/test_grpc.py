@@ -1,5 +1,6 @@
 """gRPC with stock clients, and the examples of Clients/GRPC.md."""
 
+import contextlib
 import json
 import os
 import queue
@@ -14,10 +15,11 @@ import pytest
 from google.protobuf import descriptor_pool
 from google.rpc import error_details_pb2
 
-from cluster import HOST, NODES, WEB_TOKEN, Client, kill_node, start_dead_nodes, wait_until
+from cluster import HOME, HOST, NODES, WEB_TOKEN, Client, kill_node, start_dead_nodes, wait_until
 from operated import Cluster
 from proxy import Proxy
 from rpc import ROOT, STUBS, Code, WatchesStub, WatchStep, api, channel, failure, grpc, signed, stubs
+from test_groups import WEB as GROUP_WEB, Group, host
 
 # After rpc, which configures the library.
 from grpc_health.v1 import health_pb2, health_pb2_grpc
@@ -112,6 +114,32 @@ def test_a_response_names_its_node_and_request(flags, place, organization):
     assert int(re.search(r'bandera_http_responses_total\{door="grpc",code="200"\} (\d+)', metrics)[1]) >= 2
 
 
+def test_writes_of_other_libraries(flags, place):
+    unset = api.WriteRequest(create_flag={"environment": place, "definition": {"key": "bare"}})
+    assert "FlagStatus is not set" in failure(flags.Write, unset, **OPERATOR).details()
+    own = api.WriteRequest(record_usage={})
+    assert failure(flags.Write, own, **OPERATOR).code() == Code.PERMISSION_DENIED
+
+    marker = f"unknown to {place['organization']}".encode()
+    unset.create_flag.definition.status = "FLAG_STATUS_DRAFT"
+    # Field 999, which no node knows, comes first; the reason precedes the command.
+    parts = [b"\xba\x3e", bytes([len(marker)]), marker, api.WriteRequest(reason=marker[::-1]).SerializeToString()]
+    with channel(NODES[0]) as connection:
+        write = connection.unary_unary("/bandera.v1.Flags/Write", response_deserializer=api.WriteResponse.FromString)
+        call = signed(WEB_TOKEN, ("idempotency-key", place["organization"]))
+        first, again = (write(b"".join(parts) + unset.SerializeToString(), **call) for _ in range(2))
+    assert again.replayed and again.revision == first.revision
+
+    def stored():
+        content = b""
+        for path in HOME.glob("*-1/**/*"):
+            with contextlib.suppress(FileNotFoundError, IsADirectoryError):
+                content += path.read_bytes()
+        return marker[::-1] in content and content
+
+    assert marker not in wait_until(stored, 60)
+
+
 def test_errors_have_details(flags, place):
     error = failure(flags.Get, api.GetFlagRequest(environment=place, key="missing"), **OPERATOR)
     assert error.code() == Code.NOT_FOUND and "missing" in error.details()
@@ -195,9 +223,20 @@ def test_a_node_that_is_cut_off_says_so(tmp_path):
         assert health_pb2_grpc.HealthStub(connection).Check(health_pb2.HealthCheckRequest()).status == Health.NOT_SERVING
 
 
+def test_a_waiting_node_is_unavailable(tmp_path):
+    with Group(tmp_path) as group, channel(f"{host(0)}:{GROUP_WEB}") as connection:
+        group.start(0)
+        group.await_answer(0, "waiting for the other members", port=GROUP_WEB)
+        health = health_pb2_grpc.HealthStub(connection)
+        assert health.Check(health_pb2.HealthCheckRequest(), timeout=60).status == Health.NOT_SERVING
+        error = failure(stubs.TenancyStub(connection).WhoAmI, api.WhoAmIRequest(), timeout=60)
+        assert error.code() == Code.UNAVAILABLE and "waiting for" in error.details()
+
+
 def test_client_certificates(single):
     (node,) = single.nodes
     settings = json.loads(node.config.read_text())
+    settings["client_threads"] = 1
     settings["web"] |= {"certificate": "node-1.pem", "key": "node-1-key.pem"}
     node.config.write_text(json.dumps(settings))
     node.start()
@@ -228,8 +267,13 @@ def test_client_certificates(single):
 
         single.json("organization create acme")
         single.json("environment create acme/production")
-        events = stubs.FlagsStub(own).Watch(api.WatchRequest(environment=ACME), timeout=60)
-        following(events, "snapshot")
+        request_of_watch = api.WatchRequest(environment=ACME)
+        events = stubs.FlagsStub(own).Watch(request_of_watch, timeout=60)
+        # A change for several connections leaves in one batch.
+        watches = [events, *(stubs.FlagsStub(each).Watch(request_of_watch, **signed(single.http.token)) for each in (own, foreign))]
+        assert all(following(each, "snapshot") for each in watches)
+        revision = stubs.FlagsStub(own).Write(creation(ACME, "batched"), timeout=60).revision
+        assert [following(each, "changes").changes.revision for each in watches] == [revision] * 3
         single.json("certificates revoke pki/operator-bea.pem")
         assert detail(failure(list, events), error_details_pb2.ErrorInfo).reason == "CERTIFICATE_REVOKED"
     with connect("pki") as again:

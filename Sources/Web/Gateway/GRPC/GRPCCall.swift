@@ -94,7 +94,12 @@ package final class GRPCCall: HoldableCall {
 
     package let certificate: PeerCertificate?
     package var credentials: Credentials {
-        Credentials(certificate: self.certificate?.identity, tokenHash: self.tokenHash)
+        Credentials(
+            certificate: self.certificate?.identity,
+            // Only a sign-in link asks for the token itself.
+            token: self.method == .client(.signInLink) ? Array(self.request.token.utf8) : [],
+            tokenHash: self.tokenHash
+        )
     }
     package var idempotencyKey: String? { self.request.header("idempotency-key") }
     /// Leaves room for the element that ends a portion, and for what surrounds a list.
