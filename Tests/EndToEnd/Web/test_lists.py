@@ -107,7 +107,7 @@ def test_other_lists_have_filters(operator, organization):
 def test_command_line_and_assistants_find_the_same(operator, organization):
     place = f"{organization.name}/production"
     organization.catch_up()
-    listed = bandera("flag", "list", "--environment", place, "--tag", "web", "--search", "nuevo menu")
+    listed = bandera("flag", "list", "--environment", place, "--tag", "web", "--search", "menú nuevo")
     assert [flag["key"] for flag in listed["flags"]] == ["menu"]
     with connect("http", organization.client("viewer").token) as assistant:
         found = assistant.data("list_flags", environment=place, tag=["web", "shop"])
@@ -152,6 +152,12 @@ def test_large_answer_is_compressed(operator, organization, path):
     assert packed.headers["etag"] == "W/" + plain.headers["etag"]
     again = operator.get(url, headers={"If-None-Match": packed.headers["etag"]})
     assert (again.status_code, again.headers["etag"]) == (304, packed.headers["etag"])
+
+
+def test_the_openapi_document_is_compressed(operator):
+    plain, packed = (operator.get("/api/v1/openapi.json", headers={"Accept-Encoding": coding}) for coding in ("identity", "gzip"))
+    assert packed.headers["content-encoding"] == "gzip" and packed.content == plain.content
+    assert operator.get("/api/v1/openapi.json", headers={"If-None-Match": packed.headers["etag"]}).status_code == 304
 
 
 def test_answers_to_changes_are_not_compressed(operator, organization):
