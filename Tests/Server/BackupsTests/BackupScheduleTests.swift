@@ -14,7 +14,9 @@ import Testing
         let now = try Timestamp(parsing: "2026-12-25T10:00:00Z")
         let catalog = BackupCatalog(names: others + own.reversed(), cluster: "acme", now: now)
         #expect(catalog.newest == now.advanced(by: -3_600_000))
-        #expect((0...3).map(catalog.expired) == [own, [own[0]], [], []])
+        #expect(
+            (0...3).map { catalog.expired(keeping: $0, upTo: .max) } == [own, [own[0]], [], []]
+        )
     }
 
     @Test(arguments: [
