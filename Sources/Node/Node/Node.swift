@@ -103,7 +103,7 @@ package final class Node: Sendable {
         self.threads = threads
         self.backupSchedule = start.configuration.backup.map { settings in
             BackupSchedule(settings, start: start, copier: threads.backups) {
-                try? consensus.eventLoop.submit { consensus.value.revisionWhileLeading }.wait()
+                try? consensus.eventLoop.submit { consensus.value.revisionsWhileLeading }.wait()
             }
         }
         self.failure = failure

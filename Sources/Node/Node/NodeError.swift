@@ -77,7 +77,8 @@ extension NodeError {
         case .superseded(let peer) where configuration.group != nil:
             self.init(
                 .removed,
-                "node \(peer.rawValue) reports that the cluster was recovered without this node: "
+                "node \(peer.rawValue) reports that the cluster was recovered without this node, which "
+                    + "can have later writes (the page Recovery says how to save them); to go on without, "
                     + Self.rejoiningGroup
             )
         case .removed, .superseded:

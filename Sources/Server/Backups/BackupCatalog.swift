@@ -24,12 +24,19 @@ package struct BackupCatalog {
     /// The time of the newest backup.
     package var newest: Timestamp? { self.entries.last?.time }
 
-    /// The names of all but the newest `count` backups.
+    /// The names of all but the newest `count` backups of the running cluster.
     ///
-    /// Those after `revision` stay: they are all that is left of a lost cluster with the same name.
-    package func expired(keeping count: Int, upTo revision: UInt64) -> [String] {
-        let own = self.entries.filter { BackupName($0.name)?.revision ?? 0 <= revision }
-        return own.dropLast(count).map(\.name)
+    /// Those from before a restore or a recovery stay, and those of a lost cluster with the same name:
+    /// they can be all that is left of some changes. A revision that falls shows where a cluster began,
+    /// so its first backup stays too.
+    ///
+    /// - Parameter revisions: those that the running cluster has had.
+    package func expired(keeping count: Int, of revisions: ClosedRange<UInt64>) -> [String] {
+        let names = self.entries.compactMap { BackupName($0.name) }
+        guard names.last?.revision ?? 0 <= revisions.upperBound else { return [] }
+        let first = names.indices.dropFirst().last { names[$0].revision < names[$0 - 1].revision }
+        let later = names.dropFirst(first.map { $0 + 1 } ?? 0)
+        return later.filter { revisions.contains($0.revision) }.dropLast(count).map(\.text)
     }
 
     /// Such as `acme-flags-20261225T101500Z-r4711.backup`.

@@ -42,7 +42,8 @@ extension Status {
             message: refusal.phrase,
             detail: ErrorDetail(
                 reason: refusal.code.rawValue,
-                retryAfterMilliseconds: refusal.retryAfterMilliseconds
+                retryAfterMilliseconds: refusal.retryAfterMilliseconds,
+                metadata: refusal.needsApproval ? [.needsApproval] : []
             )
         )
     }
@@ -83,5 +84,17 @@ extension Status {
             code: error.code == .tooFarBack ? .outOfRange : .unavailable,
             message: .recordsUnreadable(error.phrase)
         )
+    }
+}
+
+extension MetadataField {
+    /// Marks the refusal of a change that would be accepted as a proposal; its code is that of other refusals too.
+    package static let needsApproval = MetadataField(key: "needs_approval", value: "true")
+}
+
+extension Refusal {
+    /// By the text, which is all that a session keeps of a refusal, and which never changes.
+    fileprivate var needsApproval: Bool {
+        self.code == .illegalTransition && self.message.contains("of what users get: propose it")
     }
 }

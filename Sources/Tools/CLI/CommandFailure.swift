@@ -61,6 +61,14 @@ extension CommandFailure {
         case .unauthorized where error.message.contains(": somebody else must "):
             // No role or token allows one's own approval.
             self.init(.unauthorized, sentence)
+        case .unauthorized where error.status == nil:
+            self.init(
+                .unauthorized,
+                sentence,
+                next:
+                    "check --ca, --cluster and the certificate or token, and that --endpoints names "
+                    + "client ports, not HTTP ports"
+            )
         case .unauthorized:
             self.init(
                 .unauthorized,
@@ -87,10 +95,17 @@ extension CommandFailure {
                     "the change may have been applied: check 'bandera flag history KEY' or "
                     + "'bandera history export --kind KIND --subject ID' before you repeat it"
             )
+        case .notFound where error.message.contains("there is no environment"):
+            self.init(.failed, sentence, next: "'bandera environment list' lists the environments")
         case .notFound:
             self.init(.failed, sentence, next: Texts.nextNotFound)
         case .invalidConfiguration:
             self.init(.usage, sentence)
+        // Nodes store these texts, so they cannot name the way back themselves.
+        case _ where error.message.hasSuffix("is archived and cannot change any more"):
+            self.init(.failed, sentence, next: "'bandera flag unarchive KEY' brings it back")
+        case _ where error.message.hasSuffix(", only draft"):
+            self.init(.failed, sentence, next: "'bandera flag reopen KEY' makes it a draft")
         default:
             self.init(.failed, sentence)
         }

@@ -3,6 +3,7 @@ internal import BanderaWire
 internal import Declarative
 internal import Flags
 internal import Gateway
+internal import Service
 
 /// The kind of a failure: the `code` and the `status` of its problem document.
 ///
@@ -61,6 +62,12 @@ extension FailureCode {
     static let unauthenticated = Self(.unauthenticated)
     static let timedOut = Self(.deadlineExceeded)
     static let illegalTransition = Self(.failedPrecondition, "illegal_transition")
+    static let needsApproval = Self(
+        Status(
+            code: .failedPrecondition,
+            detail: ErrorDetail(reason: "illegal_transition", metadata: [.needsApproval])
+        )
+    )
     static let formatLevel = Self(.failedPrecondition, "format_level")
     static let invalidFile = Self(.invalidArgument, "invalid_file")
     static let fileConflict = Self(.failedPrecondition, "file_conflict")

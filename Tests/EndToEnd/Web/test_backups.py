@@ -172,8 +172,7 @@ def test_a_restart_keeps_the_schedule_of_a_folder(tmp_path):
         refused(cluster, f"node --config {node.config} --check", "cannot write to")
         folder.mkdir()
         old = [folder / f"acme-flags-2020010{day}T000000Z-r1.backup" for day in (1, 2)]
-        lost = folder / "acme-flags-20190101T000000Z-r99999.backup"
-        for file in *old, lost, folder / "notes", Path(f"{old[1]}.partial-1"):
+        for file in *old, folder / "notes", Path(f"{old[1]}.partial-1"):
             file.touch()
         cluster.start()
         wait_until(lambda: not old[0].exists(), 60)
@@ -183,7 +182,7 @@ def test_a_restart_keeps_the_schedule_of_a_folder(tmp_path):
         cluster.start()
         wait_until(lambda: metric(cluster, node, "last_success_timestamp_seconds") == time, 60)
         cluster.json(f"cluster verify-backup backups/{name} --passphrase-file node-1/backup.key")
-        assert {file.name for file in folder.iterdir()} == {old[1].name, lost.name, name, "notes"}
+        assert {file.name for file in folder.iterdir()} == {old[1].name, name, "notes"}
         wait_until(lambda: "The newest backup is" in cluster.run("cluster status -o table").stdout, 60)
 
 

@@ -143,7 +143,7 @@ def test_errors_name_the_cause(aws, tmp_path):
         "s3://backups/none --newest": "has no scheduled backup",
         "s3://backups/two --newest": "has backups of a, b",
         "s3://backups/two --name a-20200101T000000Z-r1.backup": "not a Bandera backup",
-        "s3://backups/anew --newest": "lacks the data of a-20200101T000000Z-r9",
+        "s3://backups/anew --newest": "a-20200101T000000Z-r9.backup has a higher revision",
         "s3://backups/late --newest": "correct this machine's clock",
     }.items():
         refused(cluster, f"cluster verify-backup {arguments}", text)

@@ -47,6 +47,15 @@ def test_flag_that_was_read_can_be_put_back(operator, flag):
     assert operator.get(flag).content == read.content
 
 
+def test_put_expects_what_if_match_names(operator, organization, flag):
+    for url in (flag, f"{organization.environment}/segments/{new_name()}"):
+        assert operator.put(url, json={}, headers={"If-Match": "*"}).status_code == 412
+        tag = operator.put(url, json={}).headers["etag"]
+        again = operator.put(url, json={}, headers={"If-Match": "*"})
+        assert again.status_code == 200 and again.headers["etag"] == operator.get(url).headers["etag"]
+        assert operator.put(url, json={"name": "x"}, headers={"If-Match": f'"{int(tag[1:-1]) + 10**9}"'}).status_code == 400
+
+
 def test_put_obeys_conditions(operator, flag):
     def status(header, value, name):
         return operator.put(flag, json={"name": name}, headers={header: value}).status_code

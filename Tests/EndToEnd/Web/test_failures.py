@@ -153,7 +153,7 @@ def test_changes_that_need_approval_can_be_proposed_as_advised():
         f"environment put {shop.name}/production --approvals 0",
     ):
         refused = problem(shop, command, token=token)
-        assert refused["code"] == "illegal_transition" and "add --propose" in refused["detail"]
+        assert refused["code"] == "illegal_transition" and refused["needs_approval"] and "add --propose" in refused["detail"]
         assert run(shop, f"{command} --propose", token=token).returncode == 0, command
     shop.remove()
 

@@ -298,3 +298,30 @@ def test_http_requests_work_with_prior_knowledge():
     command = ["curl", "-s", "--http2-prior-knowledge", "-w", "%{http_version}", f"http://{NODES[0]}/livez"]
     assert subprocess.check_output(command, timeout=60) == b"ok\n2"
     assert Client().get("/livez").text == "ok\n"
+
+
+def test_a_repeated_sequence_reports_no_effects(place):
+    with channel(NODES[0]) as connection:
+        flags = stubs.FlagsStub(connection)
+        flags.Write(creation(place, "sequenced"), **OPERATOR)
+        session = flags.Write(api.WriteRequest(open_session={}), **OPERATOR).revision
+        change = {"environment": place, "key": "sequenced", "patch": {"enabled": False}}
+        first, again = (flags.Write(api.WriteRequest(session=session, sequence=1, update_flag=change), **OPERATOR) for _ in range(2))
+    assert first.effects and not first.replayed
+    assert again.replayed and again.revision == first.revision and not again.effects
+
+
+def test_a_plain_report_counts(place):
+    def report(**fields):
+        return stubs.UsageStub(connection).Report(api.UsageReport(environment=place, wait_for_commit=True, **fields), **OPERATOR)
+
+    with channel(NODES[0]) as connection:
+        stubs.FlagsStub(connection).Write(creation(place, "reported"), **OPERATOR)
+        ana = {"context": {"targeting_key": "ana"}}
+        receipt = report(units=[ana | {"events": [{"name": "click", "flag": "reported"}]}])
+        for wrong in ({"client": 9}, {"units": [ana | {"counts": [{"name": "clicks", "flag": "reported", "count": 1}]}]}):
+            with pytest.raises(grpc.RpcError) as refusal:
+                report(**wrong)
+            assert refusal.value.code() == Code.INVALID_ARGUMENT
+    url = f"/api/v1/environments/{place['organization']}/production/metrics?flag=reported&at_least={receipt.revision}"
+    assert re.search(r'"clicks": ?1\b', Client(WEB_TOKEN).get(url).text)

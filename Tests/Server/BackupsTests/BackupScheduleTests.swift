@@ -15,8 +15,23 @@ import Testing
         let catalog = BackupCatalog(names: others + own.reversed(), cluster: "acme", now: now)
         #expect(catalog.newest == now.advanced(by: -3_600_000))
         #expect(
-            (0...3).map { catalog.expired(keeping: $0, upTo: .max) } == [own, [own[0]], [], []]
+            (0...3).map { catalog.expired(keeping: $0, of: 0...100) } == [own, [own[0]], [], []]
         )
+    }
+
+    @Test func retentionKeepsTheBackupsOfEarlierClusters() throws {
+        func expired(_ revisions: [Int], of own: ClosedRange<UInt64>) throws -> [Int] {
+            let names = revisions.enumerated().map { "acme-2026120\($0 + 1)T100000Z-r\($1).backup" }
+            let now = try Timestamp(parsing: "2026-12-25T10:00:00Z")
+            let gone = BackupCatalog(names: names, cluster: "acme", now: now).expired(
+                keeping: 1,
+                of: own
+            )
+            return zip(revisions, names).filter { gone.contains($1) }.map(\.0)
+        }
+        #expect(try expired([20, 23], of: 0...4) == [])
+        #expect(try expired([20, 23, 4, 25, 30], of: 0...31) == [25])
+        #expect(try expired([20, 23, 1_001, 1_002], of: 1_000...1_003) == [1_001])
     }
 
     @Test(arguments: [

@@ -10,10 +10,10 @@ internal import Synchronization
 
 /// The thread that makes scheduled backups while the node leads.
 final class BackupSchedule: Sendable {
-    /// The revision that a backup must contain; `nil` unless the node leads.
+    /// The cluster's revisions since its last recovery, which a backup must contain; `nil` unless the node leads.
     ///
     /// May block.
-    typealias Leadership = @Sendable () -> Revision?
+    typealias Leadership = @Sendable () -> ClosedRange<UInt64>?
 
     private static let pollMicroseconds: UInt32 = 200_000
     private static let waitMillisecondsMax: Int64 = 3_600_000
@@ -57,10 +57,10 @@ final class BackupSchedule: Sendable {
     private func run() {
         var failures = 0
         while !self.isStopped.isSet {
-            let revision = self.leadership()
+            let revisions = self.leadership()
             var wait: Int64
             do {
-                wait = try self.backUpIfDue(revision)
+                wait = try self.backUpIfDue(revisions)
                 failures = 0
             } catch {
                 if self.isStopped.isSet { return }
@@ -74,7 +74,7 @@ final class BackupSchedule: Sendable {
             let end = ContinuousClock.now + .milliseconds(wait)
             while !self.isStopped.isSet, ContinuousClock.now < end {
                 usleep(Self.pollMicroseconds)
-                if revision == nil, self.leadership() != nil { break }
+                if revisions == nil, self.leadership() != nil { break }
             }
         }
     }
@@ -82,7 +82,7 @@ final class BackupSchedule: Sendable {
     /// Returns the milliseconds until the next check.
     ///
     /// Followers also list the destination, so that wrong settings show before they lead.
-    private func backUpIfDue(_ revision: Revision?) throws -> Int64 {
+    private func backUpIfDue(_ revisions: ClosedRange<UInt64>?) throws -> Int64 {
         let (store, passphrase) = try self.settings.open(
             now: { self.time.now },
             isCancelled: { self.isStopped.isSet }
@@ -92,10 +92,11 @@ final class BackupSchedule: Sendable {
         let catalog = BackupCatalog(names: names, cluster: self.cluster, now: now)
         self.metrics.backups.withLock { $0?.newest = catalog.newest }
         let interval = self.settings.intervalMilliseconds
-        guard let revision else { return interval }
+        guard let revisions else { return interval }
         if let due = catalog.newest?.advanced(by: interval), due > now {
             return due.milliseconds(since: now)
         }
+        let revision = Revision(revisions.upperBound)
         let header = try self.write(self.copy(atLeast: revision), at: now, passphrase, to: store)
         self.metrics.backups.withLock { $0?.newest = now }
         let elapsed = self.time.now.milliseconds(since: now)
@@ -106,10 +107,7 @@ final class BackupSchedule: Sendable {
                 "milliseconds": "\(elapsed)",
             ]
         )
-        let expired = catalog.expired(
-            keeping: self.settings.keep - 1,
-            upTo: header.revision.rawValue
-        )
+        let expired = catalog.expired(keeping: self.settings.keep - 1, of: revisions)
         for name in expired { try store.remove(name) }
         return interval - elapsed
     }
@@ -154,10 +152,11 @@ final class BackupSchedule: Sendable {
 }
 
 extension ConsensusLoop {
-    /// The applied revision; `nil` unless the node leads and has applied all earlier terms.
-    var revisionWhileLeading: Revision? {
+    /// The revisions applied since the last recovery; `nil` unless the node leads and has applied all earlier terms.
+    var revisionsWhileLeading: ClosedRange<UInt64>? {
         let raft = self.replica.raft
         let isCurrent = raft.role == .leader && raft.term(at: raft.applied) == raft.term
-        return isCurrent ? self.replica.store.applied : nil
+        let first = self.replica.store.cluster.recoveries.last?.resumed.rawValue ?? 0
+        return isCurrent ? first...max(first, self.replica.store.applied.rawValue) : nil
     }
 }

@@ -31,6 +31,9 @@ extension ClientLoop {
             by: caller.actor
         )
         let claim = KeyClaim(of: call, answer: answer)
+        var answer = answer
+        // A result that is not later than this is that of an earlier write with the same sequence.
+        answer.revision = write.session == .zero || write.isProposal ? .zero : self.store.applied
         self.ask(.write(call, attempt, answer: answer)) { id in
             .submit(
                 surroundings.submission(

@@ -245,6 +245,8 @@ final class ClientLoop: DoorHost {
                 self.postUsage(.backlog)
             }
         case (.write(let call, _, var answer), .judged(.done(let revision))):
+            // The effects were planned for a change that has not been made now.
+            if revision <= answer.revision { (answer.effects, answer.isReplayed) = ([], true) }
             answer.revision = revision
             call.answer(answer)
         case (.write(let call, let attempt, _), .judged(.refused(let refusal))):

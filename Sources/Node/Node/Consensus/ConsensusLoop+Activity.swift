@@ -67,7 +67,7 @@ extension ConsensusLoop {
             node: self.replica.raft.id.rawValue,
             term: self.replica.raft.term.rawValue
         )
-        seen.isLeading = self.revisionWhileLeading != nil
+        seen.isLeading = self.revisionsWhileLeading != nil
         seen.read(views, leader: self.replica.raft.leader)
         let stored = self.activity.stored.record
         guard let record = self.activity.meter.observe(seen, stored: stored) else { return }

@@ -40,7 +40,11 @@ final class GroupWatch: Sendable {
                 let callers = try? await consensus.eventLoop.submit({ consensus.value.foreignPeers }
                 ).get()
             else { continue }
-            let absent = await self.compare(with: cluster, id: id) + self.strangers(among: callers)
+            var absent = await self.compare(with: cluster, id: id) + self.strangers(among: callers)
+            // Next to a second cluster, the advice for a missing member would mislead.
+            if absent.contains(where: \.isInOtherCluster) {
+                absent.removeAll { !$0.isInOtherCluster }
+            }
             for node in absent where node.isInOtherCluster && !self.absent.contains(node) {
                 self.logger.error("\(node.finding.text(in: .english))")
             }

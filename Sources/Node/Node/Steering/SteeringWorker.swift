@@ -42,7 +42,7 @@ actor SteeringWorker {
     func run() async {
         while (try? await Task.sleep(for: SteeringLimits.interval)) != nil {
             let state = self.consensus.eventLoop.submit { [consensus] in
-                (consensus.value.replica.store, consensus.value.revisionWhileLeading != nil)
+                (consensus.value.replica.store, consensus.value.revisionsWhileLeading != nil)
             }
             guard let (store, isLeader) = try? await state.get() else { return }
             let (open, analyzed) = (store.openExperiments, self.analyzed.take())

@@ -113,13 +113,15 @@ extension MutantTable {
             "What is applied depends on the node that applies it.",
             .init(
                 "Replica/Replica+Apply.swift",
-                "let applied = self.store.apply(request.command, stamp: write.stamp(at: revision))",
+                "let applied = self.store.apply(write, at: revision)",
                 """
                 var stamp = write.stamp(at: revision)
                 if Mutation.is(.appliesByOwnNode) {
                     stamp.time = stamp.time.advanced(by: Int64(self.configuration.local.id.rawValue))
                 }
-                let applied = self.store.apply(request.command, stamp: stamp)
+                let applied = self.store.apply(
+                    request.command, stamp: stamp, key: write.command.key, note: write.command.note
+                )
                 """
             )
         ),

@@ -313,8 +313,9 @@ extension Command {
 
 /// One change, with its options.
 ///
-/// To retry safely, set `session` and `sequence`: the cluster applies each pair once, and a
-/// repeated request gets the first response again.
+/// To retry safely over gRPC, send the metadata `idempotency-key`. `session` and `sequence`
+/// also work: the cluster applies each pair once, and answers any later request with that
+/// pair with the first revision.
 package struct WriteRequest: Hashable, Sendable {
     /// The `revision` of the response to `open_session`.
     ///
@@ -1116,7 +1117,8 @@ package struct WriteResponse: Hashable, Sendable {
     package var warnings: [String]
     /// The effects on the values that users receive, the most important first.
     package var effects: [UserEffect]
-    /// Whether this repeats the answer to an earlier request with the same idempotency key.
+    /// Whether this repeats the answer to an earlier request with the same idempotency key or
+    /// sequence.
     package var isReplayed: Bool
 
     package init(
@@ -6948,9 +6950,8 @@ extension UnitActivity: WireStruct {
 
 /// Events of one kind in one context.
 package struct UnitEvent: Hashable, Sendable {
-    /// The name of the event, as in `FlagMetric.event`.
-    ///
-    /// `evaluation` is an exposure.
+    /// `evaluation` (an exposure), `view`, `click`, `error`, `conversion`, `latency` or
+    /// `feedback`; in `events` also a name that an experiment measures.
     package var name: String
     /// The key of the flag.
     ///
@@ -6961,6 +6962,8 @@ package struct UnitEvent: Hashable, Sendable {
     /// Empty = the current one.
     package var variant: String
     /// The number of events.
+    ///
+    /// Over gRPC, 0 = 1 in `events`.
     package var count: UInt64
     /// The sum of their values, multiplied by 1,000.
     package var thousandths: Int64

@@ -30,7 +30,7 @@ struct StepSet: Sendable {
         let approvals = plan.approvals == 1 ? "1 approval" : "\(plan.approvals) approvals"
         throw CommandFailure(
             .failed,
-            code: .illegalTransition,
+            code: .needsApproval,
             "\(self.failure): the changes need \(approvals)",
             next: "add --propose, so that others can approve them"
         )

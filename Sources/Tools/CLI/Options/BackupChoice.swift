@@ -90,11 +90,12 @@ struct BackupChoice: ParsableArguments {
                     + "machine's clock, or choose a backup with --name"
             )
         }
-        // Revisions also grow through restores, so only a new cluster of the same name starts lower.
-        if let fuller = backups.last(where: { $0.revision > newest.revision }) {
+        // Revisions grow, also through restores. After a week, the later cluster is evidently the one in use.
+        let recent = backups.filter { newest.time.milliseconds(since: $0.time) < 7 * 86_400_000 }
+        if let other = recent.last(where: { $0.revision > newest.revision }) {
             throw BackupError(
-                "\(newest.text) is from a new cluster that lacks the data of \(fuller.text); "
-                    + "choose one with --name, or move the other cluster's backups away"
+                "\(newest.text) is the newest, but \(other.text) has a higher revision, so they are "
+                    + "from two clusters of this name, and each can lack data of the other; choose one with --name"
             )
         }
         return newest.text

@@ -103,7 +103,7 @@ package struct APIDoor: WebDoor {
         if case .topology = found.asked, caller.authority.role == .clientSDK {
             call.packer = PublicTopologyPacker(base: found.packer)
         }
-        if let refusal = found.refusal {
+        if let refusal = found.refusal ?? self.absence(of: found.asked, in: call.request) {
             try self.host.authorize(found.asked, by: caller)
             throw refusal
         }
@@ -112,12 +112,26 @@ package struct APIDoor: WebDoor {
         return found
     }
 
+    /// The refusal of a `PUT` that would create its object, although `If-Match: *` expects one.
+    private func absence(of asked: MethodCall, in request: WebRequest) -> Status? {
+        guard request.verb == "PUT", request.header("if-match") == "*",
+            case .write(let write) = asked,
+            WrittenObject.isMissing(for: write.command, in: self.host.store)
+        else { return nil }
+        return Status(
+            code: .aborted,
+            message: "there is no such object: omit If-Match to create it",
+            detail: ErrorDetail(reason: Refusal.Code.stale.rawValue)
+        )
+    }
+
     /// Has the answer of a creation or a proposal name and show what it has made.
     private func showWritten(_ asked: MethodCall, in call: WebCall, to authority: Authority) {
-        guard case .write(let write) = asked, write.isProposal || call.request.verb != "PATCH"
-        else { return }
+        guard case .write(let write) = asked else { return }
+        let isShown = write.isProposal || call.request.verb != "PATCH"
         call.willAnswer = { [host = self.host] answer in
-            WrittenObject.add(write, to: &answer, in: host.store, for: authority)
+            if isShown { WrittenObject.add(write, to: &answer, in: host.store, for: authority) }
+            WrittenObject.correctTag(of: &answer, to: write, in: host.store)
         }
     }
 

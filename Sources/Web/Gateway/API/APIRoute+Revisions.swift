@@ -95,7 +95,8 @@ extension APICall {
         if let basedOn = terms.basedOn, basedOn < seen {
             self = .change(revision.outdated)
         } else {
-            terms.basedOn = seen
+            // The cluster refuses a revision that does not exist yet.
+            terms.basedOn = max(seen, terms.basedOn ?? seen)
             self = .change(try revision.command(members))
         }
         return nil

@@ -60,6 +60,9 @@ extension Status {
         json.member("status", UInt32(self.httpStatus))
         json.member("detail", self.message)
         json.member("code", self.word)
+        if self.detail?.metadata.contains(.needsApproval) == true {
+            json.member("needs_approval", true)
+        }
     }
 
     /// What kind of failure it is, for programs: in lower case with underscores.

@@ -32,6 +32,28 @@ struct WrittenObject {
         answer.addMember("object") { document.write(to: &$0) }
     }
 
+    /// Whether a command would create its object.
+    static func isMissing(for command: Command, in store: FlagStore) -> Bool {
+        Self.made(by: command).map { $0.document(store) == nil } ?? false
+    }
+
+    /// Gives the answer to a write that changed nothing the tag that its flag or segment still has.
+    static func correctTag(
+        of answer: inout PackedAnswer,
+        to write: WriteRequest,
+        in store: FlagStore
+    ) {
+        guard !write.isProposal, let written = UInt64(answer.tag), store.applied.rawValue >= written
+        else { return }
+        let own: Revision? =
+            switch write.command {
+            case .updateFlag(let place, let key, _): store.flag(place, key)?.flag.revision
+            case .putSegment(let place, let segment): store.segment(place, segment.key)?.revision
+            default: nil
+            }
+        if let own, own.rawValue < written { answer.tag = "\(own)" }
+    }
+
     private static func made(by command: Command) -> Self? {
         switch command {
         case .createFlag(let place, let flag): Self(flag: flag.key, in: place)

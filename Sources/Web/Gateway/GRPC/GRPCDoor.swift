@@ -108,6 +108,9 @@ package final class GRPCDoor {
         _ method: ClientMethod
     ) throws(Status) -> (asked: MethodCall, packed: [UInt8]) {
         let asked = try MethodCall(reading: body, of: method.rawValue)
+        if case .reportUsage(let report) = asked {
+            return (.reportUsage(try report.withDefaults()), [])
+        }
         guard method.isWrite else { return (asked, []) }
         // A field that this node does not know must not reach the log: a newer node would apply it unchecked.
         let packed = asked.request.encode()

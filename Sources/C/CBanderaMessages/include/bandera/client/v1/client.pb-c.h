@@ -382,8 +382,8 @@ typedef enum {
 } Bandera__V1__WriteRequest__BasisCase;
 
 /*
- * One change, with its options. To retry safely, set `session` and `sequence`: the cluster applies each pair once, and
- * a repeated request gets the first response again.
+ * One change, with its options. To retry safely over gRPC, send the metadata `idempotency-key`. `session` and `sequence`
+ * also work: the cluster applies each pair once, and answers any later request with that pair with the first revision.
  */
 struct  Bandera__V1__WriteRequest
 {
@@ -1533,7 +1533,7 @@ struct  Bandera__V1__WriteResponse
   size_t n_effects;
   Bandera__V1__UserEffect **effects;
   /*
-   * Whether this repeats the answer to an earlier request with the same idempotency key.
+   * Whether this repeats the answer to an earlier request with the same idempotency key or sequence.
    */
   protobuf_c_boolean replayed;
 };
@@ -4470,7 +4470,8 @@ struct  Bandera__V1__UsageReport
   size_t n_units;
   Bandera__V1__UnitActivity **units;
   /*
-   * Also count the events in `units` as usage. Leave it false if `table` already contains them.
+   * Also count the events in `units` as usage. Leave it false if `table` already contains them. Over gRPC, a report
+   * without `table` and `observations` always counts them.
    */
   protobuf_c_boolean counts_units;
   /*
@@ -4525,7 +4526,8 @@ struct  Bandera__V1__UnitEvent
 {
   ProtobufCMessage base;
   /*
-   * The name of the event, as in `FlagMetric.event`. `evaluation` is an exposure.
+   * `evaluation` (an exposure), `view`, `click`, `error`, `conversion`, `latency` or `feedback`; in `events` also a name
+   * that an experiment measures.
    */
   ProtobufCBinaryData name;
   /*
@@ -4537,7 +4539,7 @@ struct  Bandera__V1__UnitEvent
    */
   ProtobufCBinaryData variant;
   /*
-   * The number of events.
+   * The number of events. Over gRPC, 0 = 1 in `events`.
    */
   uint64_t count;
   /*
