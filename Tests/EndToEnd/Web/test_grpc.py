@@ -318,10 +318,11 @@ def test_a_plain_report_counts(place):
     with channel(NODES[0]) as connection:
         stubs.FlagsStub(connection).Write(creation(place, "reported"), **OPERATOR)
         ana = {"context": {"targeting_key": "ana"}}
-        receipt = report(units=[ana | {"events": [{"name": "click", "flag": "reported"}]}])
+        receipt = report(units=[ana | {"events": [{"name": "error", "flag": "reported"}]}])
         for wrong in ({"client": 9}, {"units": [ana | {"counts": [{"name": "clicks", "flag": "reported", "count": 1}]}]}):
             with pytest.raises(grpc.RpcError) as refusal:
                 report(**wrong)
             assert refusal.value.code() == Code.INVALID_ARGUMENT
     url = f"/api/v1/environments/{place['organization']}/production/metrics?flag=reported&at_least={receipt.revision}"
-    assert re.search(r'"clicks": ?1\b', Client(WEB_TOKEN).get(url).text)
+    (metrics,) = Client(WEB_TOKEN).get(url).json()["metrics"]
+    assert [variation["errors"] for variation in metrics["variations"]] == [1]

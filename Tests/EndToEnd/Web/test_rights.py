@@ -46,8 +46,8 @@ QUERIES = {
     "Usage/Query": {"from": FIRST, "to": LAST, "resolution": "hour"},
 }
 BODIES = {"Channels/Put": {"kind": "email"}, "ReleasePlans/Save": {"plan": {"steps": [{"rollout_percentage": 100}]}}}
-# Fields that need more than the method's permission, or that make a call wait.
-CLEARED = {"explain", "as_of", "time_ms", "at_least", "context", "has_basis", "strict", "access"}
+# Fields that need more than the method's permission, that make a call wait, or whose samples gRPC refuses as malformed.
+CLEARED = {"explain", "as_of", "time_ms", "at_least", "context", "has_basis", "strict", "access", "client", "units"}
 REFUSALS = {Code.UNAUTHENTICATED.value[0]: 401, Code.PERMISSION_DENIED.value[0]: 403}
 
 
