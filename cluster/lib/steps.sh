@@ -4,6 +4,7 @@
 # The steps that run, by name: when each began, and its process group if it has one.
 declare -A step_starts=() step_groups=()
 step_results=()
+step_failures=()
 step_folder=""
 
 # Runs a command as a step. Under set -e, its failure ends the script.
@@ -51,11 +52,21 @@ await_steps() {
         read -r name status <&7
         printf '\n== %s\n' "$name"
         cat "$step_folder/$name"
-        if ((status == 0)); then end_step "$name" ""; else end_step "$name" ": FAILED"; fi
+        if ((status == 0)); then
+            end_step "$name" ""
+        else
+            step_failures+=("$name:" "$(failures_in "$step_folder/$name")")
+            end_step "$name" ": FAILED"
+        fi
     done
 }
 
-# Ends the steps that still run, and prints the time and the result of each step.
+# The lines of a suite's output that name its first failed tests, or else its last lines.
+failures_in() {
+    { grep -aE -m 10 '^(ERROR |E   [^ ]|✘)|\.py:[0-9]+: in test_' "$1" || tail -n 10 "$1"; } | cut -c 1-300
+}
+
+# Ends the steps that still run, and prints what failed, and the time and the result of each step.
 report_steps() {
     local status=$? group name
     for group in "${step_groups[@]}"; do kill -TERM -- "-$group" 2>/dev/null || true; done
@@ -67,7 +78,7 @@ report_steps() {
     [[ -z "$step_folder" ]] || rm -rf "$step_folder"
     ((${#step_results[@]})) || return 0
     printf '\n'
-    printf '%s\n' "${step_results[@]}"
+    printf '%s\n' "${step_failures[@]}" "${step_results[@]}"
     if ((status == 0)); then echo "Everything passed in $SECONDS s"; else echo "FAILED after $SECONDS s" >&2; fi
 }
 trap report_steps EXIT
