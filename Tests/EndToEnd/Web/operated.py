@@ -117,7 +117,7 @@ class Cluster:
     def wait_until_healthy(self):
         def is_healthy():
             status = self.http.get(f"{self.api}/cluster").json()
-            return status["leader"] and all(node["health"] == "healthy" for node in status["nodes"])
+            return status.get("leader") and all(node["health"] == "healthy" for node in status["nodes"])
 
         wait_until(is_healthy, 60)
 
