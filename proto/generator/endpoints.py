@@ -23,8 +23,8 @@ VARIABLES = {"organization": "The ID of the organization.", "environment": "The 
 
 
 def address(components: Components, one: Operation) -> str:
-    """The path as the document has it. Paths that differ only in the names of variables would be ambiguous."""
-    path = one.path.replace("/organizations/{id}", "/organizations/{organization}")
+    """The path as the document has it. Released variables keep their names, which generated clients use."""
+    path = one.path
     for other in components.contract.properties(one.message):
         if other.type == ENVIRONMENT:
             path = path.replace(f"/environments/{{{json_name(other)}}}", "/environments/{organization}/{environment}")

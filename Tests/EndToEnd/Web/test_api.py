@@ -155,7 +155,7 @@ def test_other_methods_for_publications_are_not_allowed(operator, address):
     "method, path",
     [
         ("put", ENVIRONMENT),
-        ("put", "/organizations/{organization}"),
+        ("put", "/organizations/{id}"),
         ("put", "/organizations/{organization}/companies/{id}"),
         ("put", "/organizations/{organization}/plans/{id}"),
     ],

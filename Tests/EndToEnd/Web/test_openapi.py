@@ -49,7 +49,7 @@ class Tour:
 
 
 def visit_organizations(call):
-    call("putOrganization", {"name": "Acme", "branding": {"locale": "es-MX"}, "quotas": {"flags": 99}, "time_zone": "UTC"})
+    call("putOrganization", {"name": "Acme", "branding": {"locale": "es-MX"}, "quotas": {"flags": 99}, "time_zone": "UTC"}, id="acme")
     for environment in ("production", "staging"):
         call("putEnvironment", {"name": environment}, environment=environment)
     call("updateEnvironment", {"web_origins": ["https://shop.example"], "hide_new_flags": False})
@@ -196,7 +196,7 @@ def test_every_operation_succeeds_as_the_document_says(api, tmp_path):
         cluster.start()
         call = Tour(cluster, API(api.document), cluster.http.token)
         # Change sets need the newest format level, which the leader sets soon after it starts.
-        wait_until(lambda: cluster.http.put(call.url("putOrganization"), json={}).ok, 60)
+        wait_until(lambda: cluster.http.put(call.url("putOrganization", id="acme"), json={}).ok, 60)
         wait_until(lambda: cluster.http.put(call.url("putEnvironment"), params={"at": "1h", "dry_run": ""}, json={}).ok, 60)
         for visit in (
             *(visit_organizations, visit_flags, visit_changes, visit_releases, visit_usage),
