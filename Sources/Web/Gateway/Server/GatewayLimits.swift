@@ -75,7 +75,7 @@ package enum GatewayLimits {
     static let resets = (count: 5_000, window: TimeAmount.seconds(5))
     /// Pings and settings of a connection; clients of gRPC ping once per round trip to measure bandwidth.
     static let controlFrames = (count: 500, window: TimeAmount.milliseconds(10))
-    /// How long an HTTP/2 connection is quiet before a ping, and how long the answer may take.
+    /// How long the client of an HTTP/2 connection is quiet before a ping, and how long the answer may take.
     static let pingInterval = TimeAmount.seconds(45)
     /// A request of gRPC, as in the binary protocol; one that is kept before its caller is known.
     static let messageBytesMax = 1 << 20

@@ -57,7 +57,7 @@ final class HTTP2Connection {
         streams.streamResetFrameRateLimit.maximumCount = GatewayLimits.resets.count
         streams.streamResetFrameRateLimit.windowLength = GatewayLimits.resets.window
         let pipeline = channel.pipeline.syncOperations
-        try pipeline.addHandler(IdleStateHandler(allTimeout: GatewayLimits.pingInterval))
+        try pipeline.addHandler(IdleStateHandler(readTimeout: GatewayLimits.pingInterval))
         _ = try pipeline.configureHTTP2Pipeline(
             mode: .server,
             connectionConfiguration: connection,
