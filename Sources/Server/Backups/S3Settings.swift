@@ -73,8 +73,8 @@ struct S3Settings {
         let parts = url.split(separator: "/").map(String.init)
         guard RemoteURL(url) != nil, !url.contains("?"), (2...3).contains(parts.count) else {
             throw BackupError(
-                "\"backup.s3.url\" must be https://HOST/BUCKET or https://BUCKET.HOST; "
-                    + "put folders in \"prefix\""
+                "\"backup.s3.url\" must be https://HOST/BUCKET or https://BUCKET.HOST, "
+                    + "with http:// only on loopback; put folders in \"prefix\""
             )
         }
         let folders = prefix.split(separator: "/").map(String.init)

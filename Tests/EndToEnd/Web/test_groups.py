@@ -231,6 +231,8 @@ def test_a_mistake_starts_no_single_node(tmp_path):
         (tmp_path / "bandera/node").mkdir(parents=True)
         (tmp_path / "bandera/node/node.json").write_text("{}")
         assert "this machine has a node of a cluster" in machine.run("node").stderr
+        machine.variables |= {"BANDERA_WEB_PORT": "tcp://10.0.0.1:80", "BANDERA_WEB_TRUSTED_PROXIES": "[]"}
+        assert "write BANDERA__WEB__TRUSTED_PROXIES" in machine.run("node").stderr
         machine.variables["BANDERA_GROUP__COUNT"] = "3"
         assert "write BANDERA__GROUP__COUNT" in machine.run("node").stderr
         assert not (tmp_path / "bandera/single").exists()

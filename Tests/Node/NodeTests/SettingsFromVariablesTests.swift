@@ -39,6 +39,7 @@ import Testing
         ("BANDERA__GROUP__COUNT", "65", "from 1 to 64"), ("BANDERA__HOST", "a", "single node"),
         ("BANDERA__GROUP__COUNT", "2", "the ordinal 2"),
         ("BANDERA__GROUP__PEER", "flags:7101", "must contain {ordinal}"),
+        ("BANDERA__DATA", "/data/{ORDINAL}", "misspelled placeholder"),
     ])
     func aMistakeIsNamed(variable: String, value: String, words: String) {
         let variables = Self.group.merging([variable: value]) { $1 }

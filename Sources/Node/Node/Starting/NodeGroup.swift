@@ -50,6 +50,10 @@ package struct NodeGroup: Sendable, Equatable {
         self.replacesLost = try group.bool("replace_lost", default: false)
         settings["group"] = .null
         settings.replace(Self.placeholder, with: "\(ordinal)")
+        try NodeConfiguration.require(
+            !settings.value.json.lowercased().contains("{ord"),
+            "a setting has a misspelled placeholder: write \(Self.placeholder)"
+        )
         let members = try (0..<count).map { try Self.member($0, of: group) }
         settings["members"] = .array(members.map(\.value))
         settings["node"] = members[ordinal]["id"]

@@ -69,6 +69,12 @@ struct ClusterInitCommand: AsyncParsableCommand {
             try await Task.sleep(for: Self.pause)
         }
         let isCreated = votersWanted > 0
+        if isCreated {
+            StandardStreams.warn(
+                "the cluster is new and empty; if it replaces one that lost all volumes, see "
+                    + "'bandera help cluster restore'"
+            )
+        }
         let text = isCreated ? "formed the cluster" : "the cluster exists already; nothing changed"
         let document = Document(text: text) {
             $0.value(Value.document(["created": .bool(isCreated)]))

@@ -20,19 +20,24 @@ extension NodeConfiguration {
         return try Self.load(path: path)
     }
 
-    /// Refuses a setting with one underscore too few: without it, the node would be a new cluster of its own.
+    /// Refuses a setting with too few underscores: without it, the node would be a new cluster of its own.
     static func rejectMisspelledVariables(beside path: String?) throws(CommandFailure) {
         guard path == nil || Self.hasVariables else { return }
         let parts = ["BACKUP", "GROUP", "LISTEN", "PROBES", "TLS", "WEB"]
-        let misspelled = Files.environment.keys.filter { name in
-            ["BANDERA_DATA", "BANDERA_HOST"].contains(name)
-                || parts.contains { name.hasPrefix("BANDERA_\($0)__") }
+        for name in Files.environment.keys.sorted() {
+            let part = parts.first { name.hasPrefix("BANDERA_\($0)_") }
+            // Kubernetes sets variables such as BANDERA_WEB_PORT for a service named bandera-web.
+            let isForeign =
+                name == "BANDERA_WEB_TOKEN" || name.contains("_PORT") || name.contains("_SERVICE_")
+            guard ["BANDERA_DATA", "BANDERA_HOST"].contains(name) || part != nil && !isForeign
+            else { continue }
+            let start = part.map { "\($0)__" } ?? ""
+            let rest = name.dropFirst("BANDERA_\(part ?? "")".count).drop { $0 == "_" }
+            throw .usage(
+                "the variable \(name) is no setting",
+                next: "write BANDERA__\(start)\(rest), with two underscores between its parts"
+            )
         }
-        guard let name = misspelled.min() else { return }
-        throw .usage(
-            "the variable \(name) is no setting",
-            next: "write BANDERA_\(name.dropFirst("BANDERA".count)), with two underscores"
-        )
     }
 
     private static var hasVariables: Bool {
