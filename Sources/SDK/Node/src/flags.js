@@ -17,7 +17,15 @@ const { BUILT_IN_EVENTS } = require("./usage/events");
  * @property {(key: string, evaluation: Evaluation, outcome: Outcome) => void} evaluated
  * @property {(event: TrackedEvent, evaluation: Evaluation) => void} tracked
  */
-/** @typedef {{ name: string, value?: number, flagKey?: string, variant?: string, outcome?: Outcome }} TrackedEvent */
+/**
+ * @typedef {object} TrackedEvent
+ * @property {string} name
+ * @property {number} [value]
+ * @property {string} [flagKey]
+ * @property {string} [variant]
+ * @property {object} [metadata]
+ * @property {Outcome} [outcome] The result of the flag of a built-in event.
+ */
 
 const TIMEOUT = 10_000;
 const NO_METADATA = Object.freeze({});
@@ -136,11 +144,12 @@ class Flags {
 
   /** @param {string} name @param {Context} [context] @param {import("../types").TrackOptions} [options] */
   track(name, context, options) {
-    const { flag, value, variant } = options ?? {};
+    const { flag, value, variant, metadata } = options ?? {};
     const evaluation = this.#begin(context);
     const flagKey = flag ? keyOf(flag) : undefined;
     const outcome = flagKey !== undefined && BUILT_IN_EVENTS.has(name) ? this.#run(flagKey, evaluation) : undefined;
-    this.#recorder?.tracked({ name, value, flagKey, variant: variant ?? outcome?.variant, outcome }, evaluation);
+    const event = { name, value, flagKey, variant: variant ?? outcome?.variant, metadata, outcome };
+    this.#recorder?.tracked(event, evaluation);
   }
 
   waitUntilReady(timeout = TIMEOUT) {

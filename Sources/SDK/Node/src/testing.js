@@ -38,8 +38,8 @@ class InMemoryFlags extends Flags {
       evaluated: (flagKey, { context }, { value, variant, reason, errorCode }) => {
         this.evaluations.push(withoutUndefined({ flagKey, context, value, variant, reason, errorCode }));
       },
-      tracked: ({ name, flagKey, variant, value }, { context }) => {
-        this.events.push(withoutUndefined({ event: name, context, flagKey, variant, value }));
+      tracked: ({ name, flagKey, variant, value, metadata }, { context }) => {
+        this.events.push(withoutUndefined({ event: name, context, flagKey, variant, value, metadata }));
       },
     };
     super(store, recorder, defaultContext);

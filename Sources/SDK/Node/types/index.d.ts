@@ -115,6 +115,11 @@ export interface TrackOptions {
   value?: number;
   /** The variant that the user received. The default is the one that the flag serves now. */
   variant?: string;
+  /**
+   * Details for an environment that keeps events, which the call copies. The event is kept without them if they have no
+   * JSON form, or exceed 4 KiB or 8 levels.
+   */
+  metadata?: object;
 }
 
 /**

@@ -23,6 +23,7 @@ export interface RecordedEvent {
   flagKey?: string;
   variant?: string;
   value?: number;
+  metadata?: object;
 }
 
 export interface InMemoryFlags extends Flags {}

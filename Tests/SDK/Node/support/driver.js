@@ -47,7 +47,7 @@ const commands = {
     const { value, variant, reason, errorCode } = client.details(command.flag, command.context, command);
     return { value, variant, reason, error: errorCode };
   },
-  track: ({ event, context, flag, value }) => client.track(event, context, { flag, value }),
+  track: ({ event, context, flag, value, metadata }) => client.track(event, context, { flag, value, metadata }),
   flush: () => client.flush(),
   status() {
     const { state, revision, node, usage } = client;

@@ -16,6 +16,9 @@ class FakeNode extends EventEmitter {
   topology = { nodes: [] };
   /** A status, or `undefined` to never answer. */
   reportStatus = 200;
+  /** The status for reports with raw events. */
+  rawStatus = 200;
+  receipt = {};
   reports = [];
   #clients = [];
 
@@ -63,7 +66,8 @@ class FakeNode extends EventEmitter {
       this.greet(request);
     } else if (resource === "reports") {
       this.reports.push(body);
-      if (this.reportStatus) response.writeHead(this.reportStatus).end("{}");
+      const status = body.events ? this.rawStatus : this.reportStatus;
+      if (status) response.writeHead(status).end(JSON.stringify(this.receipt));
     } else {
       response.end(JSON.stringify(this.topology));
     }

@@ -4,6 +4,7 @@ const { BanderaError } = require("../errors");
 const { UsageCounts, isReportable } = require("./counts");
 const { BUILT_IN_EVENTS, toThousandths } = require("./events");
 const { Observations } = require("./observations");
+const { RawEvents } = require("./raw-events");
 
 /** @typedef {import("../evaluation/evaluation").Evaluation} Evaluation */
 /** @typedef {import("../evaluation/outcome").Outcome} Outcome */
@@ -19,6 +20,7 @@ class UsageRecorder {
   /** The number of events that were dropped since the start. */
   dropped = 0;
   batch = newBatch();
+  raw = new RawEvents();
   #notifier;
   #hasOverflowed = false;
 
@@ -48,10 +50,14 @@ class UsageRecorder {
     if (counts !== undefined) counts.evaluations++;
     const exposure = flag.phase?.exposureOf(evaluation, outcome);
     if (flag.phase && exposure) this.#observe(flag.phase, exposure, evaluation);
+    if (!this.raw.isCollecting) return;
+    const phase = exposure?.arm === undefined ? undefined : flag.phase?.id;
+    this.raw.add({ name: "evaluation", flag: flag.key, variant: outcome.variant, phase }, evaluation);
   }
 
   /** @param {TrackedEvent} event @param {Evaluation} evaluation */
-  tracked({ name, value, flagKey, variant, outcome }, evaluation) {
+  tracked(event, evaluation) {
+    const { name, value, variant, metadata, outcome } = event;
     const builtIn = BUILT_IN_EVENTS.get(name);
     const sum = toThousandths(builtIn, value);
     if (sum === undefined || (builtIn && !outcome) || (variant !== undefined && typeof variant !== "string")) {
@@ -60,13 +66,14 @@ class UsageRecorder {
       this.#notifier.begin("invalid event", () => new BanderaError("invalidEvent", message));
       return;
     }
-    if (!builtIn || !outcome) return this.#trackedCustom(name, sum, flagKey, evaluation);
+    if (!builtIn || !outcome) return this.#trackedCustom(event, sum, evaluation);
 
     const { flag } = evaluation;
     if (flag === undefined) return;
     const counts = this.#countsOf(flag.key, variant, evaluation);
     if (counts) counts[builtIn.count] = (counts[builtIn.count] ?? 0) + 1;
     if (counts && builtIn.sum) counts[builtIn.sum] = (counts[builtIn.sum] ?? 0) + sum;
+    if (this.raw.isCollecting) this.raw.add({ name, flag: flag.key, variant, sum }, evaluation, metadata);
     if (!flag.phase) return;
     this.#observeOutcome(flag.phase, name, sum, evaluation);
     if (name === "error" && flag.phase.exposureOf(evaluation, outcome)?.arm !== undefined) {
@@ -74,8 +81,8 @@ class UsageRecorder {
     }
   }
 
-  /** @param {string} name @param {number} sum @param {string | undefined} flagKey @param {Evaluation} evaluation */
-  #trackedCustom(name, sum, flagKey, evaluation) {
+  /** @param {TrackedEvent} event @param {number} sum @param {Evaluation} evaluation */
+  #trackedCustom({ name, flagKey, variant, metadata }, sum, evaluation) {
     // A phase lists these names too, but only the client records them.
     if (name === "evaluation" || name === ELIGIBLE_ERROR) return;
     try {
@@ -86,6 +93,13 @@ class UsageRecorder {
     for (const phase of evaluation.ruleset.phases.values()) {
       if (flagKey === undefined || phase.flag === flagKey) this.#observeOutcome(phase, name, sum, evaluation);
     }
+    if (typeof name !== "string" || name === "") return;
+    // Even an empty report is sent, since only its response says whether the environment keeps events.
+    if (!this.raw.isKept) this.batch.start ??= evaluation.time;
+    if (!this.raw.isCollecting) return;
+    if (typeof flagKey !== "string") return this.raw.add({ name, sum }, evaluation, metadata);
+    const outcome = evaluation.run(flagKey);
+    this.raw.add({ name, flag: flagKey, variant: variant ?? outcome.variant, sum }, evaluation, metadata);
   }
 
   /** @param {string} flag @param {string | undefined} variant @param {Evaluation} evaluation */

@@ -4,7 +4,8 @@ const { backoff } = require("../connection/backoff");
 const { errorOf, toBanderaError } = require("../connection/transport");
 const { BanderaError } = require("../errors");
 const { after, within } = require("../timers");
-const { toReports } = require("./reports");
+const { Lane } = require("./lane");
+const { toRawReports, toReports } = require("./reports");
 
 const TICK = 500;
 const INTERVAL = 5000;
@@ -13,6 +14,7 @@ const INTERVAL = 5000;
  * Sends the recorder's batches, one report at a time.
  *
  * While a report is repeated, new events add up in the next batch. So memory is bounded by two batches.
+ * Raw events have their own reports and their own lane, so that observations never wait for them.
  */
 class Reporter {
   /** The number of evaluations and events that nodes have accepted. */
@@ -22,15 +24,14 @@ class Reporter {
   #connection;
   #notifier;
   #timer;
-  #takenAt = performance.now();
-  /** @type {Promise<BanderaError | undefined> | undefined} The batch in flight. Resolves with its rejection, if any. */
-  #sending;
-  /** @type {Promise<BanderaError | undefined> | undefined} The batch that a flush has queued behind that one. */
-  #queued;
+  #counts = new Lane(() => !this.#recorder.isEmpty, () => this.#send(toReports(this.#recorder.take())));
+  #raw = new Lane(() => this.#recorder.raw.isSendable, () => this.#sendRaw());
+  #hasAnswer = false;
   /** Whether a flush has timed out since the last report was delivered. */
   #isStuck = false;
   #cause = "";
-  #endPause = () => {};
+  /** @type {Set<() => void>} Each function ends the pause before a repetition. */
+  #pauses = new Set();
   #isClosed = false;
 
   /**
@@ -49,13 +50,13 @@ class Reporter {
 
   /** Whether something is unsent, and no flush has waited for it in vain. */
   get hasNews() {
-    return !this.#isStuck && (this.#sending !== undefined || !this.#recorder.isEmpty);
+    return !this.#isStuck && (this.#counts.hasNews || this.#raw.hasNews);
   }
 
   /** @param {number} timeout */
   async flush(timeout) {
     if (this.#isClosed) throw closed();
-    this.#endPause();
+    this.#endPauses();
     const rejection = await within(timeout, this.#sendAll(), () => {
       this.#isStuck = true;
       return new BanderaError("timedOut", `no node took the report within ${timeout} ms${this.#cause}`);
@@ -66,32 +67,36 @@ class Reporter {
   close() {
     this.#isClosed = true;
     clearInterval(this.#timer);
-    this.#endPause();
+    this.#endPauses();
+  }
+
+  #endPauses() {
+    for (const end of this.#pauses) end();
   }
 
   #tick() {
-    const { observations, usage } = this.#recorder.batch;
-    const isDue = !observations.isEmpty || usage.isHalfFull || performance.now() - this.#takenAt >= INTERVAL;
-    if (isDue && !this.#sending) void this.#sendAll();
+    const { batch: { observations, usage }, raw } = this.#recorder;
+    // Raw events wait for the first response.
+    const isUrgent = !observations.isEmpty || usage.isHalfFull || (raw.isFilling && !this.#hasAnswer);
+    this.#counts.sendAfter(isUrgent ? 0 : INTERVAL);
+    this.#raw.sendAfter(raw.isFilling ? 0 : INTERVAL);
   }
 
-  /** @returns {Promise<BanderaError | undefined>} */
+  /** The response to the counts says whether to send the raw events. */
   async #sendAll() {
-    if (this.#sending) {
-      return (this.#queued ??= this.#sending.then(async (rejection) => {
-        this.#queued = undefined;
-        return (await this.#sendAll()) ?? rejection;
-      }));
-    }
-    if (this.#recorder.isEmpty) return undefined;
-    this.#takenAt = performance.now();
-    return (this.#sending = this.#sendBatch(this.#recorder.take()).finally(() => (this.#sending = undefined)));
+    const rejection = await this.#counts.sendAll();
+    return (await this.#raw.sendAll()) ?? rejection;
   }
 
-  /** @param {import("./recorder").Batch} batch */
-  async #sendBatch(batch) {
+  #sendRaw() {
+    const { raw } = this.#recorder;
+    return this.#send(toRawReports(raw.take())).finally(() => raw.release());
+  }
+
+  /** @param {Iterable<import("./reports").Report>} reports */
+  async #send(reports) {
     let rejection;
-    for (const report of toReports(batch)) {
+    for (const report of reports) {
       if (this.#isClosed) return closed();
       rejection = (await this.#deliver(report)) ?? rejection;
     }
@@ -105,6 +110,7 @@ class Reporter {
    */
   async #deliver(report) {
     for (let failures = 0; !this.#isClosed; failures++) {
+      if (report.isRaw && !this.#recorder.raw.isKept) return undefined;
       const { urls } = this.#connection;
       const url = urls[failures % urls.length];
       const answer = await this.#transport.post(url, "reports", report.body).catch(toBanderaError);
@@ -114,8 +120,9 @@ class Reporter {
       const isRoundOver = (failures + 1) % urls.length === 0;
       const retryAfter = isRoundOver && !(answer instanceof BanderaError) ? answer.retryAfter : 0;
       await new Promise((resolve) => {
-        this.#endPause = () => resolve(undefined);
-        after(backoff(failures + 1, Math.random, retryAfter), this.#endPause);
+        const end = () => resolve(this.#pauses.delete(end));
+        this.#pauses.add(end);
+        after(backoff(failures + 1, Math.random, retryAfter), end);
       });
     }
     return closed();
@@ -126,20 +133,23 @@ class Reporter {
    * @param {string} url
    * @param {import("../connection/transport").Answer} answer
    */
-  #settle({ events }, url, answer) {
+  #settle({ events, isRaw }, url, answer) {
+    const problem = isRaw ? "rejected raw events" : "rejected report";
+    this.#hasAnswer = true;
     this.#isStuck = false;
     this.#cause = "";
     if (answer.status >= 200 && answer.status < 300) {
-      const dropped = Number.isSafeInteger(answer.json?.dropped) ? Math.max(answer.json.dropped, 0) : 0;
+      this.#recorder.raw.setKept(answer.json?.keep_events === true);
+      const dropped = !isRaw && Number.isSafeInteger(answer.json?.dropped) ? Math.max(answer.json.dropped, 0) : 0;
       this.#recorder.dropped += dropped;
       this.reported += Math.max(events - dropped, 0);
-      this.#notifier.end("rejected report");
+      this.#notifier.end(problem);
       return undefined;
     }
     const { code, message } = errorOf(answer);
     const error = new BanderaError(code, `${url} has rejected a usage report: ${message}`);
     this.#recorder.dropped += events;
-    this.#notifier.begin("rejected report", () => error);
+    this.#notifier.begin(problem, () => error);
     return error;
   }
 }

@@ -3,7 +3,12 @@
 const { randomUUID } = require("node:crypto");
 const { BUILT_IN_EVENTS } = require("./events");
 
-/** @typedef {{ body: string, events: number }} Report `events` is the number of evaluations and events in its usage. */
+/**
+ * @typedef {object} Report
+ * @property {string} body
+ * @property {number} events The number of evaluations and events in its usage.
+ * @property {boolean} [isRaw] Whether it has raw events, and nothing else.
+ */
 /** @typedef {"usage" | "users" | "observations"} Member */
 
 /** The members that are not lists need less than the last KiB. */
@@ -29,6 +34,31 @@ function* toReports(batch) {
     draft.add(member, row);
   }
   yield draft.finish();
+}
+
+/**
+ * Yields the reports of raw events.
+ *
+ * @param {import("./raw-events").RawBatch} batch
+ * @returns {Generator<Report>}
+ */
+function* toRawReports({ rows, dropped }) {
+  /** @type {string[]} */
+  let texts = [];
+  let bytes = 0;
+  const finish = () => {
+    const body = `{"id":"${randomUUID()}","events_dropped":${dropped},"events":[${texts.join()}]}`;
+    [texts, bytes, dropped] = [[], 0, 0];
+    return { body, events: 0, isRaw: true };
+  };
+  for (const { head, time, count } of rows.values()) {
+    const text = `${head},"time":${time},"count":${count}}`;
+    const size = Buffer.byteLength(text) + 1;
+    if (bytes + size > BYTES_MAX || texts.length === ROWS_MAX) yield finish();
+    texts.push(text);
+    bytes += size;
+  }
+  yield finish();
 }
 
 /**
@@ -89,4 +119,4 @@ class Draft {
   }
 }
 
-module.exports = { toReports };
+module.exports = { toRawReports, toReports };
