@@ -28,7 +28,7 @@ class LastObservation:
 
     observation = None
 
-    def count_evaluation(self, flag, variant, fields, observation, now):
+    def count_evaluation(self, flag, revision, variant, fields, observation, now):
         self.observation = observation
 
 
@@ -78,8 +78,8 @@ class Driver:
         answer = {"variant": details.variant, "reason": details.reason, "error": details.error_code}
         return {"value": details.value} | {name: value for name, value in answer.items() if value is not None}
 
-    def do_track(self, event, context=None, flag=None, value=None):
-        self.client.track(event, context, flag=flag, value=value)
+    def do_track(self, event, context=None, flag=None, value=None, metadata=None):
+        self.client.track(event, context, flag=flag, value=value, metadata=metadata)
 
     def do_flush(self):
         if not self.client.flush(30):

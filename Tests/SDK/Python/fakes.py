@@ -48,6 +48,8 @@ class FakeNode(ThreadingHTTPServer):
         self.has_lost_client = threading.Event()
         self.posts = {"reports": [], "acknowledgements": []}
         self.statuses = {"reports": [], "acknowledgements": []}
+        self.raw_status = 200
+        self.receipt = {}
         self.changed = threading.Condition()
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
 
@@ -84,6 +86,9 @@ class FakeNode(ThreadingHTTPServer):
         reports = {report["id"]: report for report in self.posts["reports"]}.values()
         return sum(row["counts"].get(name, 0) for report in reports for row in report.get("usage", []))
 
+    def raw_events(self):
+        return [row for report in self.posts["reports"] for row in report.get("events", [])]
+
     def stop(self):
         self.send(None)
         self.shutdown()
@@ -114,7 +119,7 @@ class Handler(BaseHTTPRequestHandler):
                 node.posts[name].append(document)
                 status = node.statuses[name].pop(0) if node.statuses[name] else 200
                 node.changed.notify_all()
-            self.answer(status, {})
+            self.answer(node.raw_status if "events" in document else status, node.receipt)
 
     def do_GET(self):
         if not self.is_authorized():

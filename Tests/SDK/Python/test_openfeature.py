@@ -46,10 +46,10 @@ def test_resolves_all_types_and_errors():
 def test_tracks_events():
     api.set_provider_and_wait(BanderaProvider(flags := InMemoryFlags()))
     api.get_client().track("order", EvaluationContext("ana"), TrackingEventDetails(12.5))
-    api.get_client().track("error", None, TrackingEventDetails(attributes={"flag": "menu", "variant": "on"}))
+    api.get_client().track("error", None, TrackingEventDetails(attributes={"flag": "menu", "variant": "on", "metadata": {}}))
     assert flags.tracked == [
         RecordedEvent("order", {"targetingKey": "ana"}, value=12.5),
-        RecordedEvent("error", {}, "menu", variant="on"),
+        RecordedEvent("error", {}, "menu", variant="on", metadata={}),
     ]
 
 

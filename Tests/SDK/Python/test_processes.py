@@ -79,6 +79,18 @@ def test_a_child_reconnects_by_itself_and_counts_only_its_own(secure_node, start
     assert len({report["id"].partition("-")[0] for report in secure_node.posts["reports"]}) == 2
 
 
+def test_each_process_sends_its_own_raw_events_at_exit(secure_node, start):
+    secure_node.receipt = {"keep_events": True}
+    program = """
+        flags.track("before")
+        if child := os.fork():
+            join(child)
+        flags.track("parent" if child else "child")
+    """
+    finish(start(program))
+    assert [row["name"] for row in secure_node.raw_events()] == ["child", "before", "parent"]
+
+
 def test_a_child_leaves_the_connection_of_its_parent_alone(secure_node, start):
     process = start("""
         connection = flags._sessions.current()._connection

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncGenerator, Callable
+from collections.abc import AsyncGenerator, Callable, Mapping
 from datetime import timedelta
 from functools import partial
 from typing import TypeVar
 
 from ._context import combine
+from ._evaluation.ruleset import Ruleset
 from ._getters import Getters
 from ._types import Context, Event, Flag, State
 from ._usage.tracking import track
@@ -71,6 +72,7 @@ class Flags(Getters):
         flag: str | Flag[object] | None = None,
         value: float | timedelta | None = None,
         variant: str | None = None,
+        metadata: Mapping[str, object] | None = None,
     ) -> None:
         """Counts an event of a user. Never raises or blocks: an invalid event counts as dropped.
 
@@ -81,12 +83,15 @@ class Flags(Getters):
             flag: The flag that the event is about. A custom event with a flag counts only for that flag.
             value: The milliseconds of a latency, a feedback from 0 to 5, or the value of a custom event.
             variant: The variant that the user received, if not the one that the flag serves now.
+            metadata: Details for an environment that keeps events, which the call copies. The event is kept without them if
+                they have no JSON form, or exceed 4 KiB or 8 levels.
         """
         store = self._current_store()
-        ruleset = store.view.ruleset
-        if store.recorder is not None and ruleset is not None:
+        if store.recorder is not None:
+            # A custom event needs no flags.
+            ruleset = store.view.ruleset or Ruleset()
             key = flag.key if isinstance(flag, Flag) else flag
-            track(store.recorder, ruleset, event, combine(context, self._context), store.now(), key, value, variant)
+            track(store.recorder, ruleset, event, combine(context, self._context), store.now(), key, value, variant, metadata)
 
     def flush(self, timeout: float | None = 5) -> bool:
         """Reports the counts so far, and returns whether that finished in time. If not, the client keeps trying."""

@@ -97,15 +97,16 @@ class BanderaProvider(AbstractProvider):
         evaluation_context: EvaluationContext | None = None,
         tracking_event_details: TrackingEventDetails | None = None,
     ) -> None:
-        """Tracks an event. Built-in events, such as `error`, need the attribute `flag`, and can have `variant`."""
+        """Tracks an event. Built-in events, such as `error`, need the attribute `flag`. `variant` and `metadata` are optional."""
         details = tracking_event_details or TrackingEventDetails()
-        flag, variant = details.attributes.get("flag"), details.attributes.get("variant")
+        flag, variant, metadata = map(details.attributes.get, ("flag", "variant", "metadata"))
         self._flags.track(
             tracking_event_name,
             _context(evaluation_context),
             flag=flag if isinstance(flag, str) else None,
             value=details.value,
             variant=variant if isinstance(variant, str) else None,
+            metadata=metadata if isinstance(metadata, Mapping) else None,
         )
 
     def _forward(self, event: Event) -> None:

@@ -44,6 +44,7 @@ class RecordedEvent:
     flag: str | None = None
     value: float | timedelta | None = None
     variant: str | None = None
+    metadata: Mapping[str, object] | None = None
 
 
 class InMemoryFlags(Flags):
@@ -127,10 +128,11 @@ class InMemoryFlags(Flags):
         flag: str | Flag[object] | None = None,
         value: float | timedelta | None = None,
         variant: str | None = None,
+        metadata: Mapping[str, object] | None = None,
     ) -> None:
         """Adds an event to `tracked`."""
         key = flag.key if isinstance(flag, Flag) else flag
-        self.tracked.append(RecordedEvent(event, flatten(combine(context, self._context)), key, value, variant))
+        self.tracked.append(RecordedEvent(event, flatten(combine(context, self._context)), key, value, variant, metadata))
 
     def _current_store(self) -> Store:
         return self._store

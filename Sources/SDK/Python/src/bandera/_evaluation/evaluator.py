@@ -18,7 +18,9 @@ _NO_FIELDS: Fields = (None, None, None, None, None)
 class Counter(Protocol):
     """Receives the evaluations of flags that exist."""
 
-    def count_evaluation(self, flag: str, variant: str | None, fields: Fields, observation: Observation | None, now: int) -> None:
+    def count_evaluation(
+        self, flag: str, revision: int, variant: str | None, fields: Fields, observation: Observation | None, now: int
+    ) -> None:
         """Counts one evaluation."""
 
 
@@ -45,5 +47,5 @@ def evaluate(ruleset: Ruleset | None, key: str, context: Attributes, now: int, c
         # Mappings and proxies run the caller's code. Its message could contain the context, so only the type is named.
         outcome = failure(ErrorCode.INVALID_CONTEXT, f"a context must be a mapping; reading it raised {type(error).__name__}")
     if counter is not None and outcome is not NOT_FOUND:
-        counter.count_evaluation(definition.key, outcome.variant, fields, observation, now)
+        counter.count_evaluation(definition.key, definition.revision, outcome.variant, fields, observation, now)
     return outcome

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping
 from .._evaluation.phases import Observation
 from .._evaluation.scope import Fields
 from .buffer import Buffer
+from .raw_events import RawEvents, Subject
 
 
 class Recorder:
@@ -18,6 +19,10 @@ class Recorder:
         self._lock = threading.RLock()
         self._buffer = Buffer()
         self._dropped_earlier = 0
+        self.raw: RawEvents | None = RawEvents()
+        """The raw events, unless the last response said that the environment does not keep them."""
+        self.keeps_events = False
+        """Whether the last response asked for raw events."""
 
     @property
     def dropped(self) -> int:
@@ -35,7 +40,9 @@ class Recorder:
         """Whether the buffer should be reported before the regular time."""
         return self._buffer.is_urgent
 
-    def count_evaluation(self, flag: str, variant: str | None, fields: Fields, observation: Observation | None, now: int) -> None:
+    def count_evaluation(
+        self, flag: str, revision: int, variant: str | None, fields: Fields, observation: Observation | None, now: int
+    ) -> None:
         """Counts an evaluation, and its exposure or bypass."""
         with self._lock:
             counts = self._buffer.counts(flag, variant, fields, now)
@@ -43,6 +50,9 @@ class Recorder:
                 counts["evaluations"] = counts.get("evaluations", 0) + 1
             if observation is not None:
                 self._buffer.observe(observation, 0, now)
+            if self.raw is not None:
+                phase = observation.phase.id if observation is not None and observation.kind == "arm" else None
+                self.raw.add(("evaluation", flag, variant, revision, phase), fields, now)
 
     def count_event(self, flag: str, variant: str | None, fields: Fields, amounts: Mapping[str, int], now: int) -> None:
         """Counts a built-in event."""
@@ -57,6 +67,40 @@ class Recorder:
         with self._lock:
             for outcome in outcomes:
                 self._buffer.observe(outcome, thousandths, now)
+
+    def add_raw(self, subject: Subject, fields: Fields, now: int, thousandths: int, metadata: bytes) -> None:
+        """Records a tracked event as a raw one."""
+        with self._lock:
+            if self.raw is not None:
+                self.raw.add(subject, fields, now, thousandths, metadata)
+
+    def ask_about_events(self, now: int) -> None:
+        """Causes a report, even an empty one, since only its response says whether the environment keeps events."""
+        with self._lock:
+            if not self.keeps_events and self._buffer.start is None:
+                self._buffer.start = now
+
+    def set_keeps_events(self, keeps_events: bool) -> None:
+        """Takes in the member `keep_events` of a response."""
+        with self._lock:
+            self.keeps_events = keeps_events
+            self.raw = (self.raw or RawEvents()) if keeps_events else None
+
+    def drain_raw(self) -> RawEvents:
+        """Returns the raw events. They count toward the limits until `release_raw`."""
+        empty = RawEvents()
+        with self._lock:
+            if self.raw is None:
+                return empty
+            events, self.raw = self.raw, empty
+            empty.reserve(events)
+        return events
+
+    def release_raw(self) -> None:
+        """Frees the room of the raw events that were sent."""
+        with self._lock:
+            if self.raw is not None:
+                self.raw.reserve(None)
 
     def drop(self) -> None:
         """Counts an event that is invalid."""

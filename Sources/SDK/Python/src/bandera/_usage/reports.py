@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from .buffer import Buffer
+from .raw_events import RawEvents
 from .tracking import BUILT_IN_EVENTS
 
 BYTES_MAX = 1 << 20
@@ -17,15 +18,17 @@ _HEAD_BYTES_MAX = 512
 # Even if each byte of these keys is escaped, their row fits a report.
 _KEYS_PER_ROW = 128
 _USAGE_MEMBERS = ("flag", "variant", "company", "plan", "role", "region")
+_RAW_MEMBERS = ("name", "flag", "variant", "revision", "phase", "user", "company", "plan", "role", "region")
 _SUMS = {event.sum_name for event in BUILT_IN_EVENTS.values()}
 _encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
 
 
 class Report(NamedTuple):
-    """The body of a request, and the number of events in it."""
+    """The body of a request, and the number of events in its usage."""
 
     body: bytes
     events: int
+    is_raw: bool = False
 
 
 class _Row(NamedTuple):
@@ -47,8 +50,30 @@ def encode_reports(buffer: Buffer, ids: Iterator[str], now: int) -> Iterator[Rep
             size = rows = keys = events = 0
         tables.setdefault(row.table, []).append(text)
         size, rows, keys, events = size + len(text) + 1, rows + 1, keys + row_keys, events + row.events
-    if tables or head["dropped"]:
+    if tables or head["dropped"] or buffer.start is not None:
         yield _report({"id": next(ids), **head}, tables, events)
+
+
+def encode_raw_reports(events: RawEvents, ids: Iterator[str]) -> Iterator[Report]:
+    """Yields the reports of raw events."""
+    rows: list[bytes] = []
+    size, dropped = 0, events.dropped
+    for (subject, fields, _), (time, count, total, metadata) in events.rows.items():
+        members = {name: value for name, value in zip(_RAW_MEMBERS, (*subject, *fields), strict=True) if value is not None}
+        row = _encode(members | {"time": time, "count": count} | ({"sum": total} if total else {})).encode()
+        if metadata:
+            row = b'%b,"metadata":%b}' % (row[:-1], metadata)
+        if size + len(row) + _HEAD_BYTES_MAX > BYTES_MAX or len(rows) == ROWS_MAX:
+            yield _raw_report(next(ids), dropped, rows)
+            rows, size, dropped = [], 0, 0
+        rows.append(row)
+        size += len(row) + 1
+    if rows or dropped:
+        yield _raw_report(next(ids), dropped, rows)
+
+
+def _raw_report(report_id: str, dropped: int, rows: list[bytes]) -> Report:
+    return Report(b'{"id":"%b","events_dropped":%d,"events":[%b]}' % (report_id.encode(), dropped, b",".join(rows)), 0, True)
 
 
 def _report(head: dict[str, Any], tables: dict[str, list[str]], events: int) -> Report:

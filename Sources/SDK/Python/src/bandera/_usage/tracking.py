@@ -16,6 +16,7 @@ from .._evaluation.ruleset import Ruleset
 from .._evaluation.scope import Attributes, Scope
 from .._evaluation.values import field_of
 from .buffer import OTHERS, is_reportable
+from .raw_events import encode_metadata
 from .recorder import Recorder
 
 _VALUE_MAX = 1e12
@@ -50,6 +51,7 @@ def track(
     key: str | None,
     value: float | timedelta | None,
     variant: str | None,
+    metadata: object = None,
 ) -> None:
     """Records an event, or counts it as dropped if it is invalid. Never raises."""
     try:
@@ -70,6 +72,16 @@ def track(
             recorder.count_event(key, OTHERS if name and not is_reportable(name) else name, scope.fields, amounts, now)
         for phase in _phases(ruleset, key):
             recorder.observe(phase.observe_event(event, scope, outcome), amount, now)
+        if not isinstance(event, str) or not event:
+            return
+        if not built_in:
+            recorder.ask_about_events(now)
+        if recorder.raw is not None:
+            flag = name = revision = None
+            if isinstance(key, str) and key:
+                flag, name = key, field_of(variant) or (outcome or evaluate(ruleset, key, context, now)).variant
+                revision = ruleset.flags[key].revision if key in ruleset.flags else None
+            recorder.add_raw((event, flag, name, revision, None), scope.fields, now, amount, encode_metadata(metadata))
     except Exception:
         # Contexts and values can run the caller's code.
         recorder.drop()
