@@ -83,7 +83,8 @@ func (c *Client) connect(config Config) (err error) {
 	if !config.DisableUsage {
 		c.reporter = newReporter(c)
 		c.spawn(c.reporter.runCollector)
-		c.spawn(c.reporter.runSender)
+		c.spawn(c.reporter.counts.runSender)
+		c.spawn(c.reporter.raw.runSender)
 	}
 	c.spawn(newWatcher(c, config).run)
 	return nil

@@ -34,6 +34,8 @@ type Evaluation struct {
 type TrackedEvent struct {
 	Event
 	User EvaluationContext
+	// Metadata is the map that [Client.TrackWithMetadata] got.
+	Metadata map[string]any
 }
 
 // NewInMemory returns a live client without flags.
@@ -219,8 +221,8 @@ func (r *records) addEvaluation(user EvaluationContext, details Details[any]) {
 	r.evaluations = append(r.evaluations, Evaluation{details, user.clone()})
 }
 
-func (r *records) addEvent(user EvaluationContext, event Event) {
+func (r *records) addEvent(user EvaluationContext, event Event, metadata map[string]any) {
 	r.Lock()
 	defer r.Unlock()
-	r.events = append(r.events, TrackedEvent{event, user.clone()})
+	r.events = append(r.events, TrackedEvent{event, user.clone(), metadata})
 }

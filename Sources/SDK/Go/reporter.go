@@ -23,26 +23,34 @@ const (
 	flushAttempts        = 3
 )
 
-// A reporter collects a client's counts, and delivers them.
+// A reporter collects a client's counts and raw events, and delivers them.
 type reporter struct {
+	client   *Client
+	recorder *usage.Recorder
+	// Raw events have their own lane, so that observations never wait for them.
+	counts, raw *lane
+
+	seenLosses atomic.Uint64
+}
+
+// A lane delivers the reports of one outbox, in order.
+type lane struct {
 	client   *Client
 	recorder *usage.Recorder
 	outbox   *usage.Outbox
 
-	collected  signal
-	turn       chan struct{} // Full while a goroutine delivers.
-	isFailing  atomic.Bool
-	seenLosses atomic.Uint64
+	collected signal
+	turn      chan struct{} // Full while a goroutine delivers.
+	isFailing atomic.Bool
 }
 
 func newReporter(c *Client) *reporter {
-	return &reporter{
-		client:    c,
-		recorder:  usage.NewRecorder(c.clock.now),
-		outbox:    usage.NewOutbox(fmt.Sprintf("%016x%016x", randomBits(), randomBits())),
-		collected: newSignal(),
-		turn:      make(chan struct{}, 1),
+	newOutbox := func() *usage.Outbox { return usage.NewOutbox(fmt.Sprintf("%016x%016x", randomBits(), randomBits())) }
+	recorder := usage.NewRecorder(c.clock.now, newOutbox())
+	newLane := func(outbox *usage.Outbox) *lane {
+		return &lane{client: c, recorder: recorder, outbox: outbox, collected: newSignal(), turn: make(chan struct{}, 1)}
 	}
+	return &reporter{client: c, recorder: recorder, counts: newLane(newOutbox()), raw: newLane(recorder.RawOutbox)}
 }
 
 // randomBits differs between processes, unlike package math/rand before Go 1.20.
@@ -56,56 +64,51 @@ func randomBits() uint64 {
 
 func newRandom() *rand.Rand { return rand.New(rand.NewSource(int64(randomBits()))) }
 
-func (r *reporter) dropped() uint64 { return r.outbox.Dropped() + r.recorder.Dropped() }
+func (r *reporter) dropped() uint64 { return r.counts.outbox.Dropped() + r.recorder.Dropped() }
 
 func (r *reporter) runCollector() {
-	last := time.Now()
+	last, lastRaw := time.Now(), time.Now()
 	for sleep(r.client.ctx, observationInterval) {
-		interval, isDelivering := reportInterval, !r.isFailing.Load()
+		interval, isDelivering := reportInterval, !r.counts.isFailing.Load()
 		if !isDelivering {
 			interval = outageReportInterval
 		}
-		if isDue := time.Since(last) >= interval; isDue || r.recorder.IsUrgent(isDelivering) {
+		// Raw events wait for the response to the first report.
+		added, _ := r.counts.outbox.Progress()
+		isFilling := r.recorder.IsRawFilling()
+		if isDue := time.Since(last) >= interval; isDue || r.recorder.IsUrgent(isDelivering) || isFilling && added == 0 {
 			r.collect()
 			if isDue {
 				last = time.Now()
 				r.resolveLosses()
 			}
 		}
+		if (isFilling || time.Since(lastRaw) >= reportInterval) && r.recorder.KeepsEvents() && r.raw.outbox.First() == nil {
+			r.collectRaw()
+			lastRaw = time.Now()
+		}
 	}
 }
 
 func (r *reporter) collect() {
-	before := r.outbox.Dropped()
-	r.recorder.Collect(r.outbox)
-	r.collected.raise()
-	if r.outbox.Dropped() > before {
+	before := r.counts.outbox.Dropped()
+	r.recorder.Collect(r.counts.outbox)
+	r.counts.collected.raise()
+	if r.counts.outbox.Dropped() > before {
 		message := "some evaluations or events are not counted, because a buffer is full or an event is invalid"
 		r.client.tell(Warning, newError(ErrDropped, message, nil))
 	}
 }
 
-// resolveLosses ends the problem after a whole interval without a loss.
-func (r *reporter) resolveLosses() {
-	if dropped := r.outbox.Dropped(); r.seenLosses.Swap(dropped) == dropped && !r.isFailing.Load() {
-		r.client.resolve(ErrDropped)
-	}
+func (r *reporter) collectRaw() {
+	r.recorder.CollectRaw()
+	r.raw.collected.raise()
 }
 
-func (r *reporter) runSender() {
-	ctx, random := r.client.ctx, newRandom()
-	for failures := 0; ctx.Err() == nil; {
-		if r.outbox.First() == nil {
-			select {
-			case <-r.collected:
-			case <-ctx.Done():
-			}
-		} else if err := r.deliverFirst(ctx); err == nil || err.Code == ErrDropped {
-			failures = 0
-		} else {
-			failures++
-			sleep(ctx, connection.Backoff(failures, random)+transport.RetryAfter(err))
-		}
+// resolveLosses ends the problem after a whole interval without a loss.
+func (r *reporter) resolveLosses() {
+	if dropped := r.counts.outbox.Dropped(); r.seenLosses.Swap(dropped) == dropped && !r.counts.isFailing.Load() {
+		r.client.resolve(ErrDropped)
 	}
 }
 
@@ -114,13 +117,46 @@ func (r *reporter) flush(ctx context.Context) error {
 		return closedError()
 	}
 	r.collect()
+	err := r.counts.flush(ctx)
+	if err == nil || err.Code == ErrDropped {
+		// The response to the counts says whether to send the raw events.
+		r.collectRaw()
+		if rawErr := r.raw.flush(ctx); rawErr != nil {
+			err = rawErr
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return nil
+}
+
+func (l *lane) runSender() {
+	ctx, random := l.client.ctx, newRandom()
+	for failures := 0; ctx.Err() == nil; {
+		if l.outbox.First() == nil {
+			select {
+			case <-l.collected:
+			case <-ctx.Done():
+			}
+		} else if err := l.deliverFirst(ctx); err == nil || err.Code == ErrDropped {
+			failures = 0
+		} else {
+			failures++
+			sleep(ctx, connection.Backoff(failures, random)+transport.RetryAfter(err))
+		}
+	}
+}
+
+// flush delivers the reports so far.
+func (l *lane) flush(ctx context.Context) *Error {
 	random := newRandom()
-	added, removed := r.outbox.Progress()
-	var rejection error
-	for failures := 0; removed < added; _, removed = r.outbox.Progress() {
-		switch err := r.deliverFirst(ctx); {
-		case r.client.ctx.Err() != nil:
-			r.client.nodes.Close() // Close has not waited for this connection.
+	added, removed := l.outbox.Progress()
+	var rejection *Error
+	for failures := 0; removed < added; _, removed = l.outbox.Progress() {
+		switch err := l.deliverFirst(ctx); {
+		case l.client.ctx.Err() != nil:
+			l.client.nodes.Close() // Close has not waited for this connection.
 			return closedError()
 		case err == nil:
 		case err.Code == ErrDropped:
@@ -136,36 +172,41 @@ func (r *reporter) flush(ctx context.Context) error {
 
 // deliverFirst offers the oldest report to each node in turn. It removes the report if one accepts
 // it, or rejects it for good: the error is then ErrDropped.
-func (r *reporter) deliverFirst(ctx context.Context) (failure *Error) {
+func (l *lane) deliverFirst(ctx context.Context) (failure *Error) {
 	select {
-	case r.turn <- struct{}{}:
-		defer func() { <-r.turn }()
+	case l.turn <- struct{}{}:
+		defer func() { <-l.turn }()
 	case <-ctx.Done():
 		return newError(ErrUnavailable, "no node has accepted the report", ctx.Err())
 	}
-	report := r.outbox.First()
+	report := l.outbox.First()
 	if report == nil {
 		return nil
 	}
-	for _, url := range r.client.view.Load().urls {
-		dropped, err := r.client.nodes.Report(ctx, url, report.Body)
+	if l.outbox == l.recorder.RawOutbox && !l.recorder.KeepsEvents() {
+		l.outbox.RemoveFirst(0)
+		return nil
+	}
+	for _, url := range l.client.view.Load().urls {
+		receipt, err := l.client.nodes.Report(ctx, url, report.Body)
 		if err == nil {
-			r.outbox.RemoveFirst(dropped)
-			r.isFailing.Store(false)
+			l.recorder.SetKeepsEvents(receipt.KeepEvents)
+			l.outbox.RemoveFirst(receipt.Dropped)
+			l.isFailing.Store(false)
 			return nil
 		}
 		failure = nodeError(url, err)
 		if failure.Code == ErrRefused || transport.StatusOf(err) == http.StatusForbidden {
-			r.outbox.RemoveFirst(report.Events)
-			r.isFailing.Store(false)
+			l.outbox.RemoveFirst(report.Events)
+			l.isFailing.Store(false)
 			failure = newError(ErrDropped, url+" has rejected a report", err)
-			r.client.tell(Warning, failure)
+			l.client.tell(Warning, failure)
 			return failure
 		}
 		if ctx.Err() != nil {
 			return failure
 		}
 	}
-	r.isFailing.Store(true)
+	l.isFailing.Store(true)
 	return failure
 }

@@ -29,7 +29,7 @@ const (
 	// eligibleError is an error of a user for whom the flag's rollout decides.
 	eligibleError = "$eligible_error"
 	// Phases list the event of exposures under this name, which Track must not add to.
-	evaluationEvent = "evaluation"
+	evaluationEvent = usage.EvaluationEvent
 
 	eventValueMax          = 1e12
 	latencyMillisecondsMax = 30 * 86_400_000
@@ -65,14 +65,19 @@ func EventOf(name string, value float64, attributes map[string]any) Event {
 // experiment or guardrails. Another event counts for all experiments and guardrails that measure it,
 // or only for those of its flag if it has one.
 //
-// An event of an unknown flag is ignored. One with an invalid value, or a built-in event without a
-// flag, counts in [Status.Dropped].
-func (c *Client) Track(event Event, user EvaluationContext) {
+// An event of an unknown flag counts for nothing. One with an invalid value, or a built-in event
+// without a flag, counts in [Status.Dropped].
+func (c *Client) Track(event Event, user EvaluationContext) { c.TrackWithMetadata(event, user, nil) }
+
+// TrackWithMetadata is like [Client.Track], with details for an environment that keeps events. It
+// encodes them during the call, as encoding/json does. The event is kept without them if that fails,
+// or if they exceed 4 KiB or 8 levels.
+func (c *Client) TrackWithMetadata(event Event, user EvaluationContext, metadata map[string]any) {
 	if c.records != nil {
-		c.records.addEvent(user, event)
+		c.records.addEvent(user, event, metadata)
 	}
 	ruleset := c.view.Load().ruleset
-	if c.reporter == nil || ruleset == nil || event.Name == evaluationEvent || event.Name == eligibleError {
+	if c.reporter == nil || event.Name == evaluationEvent || event.Name == eligibleError {
 		return
 	}
 	w := c.worker(&user)
@@ -81,19 +86,15 @@ func (c *Client) Track(event Event, user EvaluationContext) {
 	case !event.isValid():
 		w.usage.Lock().Drop()
 		w.usage.Unlock()
-	case event.isBuiltIn():
-		w.trackBuiltIn(event, ruleset)
-	default:
-		for _, flag := range ruleset.Measured() {
-			if event.Flag == "" || event.Flag == flag.Key {
-				w.trackOutcome(flag, event.Name, event.thousandths(), w.Clock)
-			}
-		}
+	case !event.isBuiltIn():
+		w.trackCustom(event, ruleset, metadata)
+	case ruleset != nil:
+		w.trackBuiltIn(event, ruleset, metadata)
 	}
 }
 
-// Flush reports all counts now, and waits until a node has accepted them. If none does, it returns
-// an error, and the client keeps trying.
+// Flush reports all counts and raw events now, and waits until a node has accepted them. If none
+// does, it returns an error, and the client keeps trying.
 func (c *Client) Flush(ctx context.Context) error {
 	if c.reporter == nil {
 		return nil
@@ -149,7 +150,7 @@ func (e *Event) addTo(counts *usage.Counts) {
 	}
 }
 
-func (w *worker) trackBuiltIn(event Event, ruleset *evaluation.Ruleset) {
+func (w *worker) trackBuiltIn(event Event, ruleset *evaluation.Ruleset, metadata map[string]any) {
 	result := w.Evaluate(ruleset, event.Flag)
 	if result.Flag == nil {
 		return
@@ -164,6 +165,50 @@ func (w *worker) trackBuiltIn(event Event, ruleset *evaluation.Ruleset) {
 			w.trackOutcome(result.Flag, eligibleError, 0, w.Now)
 		}
 	}
+	if w.usage.CollectsRaw() {
+		w.addRaw(event, result, w.Now(), metadata)
+	}
+}
+
+// trackCustom accepts a nil ruleset, because a raw event needs no flags.
+func (w *worker) trackCustom(event Event, ruleset *evaluation.Ruleset, metadata map[string]any) {
+	if ruleset != nil {
+		for _, flag := range ruleset.Measured() {
+			if event.Flag == "" || event.Flag == flag.Key {
+				w.trackOutcome(flag, event.Name, event.thousandths(), w.Clock)
+			}
+		}
+	}
+	if event.Name == "" {
+		return
+	}
+	w.usage.AskAboutEvents()
+	if !w.usage.CollectsRaw() {
+		return
+	}
+	var result evaluation.Result
+	if event.Flag == "" {
+		event.Variant = ""
+	} else if ruleset != nil {
+		result = w.Evaluate(ruleset, event.Flag)
+		fill(&event.Variant, result.Variant())
+	}
+	w.addRaw(event, result, w.Clock(), metadata)
+}
+
+func (w *worker) addRaw(event Event, result evaluation.Result, now int64, metadata map[string]any) {
+	raw := usage.RawEvent{
+		Name:        event.Name,
+		Flag:        event.Flag,
+		Variant:     event.Variant,
+		Time:        now,
+		Thousandths: event.thousandths(),
+		Metadata:    usage.EncodeMetadata(metadata),
+	}
+	if result.Flag != nil {
+		raw.Revision = result.Flag.Metadata.Revision
+	}
+	w.usage.AddRaw(&raw, &w.Context)
 }
 
 func (w *worker) trackOutcome(flag *evaluation.Flag, name string, thousandths int64, now func() int64) {

@@ -58,8 +58,12 @@ func (w *worker) countEvaluation(result evaluation.Result) {
 	w.usage.Lock().Count(result.Flag.Key, result.Variant(), &w.Context).Evaluations++
 	w.usage.Unlock()
 
+	var exposedIn uint64
 	if phase := result.Flag.Phase; phase != nil {
 		if exposure, ok := w.Exposure(result); ok {
+			if exposure.Bypass == "" {
+				exposedIn = phase.ID
+			}
 			w.observe(phase, usage.Observation{
 				Unit:      exposure.Unit,
 				Arm:       exposure.Arm,
@@ -68,6 +72,16 @@ func (w *worker) countEvaluation(result evaluation.Result) {
 				KeepsTime: exposure.Bypass != "",
 			})
 		}
+	}
+	if w.usage.CollectsRaw() {
+		w.usage.AddRaw(&usage.RawEvent{
+			Name:     usage.EvaluationEvent,
+			Flag:     result.Flag.Key,
+			Variant:  result.Variant(),
+			Revision: result.Flag.Metadata.Revision,
+			Phase:    exposedIn,
+			Time:     w.Now(),
+		}, &w.Context)
 	}
 }
 

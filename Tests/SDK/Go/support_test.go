@@ -127,6 +127,9 @@ type node struct {
 	misdirections    atomic.Int32 // Acknowledgements that are still to get the status 421.
 	dropped          atomic.Int32 // Of each report.
 	isCutOff         atomic.Bool
+	keepsEvents      atomic.Bool
+	refusals         chan report // Gets the reports of raw events instead, with the status 503, while isRefusing.
+	isRefusing       atomic.Bool
 	topology         atomic.Value
 	gate             sync.RWMutex // Requests wait while a test holds it.
 
@@ -142,7 +145,7 @@ type response struct {
 }
 
 func newNode(t testing.TB) *node {
-	n := &node{streams: make(chan *response, 100), acknowledgements: make(chan object, 100)}
+	n := &node{streams: make(chan *response, 100), acknowledgements: make(chan object, 100), refusals: make(chan report, 100)}
 	n.topology.Store("{}")
 	n.Server = httptest.NewServer(n)
 	t.Cleanup(n.Close)
@@ -162,10 +165,16 @@ func (n *node) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 		fmt.Fprint(w, n.topology.Load())
 	case strings.HasSuffix(r.URL.Path, "/reports"):
+		received := decode[report](r.Body)
+		if received.Events != nil && n.isRefusing.Load() {
+			n.refusals <- received
+			w.WriteHeader(http.StatusServiceUnavailable)
+			return
+		}
 		n.mutex.Lock()
 		defer n.mutex.Unlock()
-		n.reports = append(n.reports, decode[report](r.Body))
-		fmt.Fprint(w, encode(object{"dropped": n.dropped.Load()}))
+		n.reports = append(n.reports, received)
+		fmt.Fprint(w, encode(object{"dropped": n.dropped.Load(), "keep_events": n.keepsEvents.Load()}))
 	case strings.HasSuffix(r.URL.Path, "/events"):
 		n.stream(w, r)
 	case n.misdirections.Add(-1) >= 0:
@@ -245,7 +254,9 @@ type report struct {
 		Flag, Variant string
 		Keys          []string
 	}
-	Observations []observation
+	Observations  []observation
+	Events        []rawEvent
+	EventsDropped int `json:"events_dropped"`
 }
 
 type observation struct {
@@ -260,6 +271,7 @@ func merge(reports []report) (all report) {
 		all.Dropped += r.Dropped
 		all.Usage, all.Users = append(all.Usage, r.Usage...), append(all.Users, r.Users...)
 		all.Observations = append(all.Observations, r.Observations...)
+		all.Events, all.EventsDropped = append(all.Events, r.Events...), all.EventsDropped+r.EventsDropped
 	}
 	return all
 }

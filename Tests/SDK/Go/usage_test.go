@@ -106,7 +106,7 @@ type ledger struct {
 }
 
 func newLedger() ledger {
-	return ledger{usage.NewRecorder(func() int64 { return 1 }), usage.NewOutbox("test")}
+	return ledger{usage.NewRecorder(func() int64 { return 1 }, usage.NewOutbox("raw")), usage.NewOutbox("test")}
 }
 
 func (l ledger) record(fill func(*usage.Buffer)) {
@@ -126,7 +126,7 @@ func (l ledger) drain(t *testing.T) report {
 		for _, row := range r.Users {
 			keys += len(row.Keys)
 		}
-		if r.ID == "" || ids[r.ID] || len(first.Body) > 1<<20 || keys > 50_000 || len(r.Usage)+len(r.Users)+len(r.Observations) > 10_000 {
+		if r.ID == "" || ids[r.ID] || len(first.Body) > 1<<20 || keys > 50_000 || len(r.Usage)+len(r.Users)+len(r.Observations)+len(r.Events) > 10_000 {
 			t.Fatalf("a node would not count %.200s", first.Body)
 		}
 		ids[r.ID], reports = true, append(reports, r)

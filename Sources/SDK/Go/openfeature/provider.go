@@ -100,13 +100,16 @@ func (p *Provider) forward(notifications <-chan bandera.Notification, isAnnounce
 	}
 }
 
-// Track counts an event. The attribute flag of details names the flag of a built-in event.
+// Track counts an event. The attribute flag of details names the flag of a built-in event, and
+// the attribute metadata can be a map[string]any.
 func (p *Provider) Track(_ context.Context, event string, user of.EvaluationContext, details of.TrackingEventDetails) {
 	converted := bandera.EvaluationContextOf(user.Attributes())
 	if key := user.TargetingKey(); key != "" {
 		converted.TargetingKey = key
 	}
-	p.client.Track(bandera.EventOf(event, details.Value(), details.Attributes()), converted)
+	attributes := details.Attributes()
+	metadata, _ := attributes["metadata"].(map[string]any)
+	p.client.TrackWithMetadata(bandera.EventOf(event, details.Value(), attributes), converted, metadata)
 }
 
 // BooleanEvaluation evaluates a Boolean flag.

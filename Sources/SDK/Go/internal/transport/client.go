@@ -99,12 +99,18 @@ func (c *Client) Topology(ctx context.Context, node, stream string) (connection.
 	return topology, roundTrip, err
 }
 
-// Report sends a report, and returns the number of its events that the node could not use.
-func (c *Client) Report(ctx context.Context, node string, report []byte) (dropped uint64, err error) {
+// A Receipt is the response to a report.
+type Receipt struct {
+	// Dropped is the number of events that the node could not use.
+	Dropped    uint64
+	KeepEvents bool `json:"keep_events"`
+}
+
+// Report sends a report.
+func (c *Client) Report(ctx context.Context, node string, report []byte) (receipt Receipt, err error) {
 	answer, err := c.call(ctx, call{url: node + c.path + "/reports", body: report})
-	var receipt struct{ Dropped uint64 }
 	_ = json.Unmarshal(answer, &receipt) // The status alone says whether the report has arrived.
-	return receipt.Dropped, err
+	return receipt, err
 }
 
 // A call posts body, or gets url if body is nil.

@@ -71,6 +71,7 @@ type Buffer struct {
 	users        table[struct{}] // By the index of a row of usage, and the targeting key.
 	observations table[total]
 	losses       losses
+	asks         bool // Whether to send a report even without rows.
 
 	key       []byte
 	discarded Counts
@@ -153,7 +154,7 @@ func (b *Buffer) reset() {
 	b.usage.reset()
 	b.users.reset()
 	b.observations.reset()
-	b.start, b.losses = 0, losses{}
+	b.start, b.losses, b.asks = 0, losses{}, false
 }
 
 // losses are the events that were dropped.

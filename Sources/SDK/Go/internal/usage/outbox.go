@@ -23,15 +23,15 @@ type Report struct {
 type Outbox struct {
 	sender  string
 	dropped atomic.Uint64
+	load    load
 
 	// Only the one writer at a time uses these.
 	untold losses
 	number uint64
 
-	mutex       sync.Mutex
-	reports     []*Report
-	rows, bytes int
-	removed     uint64
+	mutex   sync.Mutex
+	reports []*Report
+	removed uint64
 }
 
 // NewOutbox returns an empty outbox. The sender starts the IDs of reports, and must be unique.
@@ -52,8 +52,7 @@ func (o *Outbox) RemoveFirst(dropped uint64) {
 	o.dropped.Add(dropped)
 	o.mutex.Lock()
 	defer o.mutex.Unlock()
-	o.rows -= o.reports[0].rows
-	o.bytes -= len(o.reports[0].Body)
+	o.load.add(-o.reports[0].rows, -len(o.reports[0].Body))
 	o.reports[0] = nil
 	o.reports = o.reports[1:]
 	o.removed++
@@ -73,12 +72,9 @@ func (o *Outbox) add(report *Report) {
 	o.mutex.Lock()
 	defer o.mutex.Unlock()
 	o.reports = append(o.reports, report)
-	o.rows += report.rows
-	o.bytes += len(report.Body)
+	o.load.add(report.rows, len(report.Body))
 }
 
 func (o *Outbox) room() (rows, bytes int) {
-	o.mutex.Lock()
-	defer o.mutex.Unlock()
-	return outboxRowsMax - o.rows, outboxBytesMax - o.bytes
+	return outboxRowsMax - int(o.load.rows.Load()), outboxBytesMax - int(o.load.bytes.Load())
 }

@@ -12,27 +12,36 @@ const shardsMax = 32
 
 // A Recorder has a buffer for each processor, so that goroutines seldom share a lock or a cache line.
 type Recorder struct {
+	// RawOutbox has the reports of raw events.
+	RawOutbox *Outbox
+
 	clock    func() int64
 	shards   []shard
 	assigned atomic.Uint32
 
 	collecting sync.Mutex
 	spare      *Buffer
+
+	keeping       atomic.Int32
+	rawLoad       load // Of the shards.
+	collectingRaw sync.Mutex
+	spareRaw      rawBuffer
 }
 
 type shard struct {
 	sync.Mutex
 	buffer *Buffer
+	raw    rawBuffer
 	_      [112]byte // Keeps the next shard out of this one's cache lines.
 }
 
 // NewRecorder returns an empty recorder. The clock returns milliseconds since 1970.
-func NewRecorder(clock func() int64) *Recorder {
+func NewRecorder(clock func() int64, rawOutbox *Outbox) *Recorder {
 	count := runtime.GOMAXPROCS(0)
 	if count > shardsMax {
 		count = shardsMax
 	}
-	r := &Recorder{clock: clock, shards: make([]shard, count), spare: new(Buffer)}
+	r := &Recorder{RawOutbox: rawOutbox, clock: clock, shards: make([]shard, count), spare: new(Buffer)}
 	for i := range r.shards {
 		r.shards[i].buffer = new(Buffer)
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"hash/maphash"
+	"unicode/utf8"
 )
 
 var tableSeed = maphash.MakeSeed()
@@ -90,6 +91,14 @@ func (r *keyReader) text() string {
 	text := string((*r)[2:end])
 	*r = (*r)[end:]
 	return text
+}
+
+// field returns "(others)" for a text that is not valid Unicode.
+func (r *keyReader) field() string {
+	if text := r.text(); utf8.ValidString(text) {
+		return text
+	}
+	return others
 }
 
 func (r *keyReader) number() uint64 {

@@ -52,9 +52,9 @@ type lossRow struct {
 
 // A draft is a report that has room for more rows.
 type draft struct {
-	usage, users, observations []byte // Rows, each followed by a comma.
-	rows, keys, bytes          int
-	events, dropped            uint64
+	usage, users, observations, raw []byte // Rows, each followed by a comma.
+	rows, keys, bytes               int
+	events, dropped, rawDropped     uint64
 }
 
 // A writer turns buffers into reports, and drops the rows that the outbox has no room for.
@@ -63,6 +63,7 @@ type writer struct {
 	start             int64
 	rowRoom, byteRoom int
 	draft             draft
+	asks              bool
 }
 
 func (o *Outbox) newWriter(now int64) *writer {
@@ -76,6 +77,7 @@ func (w *writer) write(b *Buffer) {
 		w.start = b.start
 	}
 	w.outbox.untold.add(b.losses)
+	w.asks = w.asks || b.asks
 	variants := w.writeUsage(&b.usage)
 	w.writeObservations(&b.observations)
 	w.writeUsers(&b.users, variants)
@@ -86,14 +88,8 @@ func (w *writer) writeUsage(t *table[Counts]) []variant {
 	variants := make([]variant, len(t.rows))
 	for i := range t.rows {
 		key := keyReader(t.key(i))
-		field := func() string {
-			if text := key.text(); utf8.ValidString(text) {
-				return text
-			}
-			return others
-		}
-		variants[i] = variant{field(), field()}
-		row := usageRow{variants[i], field(), field(), field(), field(), t.rows[i].value}
+		variants[i] = variant{key.field(), key.field()}
+		row := usageRow{variants[i], key.field(), key.field(), key.field(), key.field(), t.rows[i].value}
 		if w.hasRoom() {
 			w.add(&w.draft.usage, row, 0, row.Counts.events())
 		} else {
@@ -156,7 +152,7 @@ func (w *writer) close() {
 		}
 		w.draft.dropped, w.outbox.untold = untold.total, losses{}
 	}
-	if w.draft.rows > 0 || w.draft.dropped > 0 {
+	if w.draft.rows > 0 || w.draft.dropped > 0 || w.asks && w.hasRoom() {
 		w.seal()
 	}
 }
@@ -171,6 +167,10 @@ func (w *writer) drop(events uint64) {
 // add appends a row to one of the draft's lists.
 func (w *writer) add(list *[]byte, row any, keys int, events uint64) {
 	text, _ := json.Marshal(row) // Strings and integers cannot fail.
+	w.addText(list, text, keys, events)
+}
+
+func (w *writer) addText(list *[]byte, text []byte, keys int, events uint64) {
 	d, size := &w.draft, len(text)+1
 	if d.rows == reportRowsMax || d.keys+keys > reportKeysMax || d.bytes+size > reportBytesMax {
 		w.seal()
@@ -189,8 +189,11 @@ func (w *writer) seal() {
 	}
 	o, d := w.outbox, &w.draft
 	o.number++
-	body := fmt.Appendf(nil, `{"id":"%s-%d","start":%d,"dropped":%d,"usage":[%s],"users":[%s],"observations":[%s]}`,
+	body := fmt.Appendf(nil, `{"id":"%s-%d","start":%d,"dropped":%d,"usage":[%s],"users":[%s],"observations":[%s]`,
 		o.sender, o.number, w.start, d.dropped, elements(d.usage), elements(d.users), elements(d.observations))
-	o.add(&Report{Body: body, Events: d.events, rows: d.rows})
+	if d.raw != nil || d.rawDropped > 0 {
+		body = fmt.Appendf(body, `,"events_dropped":%d,"events":[%s]`, d.rawDropped, elements(d.raw))
+	}
+	o.add(&Report{Body: append(body, '}'), Events: d.events, rows: d.rows})
 	w.draft = draft{}
 }

@@ -30,6 +30,7 @@ type command struct {
 	Default  any                  `json:"default"`
 	Event    string               `json:"event"`
 	Value    float64              `json:"value"`
+	Metadata map[string]any       `json:"metadata"`
 	Revision uint64               `json:"revision"`
 	Timeout  time.Duration        `json:"timeout_ms"`
 	Seconds  float64              `json:"seconds"`
@@ -122,7 +123,7 @@ func (d *driver) call(c *command) (any, error) {
 	case "details":
 		return details(d.client, c.Flag, user, c.Default), nil
 	case "track":
-		d.client.Track(bandera.Event{Name: c.Event, Flag: c.Flag, Value: c.Value}, user)
+		d.client.TrackWithMetadata(bandera.Event{Name: c.Event, Flag: c.Flag, Value: c.Value}, user, c.Metadata)
 		return answer{}, nil
 	case "flush":
 		return answer{}, d.client.Flush(ctx)
