@@ -106,10 +106,13 @@ export interface Client {
    * arrive. An equal context changes nothing.
    */
   identify(context: Context | null, options?: Pick<Options, "signature" | "bootstrap">): Promise<Status>;
-  /** Counts an event for the current variant. `latency` takes milliseconds, `feedback` a score from 0 to 5. */
-  track(event: UsageEvent, key: string, amount?: number): void;
-  /** Reports an outcome with a name of your own, such as `order_value`, to the experiments that measure it. */
-  trackMetric(name: string, value?: number): void;
+  /**
+   * Counts an event for the current variant. `latency` takes milliseconds, `feedback` a score from 0 to 5.
+   * `metadata` is for an environment that keeps events. It is omitted if it exceeds 4 KiB as JSON, or 8 levels.
+   */
+  track(event: UsageEvent, key: string, amount?: number, metadata?: object): void;
+  /** Reports an outcome with a name of your own, such as `order_value`, to the experiments that measure it, and as a raw event. */
+  trackMetric(name: string, value?: number, metadata?: object): void;
   /** Sends the usage that was counted. Never rejects. */
   flush(): Promise<void>;
   /** Loads stored values and connects, unless the client is running. Also works after `close()`. */

@@ -177,6 +177,21 @@ function share(session, publish) {
   };
 }
 
+/** Copies metadata, unless a node would refuse it.
+ * @param {unknown} metadata */
+function copyMetadata(metadata) {
+  /** @type {(value: any, depth: number) => unknown} encodeURI throws for invalid Unicode. */
+  const fits = (value, depth) =>
+    Object(value) === value ? depth && Object.entries(value).flat().every((part) => fits(part, depth - 1)) : encodeURI(`.${value}`);
+  try {
+    const text = json(metadata ?? 0);
+    const copy = JSON.parse(text);
+    if (text[0] === "{" && new Blob([text]).size <= 4096 && fits(copy, 8)) return copy;
+  } catch {
+    // The event is sent without it.
+  }
+}
+
 function createUsage() {
   /** @type {Set<Report>} */
   const reports = new Set();
@@ -227,7 +242,12 @@ function createUsage() {
         if (/^(pagehide|visibilitychange|unload)$/.test(`${globalThis.event?.type}`)) queueMicrotask(flush);
       }
       schedule();
-      if (!counts) return void (open.events = [...(open.events ?? []), event]);
+      if (!counts) {
+        open.events = [...(open.events ?? []), event];
+        // A request with keepalive has at most 64 KiB.
+        if (new Blob([json(open.events)]).size > 16000) open = undefined;
+        return;
+      }
       const row = open.rows.get(`${key} ${variant}`) ?? { key, variant, counts: {} };
       open.rows.set(`${key} ${variant}`, row);
       for (const name in counts) row.counts[name] = (row.counts[name] ?? 0) + counts[name];
@@ -355,10 +375,12 @@ export function createClient(options) {
   let session = createSession(options);
   /** @type {ReturnType<typeof connect> | undefined} */
   let connection;
-  /** @param {string} key @param {Record<string, number>} counts */
-  const count = (key, counts) => {
+  /** @param {string} key @param {Record<string, number>} counts @param {{metadata?: object}} [event] */
+  const count = (key, counts, event) => {
     const flag = store.state.flags.get(key);
-    if (flag && options.usage !== false) usage.count(session, flag, counts);
+    if (!flag || options.usage === false) return;
+    if (event?.metadata) usage.count(session, { ...event, flag: key, variant: flag.variant });
+    else usage.count(session, flag, counts);
   };
   /** @type {import("./bandera.js").Client} */
   const client = {
@@ -372,17 +394,19 @@ export function createClient(options) {
       count(key, { evaluations: 1 });
       return resolve(store.state, key, fallback);
     },
-    track(event, key, amount = NaN) {
+    track(event, key, amount = NaN, metadata) {
       const sum = Math.round(amount * 1000);
-      if (/^(view|click|error|conversion)$/.test(event)) count(key, { [`${event}s`]: 1 });
-      else if (event === "latency" && sum >= 0 && sum <= 36e8) count(key, { latencies: 1, latency_microseconds: sum });
-      else if (event === "feedback" && sum >= 0 && sum <= 5000) count(key, { feedbacks: 1, feedback_thousandths: sum });
+      const single = { name: event, metadata: copyMetadata(metadata) };
+      const valued = { ...single, value: sum / 1000 };
+      if (/^(view|click|error|conversion)$/.test(event)) count(key, { [`${event}s`]: 1 }, single);
+      else if (event === "latency" && sum >= 0 && sum <= 36e8) count(key, { latencies: 1, latency_microseconds: sum }, valued);
+      else if (event === "feedback" && sum >= 0 && sum <= 5000) count(key, { feedbacks: 1, feedback_thousandths: sum }, valued);
       else console.warn("Bandera cannot track", event, amount);
     },
-    trackMetric(name, value = 0) {
+    trackMetric(name, value = 0, metadata) {
       if (/^(view|click|error|conversion|latency|feedback|evaluation|)$/.test(name) || !(Math.abs(value) <= 1e12)) {
         console.warn("Bandera cannot track", name, value);
-      } else if (options.usage !== false) usage.count(session, { name: `${name}`, value: +value });
+      } else if (options.usage !== false) usage.count(session, { name: `${name}`, value: +value, metadata: copyMetadata(metadata) });
     },
     async ready() {
       for (let last; last !== connection; ) await (last = connection)?.ready;

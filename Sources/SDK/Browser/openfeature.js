@@ -130,10 +130,10 @@ export class BanderaProvider {
   }
 
   /** @param {import("./bandera.js").UsageEvent} name @param {Context} _context
-   * @param {{flag?: string, value?: number}} details */
-  track(name, _context, { flag, value } = {}) {
+   * @param {{flag?: string, value?: number, metadata?: object}} details */
+  track(name, _context, { flag, value, metadata } = {}) {
     if (!this.identified) return;
-    if (flag) this.client.track(name, flag, value);
-    else this.client.trackMetric(name, value);
+    if (flag) this.client.track(name, flag, value, metadata);
+    else this.client.trackMetric(name, value, metadata);
   }
 }

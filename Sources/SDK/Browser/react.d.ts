@@ -10,7 +10,7 @@ export interface FeatureFlag<T> extends Omit<Details<T>, "stale"> {
   /** Whether the first values of this user are pending. `value` is the default value until they arrive. */
   isLoading: boolean;
   /** Counts an event for this flag. `latency` takes milliseconds, `feedback` a score from 0 to 5. */
-  track: (event: UsageEvent, amount?: number) => void;
+  track: (event: UsageEvent, amount?: number, metadata?: object) => void;
 }
 
 export interface FeatureGateProps {

@@ -100,7 +100,7 @@ export function useFeatureFlag(key, defaultValue = false) {
       ? resolve({ status: "ready", flags: new Map([[key, flag]]) }, key, defaultValue)
       : { value: defaultValue, variant: undefined, reason: "ERROR", errorCode: flag };
   /** @type {import("./react.js").FeatureFlag<any>["track"]} */
-  const track = React.useCallback((event, amount) => client.track(event, key, amount), [client, key]);
+  const track = React.useCallback((event, amount, metadata) => client.track(event, key, amount, metadata), [client, key]);
   useEvaluationCount(key, variant);
   return React.useMemo(
     () => ({ isEnabled: value === true, isLoading, value, variant, reason, errorCode, track }),

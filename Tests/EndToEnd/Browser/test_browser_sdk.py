@@ -193,6 +193,28 @@ def test_experiments_get_exposures_and_metrics(site, tenant):
     assert wait_until(arms, 30) == [(page.evaluate("flags.details('menu', false).variant"), 14.5)]
 
 
+def test_events_have_a_copy_of_valid_metadata(site):
+    page = site.open()
+    with page.expect_response("**/usage") as sent:
+        page.evaluate("""() => {
+            const metadata = { items: 2 }
+            flags.track("latency", "menu", 1.5, metadata)
+            flags.trackMetric("order", 3, metadata)
+            metadata.self = metadata
+            const deep = { a: [[[[[[[[]]]]]]]] }
+            const invalid = [metadata, deep, { a: "é".repeat(2045) }, { a: "\\ud800" }, []]
+            for (const wrong of invalid) flags.track("click", "menu", 0, wrong)
+            return flags.flush()
+        }""")
+    report = sent.value.request.post_data_json
+    assert sent.value.status == 200
+    assert report["events"] == [
+        {"name": "latency", "flag": "menu", "variant": report["flags"][0]["variant"], "value": 1.5, "metadata": {"items": 2}},
+        {"name": "order", "value": 3, "metadata": {"items": 2}},
+    ]
+    assert [row["counts"] for row in report["flags"]] == [{"clicks": 5}]
+
+
 def test_usage_survives_a_lost_answer_and_a_closing_page(site, tenant):
     page = site.open(url=WEB)
     page.evaluate("""async (luis) => {
