@@ -15,6 +15,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             [.apt(["libprotobuf-c-dev"]), .brew(["protobuf-c"])]
         ),
         system("CCurl", "libcurl", [.apt(["libcurl4-openssl-dev"]), .brew(["curl"])]),
+        system("CPostgres", "libpq", [.apt(["libpq-dev"]), .brew(["libpq"])]),
         system("CZlib", "zlib", [.apt(["zlib1g-dev"])]),
         .target(name: "CBanderaMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CGRPCMessages", dependencies: ["CBanderaProtobufC"]),
@@ -95,11 +96,19 @@ let layers: KeyValuePairs<String, [Target]> = [
             safe: false
         ),
         library(
+            "Events",
+            """
+            BanderaChecksum BanderaClientProtocol BanderaCrypto CPostgres Experiments FlagStore Flags
+            GRDBSQLite WebClient
+            """,
+            safe: false
+        ),
+        library(
             "Service",
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire Declarative Experiments FlagStore Flags Ledger Notifications
-            PeerProtocol Raft Replica Spreadsheets TimeZones
+            BanderaUsage BanderaWire Declarative Events Experiments FlagStore Flags Ledger
+            Notifications PeerProtocol Raft Replica Spreadsheets TimeZones
             """
         ),
         library(
@@ -155,8 +164,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Node",
             """
             Backups BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport
-            BanderaUsage BanderaValues BanderaWire CSendRing Doors Drills Experiments FlagStore
-            Flags Gateway Ledger Logging MCP NIOCore NIOPosix Notifications OpenID Panel
+            BanderaUsage BanderaValues BanderaWire CSendRing Doors Drills Events Experiments
+            FlagStore Flags Gateway Ledger Logging MCP NIOCore NIOPosix Notifications OpenID Panel
             PeerProtocol Raft RaftStorage Replica Service ServiceLifecycle TimeZones WebAssets
             WebClient
             """

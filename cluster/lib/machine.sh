@@ -10,6 +10,7 @@ missing_packages() {
     has_library jemalloc libjemalloc-dev
     has_library libcurl libcurl4-openssl-dev
     has_library libpcre2-8 libpcre2-dev
+    has_library libpq libpq-dev
     has_library libprotobuf-c libprotobuf-c-dev
     has_library liburing liburing-dev
     # The messages' options import google/protobuf/descriptor.proto.

@@ -17,7 +17,8 @@ JSON = "application/json"
 # The cluster sets these, and ignores them in a request.
 RECORDED = ("revision", "uploaded_at")
 # The members of a declared operation that describe its response.
-ANSWERS = ("answer", "creates", "yaml", "stream", "nothing")
+TABLES = ("application/x-ndjson", "text/csv")
+ANSWERS = ("answer", "creates", "yaml", "table", "stream", "nothing")
 NODE_HEADERS = ("Bandera-Node", "Bandera-Region", "Bandera-Stale", "X-Request-ID")
 VARIABLES = {"organization": "The ID of the organization.", "environment": "The name of the environment, such as `production`."}
 
@@ -55,7 +56,7 @@ def operation(components: Components, one: Operation) -> Endpoint:
         found = components.declared(block, found)
     if not found.keys() & ANSWERS:
         found["answer"] = Member(answer(components, one), True, True)
-    if "after" in found:
+    if "after" in found and "answer" in found:
         page = resolved(found["answer"].schema, components.schemas)["properties"]
         page.setdefault("has_more", described(SCALARS["bool"], "Whether there is another page."))
     doc = block.doc if block and block.doc else purpose(one)
@@ -191,6 +192,10 @@ def responses(verb: str, found: Members) -> dict[str, Response]:
             made["200"]["content"]["application/yaml"] = {"schema": found["yaml"].schema}
         if verb == "GET":
             made["304"] = {"description": "The response still has the `ETag` in `If-None-Match`.", "headers": headers(*names)}
+    if "table" in found:
+        doc = found["table"].schema["description"]
+        made["200"] = {"description": doc, "headers": headers("ETag", "Link"), "content": {kind: {"schema": TEXT} for kind in TABLES}}
+        made["304"] = {"description": "The response still has the `ETag` in `If-None-Match`.", "headers": headers("ETag", "Link")}
     if "stream" in found:
         doc = found["stream"].schema["description"]
         made["200"] = {"description": doc, "headers": headers(), "content": {"text/event-stream": {"schema": TEXT}}}

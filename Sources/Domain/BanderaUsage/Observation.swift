@@ -91,6 +91,9 @@ package struct Observation: Sendable {
         self.time = time
     }
 
+    /// Whether it exposes the unit to an arm.
+    package var isExposure: Bool { self.arms != 0 }
+
     var isBypass: Bool { self.kind >= ExperimentLimits.eventsMax }
 
     /// Replaces the number and the sum of the events; a bypass has none.

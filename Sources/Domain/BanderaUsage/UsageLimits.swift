@@ -62,8 +62,6 @@ package enum UsageLimits {
     package static let markMilliseconds: Int64 = 3_600_000
     /// Marks in one table of an organization; the oldest are removed first.
     package static let marksMax = 131_072
-    /// Bytes of an event's metadata as JSON.
-    package static let metadataBytesMax = 4_096
     /// How far in the past a device's report is believed to begin; its clock may be slow.
     package static let deviceLagMillisecondsMax: Int64 = 30_000
 }

@@ -33,6 +33,13 @@ extension Experiment {
                 decision.evidence.first { $0.guardrail == current.guardrail } ?? current
             }
         }
+        result.secondaryGoals = zip(self.plan.secondaryGoals, data.attribution?.secondarySums ?? [])
+            .map {
+                MetricResult(
+                    metric: $0,
+                    arms: GoalAnalysis(plan: self.plan, goal: $0, sums: $1).uncorrected()
+                )
+            }.corrected(as: self.plan)
         guard let goal = self.plan.goal else { return self.concluded(result, data, now: now) }
         guard self.plan.bandit == nil else {
             (result.goal, result.provisional) = Bandit.results(
@@ -69,7 +76,7 @@ extension Experiment {
     }
 
     /// Adds the leader, the biases and the recommendation.
-    private func concluded(
+    func concluded(
         _ figures: ExperimentResult,
         _ data: PhaseData,
         cohorts: Range<Int> = 0..<Int.max,

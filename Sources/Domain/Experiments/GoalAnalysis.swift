@@ -6,8 +6,8 @@ internal import Statistics
 struct GoalAnalysis {
     private let plan: ExperimentPlan
     private let goal: FlagMetric
-    private let data: PhaseData
-    private let cohorts: Range<Int>
+    /// The values of each arm's units.
+    private let unitValues: () -> [[(x: Int64, y: Int64)]]
     private var sums: [MetricSums]
     /// The value at which `capQuantile` caps a unit.
     private(set) var cap: Double?
@@ -15,11 +15,28 @@ struct GoalAnalysis {
     /// Creates the analysis of some cohorts; without a conversion window, of all units.
     init(plan: ExperimentPlan, goal: FlagMetric, data: PhaseData, cohorts: Range<Int> = 0..<Int.max)
     {
-        self.plan = plan
-        self.goal = goal
-        self.data = data
-        self.cohorts = cohorts
-        self.sums = data.attribution?.goalSums(in: cohorts) ?? data.summary.sums(of: goal)
+        let sums = data.attribution?.goalSums(in: cohorts) ?? data.summary.sums(of: goal)
+        self.init(plan: plan, goal: goal, sums: sums) {
+            let reader = MetricReader(goal, events: plan.events)
+            var values: [[(x: Int64, y: Int64)]] = plan.variations.map { _ in [] }
+            data.forEachUnit { _, record in
+                guard let arm = record.arm, cohorts.contains(Int(record.timeline.cohort)) else {
+                    return
+                }
+                values[arm].append(reader.value(of: data.attribution?.windowed(record) ?? record))
+            }
+            return values
+        }
+    }
+
+    /// Creates the analysis of sums; only a percentile calls `unitValues`.
+    init(
+        plan: ExperimentPlan,
+        goal: FlagMetric,
+        sums: [MetricSums],
+        unitValues: @escaping () -> [[(x: Int64, y: Int64)]] = { [] }
+    ) {
+        (self.plan, self.goal, self.sums, self.unitValues) = (plan, goal, sums, unitValues)
         if let level = goal.capQuantile { self.winsorize(at: level) }
     }
 
@@ -27,8 +44,13 @@ struct GoalAnalysis {
     ///
     /// Quantiles and `capQuantile` read all units; everything else reads only sums.
     func results() -> [ArmResult] {
+        [MetricResult(metric: self.goal, arms: self.uncorrected())].corrected(as: self.plan)[0].arms
+    }
+
+    /// The result of each arm, without a finding.
+    func uncorrected() -> [ArmResult] {
         let (samples, comparisons) = self.compare()
-        var results = self.plan.variations.indices.map { arm in
+        return self.plan.variations.indices.map { arm in
             var result = ArmResult(
                 variation: self.plan.variations[arm].variation,
                 units: UInt64(self.sums[arm].units),
@@ -44,17 +66,6 @@ struct GoalAnalysis {
             }
             return result
         }
-        let correction: Correction = self.plan.falseDiscoveryRate ? .benjaminiHochberg : .holm
-        for (arm, pValue) in zip(
-            1...,
-            correction.adjust(results.dropFirst().map { $0.pValue ?? 1 })
-        ) {
-            guard let difference = results[arm].difference?.estimate else { continue }
-            let finding: ArmResult.Finding = difference * self.goal.direction > 0 ? .better : .worse
-            results[arm].pValue = pValue
-            results[arm].finding = pValue < self.plan.significanceLevel ? finding : .undecided
-        }
-        return results
     }
 
     private func test(_ comparison: Comparison, arm: Int, _ result: inout ArmResult) {
@@ -112,16 +123,24 @@ struct GoalAnalysis {
         let denominator = self.goal.isRatio ? value.y : EventTotal.scale
         return denominator == 0 ? nil : Double(value.x) / Double(denominator)
     }
+}
 
-    private func unitValues() -> [[(x: Int64, y: Int64)]] {
-        let reader = MetricReader(self.goal, events: self.plan.events)
-        var values: [[(x: Int64, y: Int64)]] = self.plan.variations.map { _ in [] }
-        self.data.forEachUnit { _, record in
-            guard let arm = record.arm, self.cohorts.contains(Int(record.timeline.cohort)) else {
-                return
-            }
-            values[arm].append(reader.value(of: self.data.attribution?.windowed(record) ?? record))
+extension [MetricResult] {
+    /// Corrects the p-values for all comparisons together, and sets the findings.
+    func corrected(as plan: ExperimentPlan) -> [MetricResult] {
+        let correction: Correction = plan.falseDiscoveryRate ? .benjaminiHochberg : .holm
+        let places = self.indices.flatMap { row in
+            self[row].arms.indices.dropFirst().map { (row, $0) }
         }
-        return values
+        let adjusted = correction.adjust(places.map { self[$0].arms[$1].pValue ?? 1 })
+        var results = self
+        for ((row, arm), pValue) in zip(places, adjusted) {
+            guard let difference = self[row].arms[arm].difference?.estimate else { continue }
+            let finding: ArmResult.Finding =
+                difference * self[row].metric.direction > 0 ? .better : .worse
+            results[row].arms[arm].pValue = pValue
+            results[row].arms[arm].finding = pValue < plan.significanceLevel ? finding : .undecided
+        }
+        return results
     }
 }

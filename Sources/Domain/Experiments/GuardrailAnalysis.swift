@@ -8,10 +8,10 @@ struct GuardrailAnalysis {
     private static let outlierShare = 0.01
 
     private let experiment: Experiment
-    private var plan: ExperimentPlan { self.experiment.plan }
-    private let summary: PhaseSummary
+    var plan: ExperimentPlan { self.experiment.plan }
+    let summary: PhaseSummary
     private let signals: Signals
-    private let test: SequentialTest
+    let test: SequentialTest
     private let ageMilliseconds: Int64
     private var delay: ReportDelay { ReportDelay(ageMilliseconds: self.ageMilliseconds) }
 
@@ -40,7 +40,9 @@ struct GuardrailAnalysis {
             let arms = self.plan.variations.indices.dropFirst().filter {
                 self.plan.variations[$0].weight > 0
             }
-            let results = arms.map { self.check(guardrail, metric, arm: $0) }
+            let results = arms.map {
+                self.checkPercentile(guardrail, arm: $0) ?? self.check(guardrail, metric, arm: $0)
+            }
             let worst = GuardrailResult.Status.allCases.last { status in
                 results.contains { $0.status == status }
             }

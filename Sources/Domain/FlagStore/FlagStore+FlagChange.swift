@@ -17,14 +17,20 @@ extension FlagStore {
         settlesPhase: Bool = true,
         _ changed: (Flag) throws(Refusal) -> (Flag, HistoryAction)?
     ) throws(Refusal) -> HistoryRow? {
-        let time = self.time
+        let (time, format) = (self.time, self.cluster.format)
         let experiment = self.runningExperiment(of: key, in: environment)
         // Within one access: each further look at the flag would hash its names again.
         let row = try self.states[environment]?
             .change(key, stamp, time, reason: reason, mayBeArchived) { (before) throws(Refusal) in
                 guard case (var flag, let action)? = try changed(before) else { return nil }
                 if let experiment, settlesPhase {
-                    try flag.settlePhase(of: experiment, since: before, action, at: stamp.revision)
+                    try flag.settlePhase(
+                        of: experiment,
+                        since: before,
+                        action,
+                        at: stamp.revision,
+                        format: format
+                    )
                 }
                 return (flag, action)
             }

@@ -134,6 +134,9 @@ extension FlagStore {
         }
         self.forget(id)
         effects.append(.environmentRemoved(id))
+        effects += self.removeResources(of: id.organization) {
+            $0.kind == Resource.eventSettingsKind && $0.name == id.environment
+        }
         for token in self.tokens.all(of: id.organization) where token.environment == id.environment
         {
             self.tokens.remove(token)

@@ -2,9 +2,13 @@
 package enum SheetWriter {
     /// The text, with a byte order mark: without it, Excel does not read UTF-8.
     package static func text(_ rows: [[String]]) -> String {
-        rows.reduce(into: "\u{FEFF}") { text, row in
-            text += row.map(Self.cell).joined(separator: ",") + "\r\n"
-        }
+        rows.reduce(into: "\u{FEFF}") { $0 += Self.line($1) }
+    }
+
+    /// One row with its line break; the cells at `numbers` hold the program's own numbers.
+    package static func line(_ row: [String], numbers: Set<Int> = []) -> String {
+        row.enumerated().map { numbers.contains($0) ? $1 : Self.cell($1) }.joined(separator: ",")
+            + "\r\n"
     }
 
     /// The text, after an apostrophe if a spreadsheet would run it as a formula.

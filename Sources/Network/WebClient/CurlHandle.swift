@@ -66,15 +66,20 @@ final class CurlHandle {
     func perform() -> CURLcode { ccurl_perform(self.raw, { _, _, count, _ in count }, nil) }
 
     /// Runs the transfer; fails with `CURLE_WRITE_ERROR` if the body is too long.
-    func perform(into body: inout [UInt8]) -> CURLcode {
+    func perform(into body: inout [UInt8], bytesMax: Int = WebClient.responseBytesMax) -> CURLcode {
         let append: curl_write_callback = { bytes, _, count, context in
-            guard let body = context?.assumingMemoryBound(to: [UInt8].self),
-                body.pointee.count + count <= WebClient.responseBytesMax
+            guard
+                let buffer = context?.assumingMemoryBound(to: (body: [UInt8], bytesMax: Int).self),
+                buffer.pointee.body.count + count <= buffer.pointee.bytesMax
             else { return 0 }
-            body.pointee.append(contentsOf: UnsafeRawBufferPointer(start: bytes, count: count))
+            buffer.pointee.body.append(
+                contentsOf: UnsafeRawBufferPointer(start: bytes, count: count)
+            )
             return count
         }
-        return withUnsafeMutablePointer(to: &body) { ccurl_perform(self.raw, append, $0) }
+        var buffer = (body: body, bytesMax: bytesMax)
+        defer { body = buffer.body }
+        return withUnsafeMutablePointer(to: &buffer) { ccurl_perform(self.raw, append, $0) }
     }
 
     /// The error has libcurl's constant text, which contains no address and no secret.

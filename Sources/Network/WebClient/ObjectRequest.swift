@@ -1,6 +1,6 @@
 internal import CCurl
 
-/// A request to an object store: any verb, a large binary body, and minutes to send it.
+/// A request to an object store or a database: any verb, a large binary body, and minutes to send it.
 package struct ObjectRequest {
     private static let connectSeconds = 10
     /// How long a transfer may make no progress.
@@ -31,6 +31,7 @@ package struct ObjectRequest {
     /// Follows no redirect.
     package func send(
         authorityPath: String?,
+        responseBytesMax: Int? = nil,
         isCancelled: @escaping () -> Bool
     ) throws(WebClientError) -> ObjectResponse {
         let handle = try CurlHandle(
@@ -51,7 +52,9 @@ package struct ObjectRequest {
         let observer = TransferObserver(isCancelled: isCancelled)
         try observer.attach(to: handle)
         var body: [UInt8] = []
-        try CurlHandle.check(handle.perform(into: &body))
+        try CurlHandle.check(
+            handle.perform(into: &body, bytesMax: responseBytesMax ?? WebClient.responseBytesMax)
+        )
         return ObjectResponse(status: handle.status, entityTag: observer.entityTag, body: body)
     }
 }

@@ -42,6 +42,7 @@ package final class Node: Sendable {
     private let signals: SignalCollector
     private let steering: Task<Void, Never>
     private let groupWatch: Task<Void, Never>
+    private let eventUpkeep: Task<Void, Never>
     private let clientServer: TransportServer
     private let peerServer: TransportServer
     private let webServer: GatewayServer?
@@ -97,6 +98,7 @@ package final class Node: Sendable {
         )
         self.steering = Task { await worker.run() }
         self.groupWatch = Task { await notifications.node.group?.run(on: clients[0], consensus) }
+        self.eventUpkeep = Task { await EventUpkeep.run(on: notifications) }
         self.clientServer = clientServer
         self.peerServer = peerServer
         self.webServer = webServer
@@ -175,8 +177,9 @@ package final class Node: Sendable {
         self.logger.notice("node stops", metadata: ["node": "\(self.configuration.node.rawValue)"])
         self.notifying.cancel()
         self.steering.cancel()
-        // Not awaited: a call to a silent node would delay the stop.
+        // Not awaited: a call to a silent node or engine would delay the stop.
         self.groupWatch.cancel()
+        self.eventUpkeep.cancel()
         await self.notifying.value
         await self.steering.value
         async let web: Void? = self.webServer?.shutdown(grace: NodeLimits.drainTimeout)
@@ -223,6 +226,7 @@ struct NodeThreads: Sendable {
     let log: LogThread
     let ledger: LedgerThread
     let answers: AnswerThread
+    let events: EventThreads
     let planners = PlanningThreads()
     /// Applies large change sets.
     let applier = JobThread()
@@ -242,6 +246,7 @@ struct NodeThreads: Sendable {
     /// Ends the threads that no event loop runs on.
     func stopWork() async {
         await self.answers.stop()
+        await self.events.stop()
         await self.planners.stop()
         await self.applier.stop()
         await self.marks.stop()

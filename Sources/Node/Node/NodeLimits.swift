@@ -54,6 +54,11 @@ enum NodeLimits {
     static let loopParsedBytesMax = 8 << 10
     /// Reports of one organization that wait for their commit.
     static let waitingReportsMax = 128
+    /// Queries of raw events of one organization, and breakdowns of all, that run at the same time.
+    static let eventQueriesPerOrganizationMax = 16
+    static let breakdownsMax = 3
+    /// How long another node has for one page of its raw events.
+    static let eventReadTimeout = TimeAmount.seconds(30)
     /// How often it is looked whether an urgent change was acknowledged by all who watch.
     static let deliveryInterval = TimeAmount.milliseconds(250)
     /// Urgent changes of which not every client loop has told how they were delivered.

@@ -14,30 +14,12 @@ extension ReleasePlansRequest {
 
 extension SaveReleasePlanRequest {
     package func document(of answer: WriteResponse) -> WriteAnswer {
-        WriteAnswer("save", releasePlan: self.name, isDryRun: self.isDryRun, answer)
+        WriteAnswer("save", NamedReleasePlan.kind, self.name, isDryRun: self.isDryRun, answer)
     }
 }
 
 extension RemoveReleasePlanRequest {
     package func document(of answer: WriteResponse) -> WriteAnswer {
-        WriteAnswer("remove", releasePlan: self.name, isDryRun: self.isDryRun, answer)
-    }
-}
-
-extension WriteAnswer {
-    fileprivate init(
-        _ action: String,
-        releasePlan name: String,
-        isDryRun: Bool,
-        _ response: WriteResponse
-    ) {
-        self.action = action
-        self.kind = NamedReleasePlan.kind
-        self.name = name
-        self.environment = nil
-        self.revision = response.revision
-        self.differences = isDryRun ? response.differences : nil
-        self.isProposal = false
-        self.effects = []
+        WriteAnswer("remove", NamedReleasePlan.kind, self.name, isDryRun: self.isDryRun, answer)
     }
 }

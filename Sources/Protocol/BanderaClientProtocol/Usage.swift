@@ -36,6 +36,10 @@ package struct UsageReport: Hashable, Sendable {
     package var countsUnits = false
     /// Whether the node answers only after the report is committed.
     package var waitsForCommit = false
+    /// Raw events, which count for nothing else.
+    package var events: [RawEvent] = []
+    /// The raw events that the SDK had no room for.
+    package var eventsDropped: UInt64 = 0
     /// The whole report as an SDK has sent it over HTTP, until the node parses it; not on the wire.
     package var json: [UInt8]?
     /// The events in the rows of that text that the node could not use; not on the wire.

@@ -21,6 +21,9 @@ extension UsageReport: WireMessage {
                 message.units = arena.messages(self.units)
                 message.counts_units = self.countsUnits ? 1 : 0
                 message.wait_for_commit = self.waitsForCommit ? 1 : 0
+                message.n_events = self.events.count
+                message.events = arena.messages(self.events)
+                message.events_dropped = self.eventsDropped
             }
         )
     }
@@ -65,6 +68,13 @@ extension UsageReport: WireMessage {
             )
             report.countsUnits = raw.counts_units != 0
             report.waitsForCommit = raw.wait_for_commit != 0
+            report.events = try readMessages(
+                raw.n_events,
+                raw.events,
+                max: ListMax.rawEvent,
+                "events"
+            )
+            report.eventsDropped = raw.events_dropped
             if raw.table != nil {
                 try report.read(try UsageTableReader(raw.table, cellWidth: Self.cellWidth))
             }

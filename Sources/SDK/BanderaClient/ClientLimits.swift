@@ -96,6 +96,10 @@ package enum ClientLimits {
     package static let observationInterval = Duration.milliseconds(500)
     /// Units of experiments that one stripe records in that time.
     package static let unitsPerStripeMax = 16_384
+    /// The bytes of raw events that wait in the recorder, and again for a report; about 70,000 events.
+    static let rawEventBytesMax = 16 << 20
+    /// The bytes of raw events in one report.
+    static let rawEventBytesPerReportMax = 512 << 10
     /// Units that wait to be reported.
     package static let unitsPendingMax = 200_000
     /// Successive contexts of a client without rules whose events wait to be reported.

@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
+internal import Events
 internal import Experiments
 internal import FlagStore
 internal import Flags
@@ -18,7 +19,7 @@ extension ExperimentsRequest: ServedRequest {
                 && (self.includeFinished || stored.experiment.isRunning)
         }
         let (source, now, bytesMax) = (context.signals, context.now, context.pageBytesMax)
-        return .computed(for: self.environment.organization) {
+        let replicated = { @Sendable () -> ExperimentsResponse in
             let analyzed = selected.lazy.map { stored -> Experiment in
                 var experiment = stored.experiment
                 let signals = store.signals(of: experiment, from: source)
@@ -34,5 +35,23 @@ extension ExperimentsRequest: ServedRequest {
                 hasMore: page.hasMore
             )
         }
+        guard context.eventStorage != .sqlite, let stream = store.keptStream(in: self.environment),
+            !self.flag.isEmpty, selected.first?.data.droppedEvents ?? 0 > 0
+        else { return .computed(for: self.environment.organization, replicated) }
+        return .node(
+            .events(of: self.environment.organization) { source throws(Status) in
+                var response = try await source.compute(replicated)
+                // The replicated sums are still right for the units that they have.
+                if let whole = try? await response.experiments.first?.result(
+                    from: source,
+                    stream,
+                    at: revision,
+                    now: now
+                ) {
+                    response.experiments[0].result = whole
+                }
+                return response
+            }
+        )
     }
 }

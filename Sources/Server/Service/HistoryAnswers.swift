@@ -2,8 +2,8 @@ internal import BanderaChecksum
 package import BanderaClientProtocol
 package import BanderaWire
 internal import FlagStore
-internal import Flags
-internal import Ledger
+package import Flags
+package import Ledger
 internal import PeerProtocol
 internal import Raft
 
@@ -172,5 +172,24 @@ extension AuditRow {
             isErased: row.isErased,
             changeSet: changeSet
         )
+    }
+}
+
+extension Ledger {
+    /// The next rows of the history of an environment's flags, oldest first.
+    package func flagHistory(
+        of place: EnvironmentID,
+        after: UInt64
+    ) throws -> (rows: [AuditRow], hasMore: Bool) {
+        let selection = AuditSelection(
+            organization: place.organization,
+            environment: place.environment,
+            kind: "flag",
+            subject: "",
+            after: after,
+            limit: ServiceLimits.historyRowsMax
+        )
+        let page = try self.audit(selection)
+        return (page.rows.map { AuditRow($0, changeSet: .zero) }, page.hasMore)
     }
 }

@@ -1,5 +1,4 @@
 package import BanderaClientProtocol
-internal import BanderaUsage
 package import BanderaWire
 internal import Flags
 
@@ -48,12 +47,12 @@ extension UnitEvent {
         guard let metadata = self.metadata else { return }
         var json = JSONWriter()
         json.value(metadata)
-        guard case .object = metadata, json.bytes.count <= UsageLimits.metadataBytesMax else {
+        guard case .object = metadata, json.bytes.count <= RawEvent.metadataBytesMax else {
             throw Status(
                 code: .invalidArgument,
                 message:
                     "the metadata of the event \(self.name) of unit \(index) must be an object "
-                    + "of at most \(UsageLimits.metadataBytesMax) bytes"
+                    + "of at most \(RawEvent.metadataBytesMax) bytes"
             )
         }
     }

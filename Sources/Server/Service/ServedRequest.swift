@@ -1,6 +1,7 @@
 package import BanderaClientProtocol
 package import BanderaTLS
 package import BanderaWire
+package import Events
 package import FlagStore
 package import Flags
 package import Ledger
@@ -70,6 +71,13 @@ package enum NodeWork: Sendable {
     case testTenantChannel(TenantChannel)
     /// Count what an SDK reports.
     case count(UsageReport)
+    /// Find an answer in an organization's raw events, which are on all nodes or in an engine.
+    case events(
+        of: String,
+        @Sendable (any EventSource) async throws(Status) -> any WireMessage & Sendable
+    )
+    /// Read the raw events on this node's disk.
+    case localEvents(LocalEventsRequest)
     /// Store a one-time link to the panel for the caller.
     case createSignInLink
     /// Commit an account for the caller. The answer gets the revision and the panel's origin.
@@ -125,6 +133,8 @@ package struct ServiceContext {
     package var timeZone: @Sendable (String) -> TimeZoneRules? = { _ in nil }
     /// Whether the node's configuration allows drills.
     package var allowsDrills = false
+    /// Where the node stores raw events.
+    package var eventStorage = SQLDialect.sqlite
 
     package init(
         cluster: String,

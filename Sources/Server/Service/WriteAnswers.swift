@@ -39,6 +39,7 @@ extension WriteRequest: ServedRequest {
         in context: ServiceContext,
         restoring flag: Flag? = nil
     ) throws(Status) -> AnswerSource<WriteResponse> {
+        try self.checkPlannedUnits(in: context)
         guard let completed = try self.completed(on: context.store, restoring: flag) else {
             return try self.completedAnswer(in: context)
         }

@@ -8,7 +8,7 @@ extension WriteRequest {
     /// The write as a node logs it; `nil` if it stays as it is.
     ///
     /// - Parameter past: the flag that it restores, from the records.
-    /// - Throws: if a regular expression does not compile.
+    /// - Throws: if a regular expression does not compile, or a saved metric does not exist.
     func completed(on store: FlagStore, restoring past: Flag? = nil) throws(Status) -> WriteRequest?
     {
         var command: Command?
@@ -24,6 +24,7 @@ extension WriteRequest {
         if self.writesFloats { command = store.declaringFloats(command ?? self.command) ?? command }
         do throws(FlagsError) {
             try (command ?? self.command).checkPatterns()
+            command = try store.resolvingMetrics(in: self.command) ?? command
         } catch {
             throw .invalid(error.phrase)
         }

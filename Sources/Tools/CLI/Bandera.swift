@@ -30,6 +30,7 @@ struct Bandera: AsyncParsableCommand {
             WhoAmICommand.self, ApplyCommand.self, DiffCommand.self, ExportCommand.self,
             ValidateCommand.self,
             HistoryCommand.self, AuditCommand.self, UsageCommand.self, MetricsCommand.self,
+            EventsCommand.self, MetricCommand.self,
             OverviewCommand.self, PanelCommand.self, MCPCommand.self,
             ExampleCommand.self, ExplainCommand.self, ManPagesCommand.self, VersionCommand.self,
         ]

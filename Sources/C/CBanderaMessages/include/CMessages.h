@@ -7,6 +7,7 @@
 #include "bandera/client/v1/channels.pb-c.h"
 #include "bandera/client/v1/client.pb-c.h"
 #include "bandera/client/v1/copies.pb-c.h"
+#include "bandera/client/v1/events.pb-c.h"
 #include "bandera/client/v1/invitations.pb-c.h"
 #include "bandera/client/v1/notifications.pb-c.h"
 #include "bandera/client/v1/platform.pb-c.h"

@@ -102,7 +102,7 @@ package struct ExperimentSizing: Sendable {
     }
 
     /// Whether one experiment can hold so many units.
-    package var isFeasible: Bool { self.units <= ExperimentLimits.unitsMax }
+    package var isFeasible: Bool { self.units <= ExperimentLimits.engineUnitsMax }
 }
 
 private func require(_ condition: Bool, _ message: @autoclosure () -> Phrase) throws(FlagsError) {

@@ -15,6 +15,9 @@ extension ExperimentWording {
             return self.untracked(metric)
         }
         if result.doubt == .errorsAfterEnd { return self.explanation(.errorsAfterEnd, result) }
+        if let share = result.guardrail.exceedance {
+            return self.percentile(result, share, isRelease: isRelease)
+        }
         let figures = [
             self.measurement(result, metric, isRelease: isRelease), self.cap(metric),
             self.control(result, metric), self.bounds(result, metric),
@@ -26,6 +29,21 @@ extension ExperimentWording {
             }
             ?? [self.outliers(result), self.outlook(result, metric)]
         return (figures + advice).compactMap { $0 }.joined(separator: " ")
+    }
+
+    private func percentile(
+        _ result: GuardrailResult,
+        _ share: Guardrail,
+        isRelease: Bool
+    ) -> String {
+        let limit = self.value(result.guardrail.threshold, of: result.guardrail.metric)
+        let allowed = self.value(share.threshold, of: share.metric)
+        var figures = result
+        figures.guardrail = share
+        return self.say(
+            "At most \(allowed) of the units may be beyond \(limit). ",
+            "Como máximo el \(allowed) de las unidades puede estar más allá de \(limit). "
+        ) + self.evidence(figures, isRelease: isRelease)
     }
 
     private func untracked(_ metric: FlagMetric) -> String {

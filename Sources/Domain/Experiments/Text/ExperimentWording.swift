@@ -120,12 +120,12 @@ package struct ExperimentWording: Sendable {
             "With \(units), a change from \(from) to \(to) is detected with a probability of \(power).",
             "Con \(units), un cambio de \(from) a \(to) se detecta con una probabilidad de \(power)."
         )
-        guard sizing.isFeasible else {
+        guard sizing.units <= ExperimentLimits.unitsMax else {
             let limit = self.units(ExperimentLimits.unitsMax)
             return size
                 + self.say(
-                    " An experiment holds at most \(limit): plan for a larger effect.",
-                    " Un experimento admite hasta \(limit): planifica un efecto mayor."
+                    " An experiment holds at most \(limit): plan for a larger effect, or use an event engine.",
+                    " Un experimento admite hasta \(limit): planifica un efecto mayor o usa un motor de eventos."
                 )
         }
         guard let days = sizing.days.map(self.days) else {

@@ -37,6 +37,11 @@ extension FlagMetric {
     ///
     /// `hasMaximum` implies the direction of the application's own events.
     init(_ form: inout TextForm, hasMaximum: Bool = false) throws(FlagsError) {
+        if form.subject.first == "@" {
+            let isLower = form.take(oneOf: ["lower"]) != nil
+            self.init(event: form.subject, lowerIsBetter: isLower || hasMaximum)
+            return
+        }
         if let call = TextForm.call(form.subject), let level = Self.level(call.name) {
             try self.init(subject: call.argument, default: .mean)
             self.quantile = level
@@ -73,7 +78,7 @@ extension FlagMetric {
             events.allSatisfy({ !$0.isEmpty && !$0.contains(where: "()=<>".contains) })
         else {
             let forms =
-                "conversion, error_rate, latency, feedback, share(x), count(x), sum(x), mean(x), rate(x/y), p95(x)"
+                "conversion, error_rate, latency, feedback, share(x), count(x), sum(x), mean(x), rate(x/y), p95(x), @saved"
             throw FlagsError(
                 .invalidPlan,
                 "\"\(subject)\" is not a metric; the forms are: \(forms)"
@@ -125,7 +130,9 @@ extension FlagMetric {
         percentile.first == "p" ? try? MetricAmount(text: percentile.dropFirst() + "%").number : nil
     }
 
-    private var isCustom: Bool { BuiltInEvent(rawValue: self.event) == nil }
+    private var isCustom: Bool {
+        BuiltInEvent(rawValue: self.event) == nil && self.savedName == nil
+    }
 
     private var isUsuallyHarmful: Bool {
         [.error, .latency].contains(BuiltInEvent(rawValue: self.event))

@@ -53,7 +53,10 @@ package struct MetricAmount: Hashable, Sendable {
     ///
     /// Proportions need the percent sign, because people mean different things by `0.5`.
     package func value(of metric: FlagMetric) throws(FlagsError) -> Double {
-        guard self.unit == metric.unit || self.unit == .plain && !metric.isProportion else {
+        guard
+            self.unit == metric.unit || self.unit == .plain && !metric.isProportion
+                || metric.savedName != nil
+        else {
             throw FlagsError(
                 .invalidPlan,
                 .notAMetricValue(self.text, metric.subject, "2" + metric.unit.rawValue)
@@ -70,7 +73,7 @@ package struct MetricAmount: Hashable, Sendable {
     ) throws(FlagsError) -> (size: Double, isRelative: Bool) {
         guard
             [.percent, metric.differenceUnit].contains(self.unit)
-                || self.unit == .plain && !metric.isProportion
+                || self.unit == .plain && !metric.isProportion || metric.savedName != nil
         else {
             throw FlagsError(
                 .invalidPlan,
@@ -93,6 +96,7 @@ package struct MetricAmount: Hashable, Sendable {
 extension FlagMetric {
     /// The unit in which its values are shown.
     package var unit: MetricAmount.Unit {
+        if self.savedName != nil { return .plain }
         if self.aggregation == .share || self.aggregation == .rate { return .percent }
         return self.event == BuiltInEvent.latency.rawValue && self.aggregation != .count
             ? .milliseconds : .plain

@@ -20,11 +20,14 @@ package struct Attribution: Hashable, Sendable {
     package private(set) var unexposedSums = MetricSums()
     /// By arm, the sums of the goal without its fixed cap; `nil` if it has none.
     package private(set) var uncappedSums: [MetricSums]?
+    /// The sums of each secondary goal within the window, by arm.
+    package private(set) var secondarySums: [[MetricSums]]
     /// The sums of the goal by `Experiment.cohort(at:)`, then by arm.
     private var sums: TreeDictionary<UInt32, [MetricSums]> = [:]
     private let noSums: [MetricSums]
     private let goal: MetricReader?
     private let uncappedGoal: MetricReader?
+    private let secondaryGoals: [MetricReader]
     private let isBandit: Bool
     let window: Int64
     /// Positions in the events of the plan.
@@ -41,6 +44,8 @@ package struct Attribution: Hashable, Sendable {
         uncapped?.cap = nil
         self.uncappedGoal = uncapped.map { MetricReader($0, events: events) }
         self.uncappedSums = uncapped == nil ? nil : self.noSums
+        self.secondaryGoals = plan.secondaryGoals.map { MetricReader($0, events: events) }
+        self.secondarySums = Array(repeating: self.noSums, count: plan.secondaryGoals.count)
         self.unitsWithEarlyOutcomes = plan.variations.map { _ in 0 }
         self.isBandit = plan.bandit != nil
         self.window = plan.windowMilliseconds
@@ -120,6 +125,11 @@ package struct Attribution: Hashable, Sendable {
         if record.eventCount != exposed.eventCount { self.unitsWithEarlyOutcomes[arm] += sign }
         if let value = self.uncappedGoal?.value(of: windowed) {
             self.uncappedSums?[arm].add(value, sign: sign)
+        }
+        for (index, goal) in self.secondaryGoals.enumerated() {
+            let events = goal.metric.timedEvents.isEmpty ? [] : self.timedEvents
+            let value = goal.value(of: self.removing(.after, events, from: exposed))
+            self.secondarySums[index][arm].add(value, sign: sign)
         }
         guard let value = self.goal?.value(of: windowed) else { return exposed }
         let (cohort, empty) = (record.timeline.cohort, self.noSums)

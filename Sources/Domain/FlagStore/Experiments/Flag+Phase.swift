@@ -20,11 +20,16 @@ extension Flag {
         of experiment: Experiment,
         since before: Flag,
         _ action: HistoryAction,
-        at revision: Revision
+        at revision: Revision,
+        format: UInt32
     ) throws(Refusal) {
         // The command has handled the phase itself.
         guard self.phase == before.phase else { return }
-        let reassigns = self.changedFields(since: before).contains { Self.assignment.contains($0) }
+        let changed = self.changedFields(since: before).filter(Self.assignment.contains)
+        let reassigns = !changed.isEmpty
+        // The variation has a hash of its own, so a larger share adds units and moves none.
+        let grows =
+            changed == [.rollout] && self.rollout > before.rollout && format >= FormatLevel.events
         if experiment.isRelease {
             if self.release == nil {
                 self.phase = nil
@@ -35,7 +40,7 @@ extension Flag {
             || [.rolledBack, .completed].contains(self.status)
         {
             self.leave(experiment, keepsHoldout: false)
-        } else if reassigns {
+        } else if reassigns, !grows {
             throw .experimentRuns(experiment.id, self.key)
         }
     }

@@ -25,6 +25,14 @@ extension FlagStore {
     /// Stops the experiment or begins its next phase, if the effects of a command say so.
     mutating func followPhase(after effects: [Effect], _ stamp: CommandStamp) -> [Effect] {
         for case .flag(let row) in effects {
+            if let phase = row.after.phase, phase == row.before?.phase,
+                row.after.rollout != row.before?.rollout,
+                var stored = self.experiment(phase.experiment, of: row.environment.organization),
+                !stored.experiment.isRelease
+            {
+                stored.experiment.plan.share = row.after.rollout
+                return self.keep(stored, stamp)
+            }
             guard let before = row.before?.phase, before != row.after.phase,
                 var stored = self.experiment(before.experiment, of: row.environment.organization)
             else { continue }

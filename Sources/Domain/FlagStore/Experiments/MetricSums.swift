@@ -23,7 +23,7 @@ package struct MetricSums: Hashable, Sendable {
         guard value != (0, 0) else { return }
         if value.x != 0 { self.nonzeroUnits += sign }
         if value.y != 0 { self.unitsWithY += sign }
-        let (x, y) = (Int128(value.x * Int64(sign)), Int128(value.y * Int64(sign)))
+        let (x, y) = (Int128(value.x) * Int128(sign), Int128(value.y) * Int128(sign))
         self.x += x
         self.y += y
         self.xx += x * Int128(value.x)
@@ -93,7 +93,16 @@ package struct MetricReader: Hashable, Sendable {
 
     /// What the unit adds to `MetricSums`.
     package func value(of record: UnitRecord) -> (x: Int64, y: Int64) {
-        self.value(of: record, cap: self.cap)
+        guard self.metric.quantile != nil, self.metric.cap != nil else {
+            return self.value(of: record, cap: self.cap)
+        }
+        // A guardrail on a percentile: whether the unit is beyond the threshold, and whether it has a value.
+        let (x, y) = self.value(of: record, cap: Self.limit)
+        let denominator = self.metric.isRatio ? y : EventTotal.scale
+        guard denominator > 0 else { return (0, 0) }
+        let excess = Int128(x) * Int128(EventTotal.scale) - Int128(self.cap) * Int128(denominator)
+        let isBeyond = self.metric.lowerIsBetter ? excess > 0 : excess < 0
+        return (isBeyond ? EventTotal.scale : 0, EventTotal.scale)
     }
 
     /// Whether the cap of the metric lowers the value of the unit.

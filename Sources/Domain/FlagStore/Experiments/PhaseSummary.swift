@@ -22,12 +22,13 @@ package struct PhaseSummary: Hashable, Sendable {
     /// Creates the summary of no units.
     package init(_ plan: ExperimentPlan) {
         let (events, arms) = (plan.events, plan.variations.count)
-        let guarded = plan.guardrails.compactMap(\.metric).flatMap {
+        let summed = plan.guardrails.compactMap(\.summedMetric)
+        let guarded = summed.filter { $0.quantile == nil }.flatMap {
             [$0, $0.uncapped, $0.reportingRate].compactMap(\.self)
         }
         var seen: Set<FlagMetric> = []
         self.armUnits = Array(repeating: 0, count: arms)
-        self.metrics = (plan.metrics + guarded).filter { seen.insert($0).inserted }.map {
+        self.metrics = (plan.metrics + summed + guarded).filter { seen.insert($0).inserted }.map {
             MetricSummary($0, events: events, arms: arms, isGuarded: guarded.contains($0))
         }
         self.overlaps = self.metrics

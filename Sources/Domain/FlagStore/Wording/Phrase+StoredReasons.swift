@@ -52,7 +52,7 @@ extension Phrase {
     }
 
     /// The texts in the place of its placeholders, by their numbers; `nil` if `text` is another message.
-    private func arguments(in text: Substring) -> [Substring]? {
+    package func arguments(in text: Substring) -> [Substring]? {
         let pieces = self.english.split(separator: "{", omittingEmptySubsequences: false)
         guard text.hasPrefix(pieces[0]) else { return nil }
         var rest = text.dropFirst(pieces[0].count)
@@ -70,7 +70,7 @@ extension Phrase {
         return rest.isEmpty ? found.sorted { $0.number < $1.number }.map(\.text) : nil
     }
 
-    private func filled(with arguments: [Phrase]) -> Phrase {
+    package func filled(with arguments: [Phrase]) -> Phrase {
         let all = arguments + Array(repeating: Phrase.verbatim(""), count: 4)
         return self(all[0], all[1], all[2], all[3])
     }

@@ -62,13 +62,15 @@ extension Command {
         case .recordUsage(let batch):
             batch.isPublic || !batch.marks.isEmpty || !batch.uncounted.isEmpty
                 ? FormatLevel.events : FormatLevel.first
-        case .startRelease(_, _, let plan) where plan.serversOnly: FormatLevel.events
+        case .startRelease(_, _, let plan)
+        where plan.serversOnly || plan.guardrails.contains(where: \.needsEventsLevel):
+            FormatLevel.events
         case .startRelease(_, _, let plan):
             plan.guardrails.isEmpty ? FormatLevel.first : FormatLevel.epochs
         case .tenancy(let command):
             switch command.kind {
             case .steer(let steering): steering.format
-            case .startExperiment(_, _, let plan) where plan.hasWindow || plan.serversOnly:
+            case .startExperiment(_, _, let plan) where plan.needsEventsLevel:
                 FormatLevel.events
             default: command.format
             }

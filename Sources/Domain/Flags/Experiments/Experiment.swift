@@ -53,9 +53,16 @@ extension ExperimentPlan {
         }
     }
 
-    /// The goal and the metrics of the guardrails.
+    /// The goal, the metrics of the guardrails, and the secondary goals.
     package var metrics: [FlagMetric] {
-        ([self.goal] + self.guardrails.map(\.metric)).compactMap { $0 }
+        ([self.goal] + self.guardrails.map(\.metric)).compactMap { $0 } + self.secondaryGoals
+    }
+
+    /// Whether only nodes from format level 3 on can run it.
+    var needsEventsLevel: Bool {
+        self.hasWindow || self.serversOnly || !self.secondaryGoals.isEmpty
+            || self.plannedUnits > ExperimentLimits.unitsMax
+            || self.guardrails.contains(where: \.needsEventsLevel)
     }
 
     /// The events that the metrics need, each once.

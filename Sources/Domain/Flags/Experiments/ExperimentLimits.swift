@@ -22,8 +22,12 @@ package enum ExperimentLimits {
     package static let pendingTimesPerUnitMax = 32
     /// The magnitude of one event's value, and of the sum of one unit.
     package static let valueMax = 1e12
-    /// Units of one phase.
+    /// Secondary goals of one experiment.
+    package static let secondaryGoalsMax = 7
+    /// Units of one phase in the replicated state.
+    package static let unitsMax = 2_000_000
+    /// Units of an experiment whose goals come from an event engine.
     ///
     /// With `valueMax`, it keeps sums of squares within 128 bits.
-    package static let unitsMax = 2_000_000
+    package static let engineUnitsMax = 100_000_000
 }

@@ -34,6 +34,11 @@ extension FlagMetric {
         aggregation: .mean
     )
 
+    /// The name of the saved metric that it stands for until a node writes it; `nil` for a definition.
+    package var savedName: String? {
+        self.event.first == "@" && self.aggregation == .share ? String(self.event.dropFirst()) : nil
+    }
+
     /// Whether its denominator counts events, and not units.
     package var isRatio: Bool { self.aggregation == .mean || self.aggregation == .rate }
 
@@ -64,6 +69,26 @@ package enum BuiltInEvent: String, Hashable, Sendable, CaseIterable {
 }
 
 extension Guardrail {
+    /// For a percentile: the equivalent guardrail on the share of units beyond its threshold.
+    ///
+    /// The 95th percentile is at most 500 ms exactly if at most 5 % of the units exceed 500 ms.
+    package var exceedance: Guardrail? {
+        guard let metric = self.metric, let level = metric.quantile else { return nil }
+        var share = self
+        share.metric = FlagMetric(event: metric.event, lowerIsBetter: true)
+        share.threshold = metric.lowerIsBetter ? ((1 - level) * 1e9).rounded() / 1e9 : level
+        return share
+    }
+
+    /// The metric whose sums it needs; that of a percentile has the threshold as its `cap`.
+    package var summedMetric: FlagMetric? {
+        var metric = self.metric
+        if metric?.quantile != nil { metric?.cap = self.threshold }
+        return metric
+    }
+
+    var needsEventsLevel: Bool { self.metric?.quantile != nil }
+
     /// The action to take when a guardrail is breached.
     public enum Action: String, Hashable, Sendable, CaseIterable {
         /// Turns the flag off, as an emergency rollback does.

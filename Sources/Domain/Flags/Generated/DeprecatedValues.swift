@@ -761,7 +761,7 @@ public struct FlagMetric: Hashable, Sendable {
     public var capQuantile: Double?
     /// Compares this quantile of the units' values, such as 0.95, instead of their mean.
     ///
-    /// Only for goals.
+    /// A guardrail needs a threshold for it.
     public var quantile: Double?
 
     /// Creates a value without validating it.
@@ -1029,6 +1029,10 @@ public struct ExperimentPlan: Hashable, Sendable {
     /// Whether reports of `client_sdk` tokens are excluded from the goal and from the
     /// guardrails.
     public var serversOnly: Bool
+    /// Further metrics that are compared like the goal.
+    ///
+    /// They do not affect the recommendation.
+    public var secondaryGoals: [FlagMetric]
 
     /// Creates a value without validating it.
     public init(
@@ -1046,7 +1050,8 @@ public struct ExperimentPlan: Hashable, Sendable {
         falseDiscoveryRate: Bool = false,
         bandit: BanditPlan? = nil,
         windowSeconds: UInt32 = 0,
-        serversOnly: Bool = false
+        serversOnly: Bool = false,
+        secondaryGoals: [FlagMetric] = []
     ) {
         self.hypothesis = hypothesis
         self.variations = variations
@@ -1063,6 +1068,7 @@ public struct ExperimentPlan: Hashable, Sendable {
         self.bandit = bandit
         self.windowSeconds = windowSeconds
         self.serversOnly = serversOnly
+        self.secondaryGoals = secondaryGoals
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1074,15 +1080,17 @@ public struct ExperimentPlan: Hashable, Sendable {
             && lhs.daysMin == rhs.daysMin && lhs.alpha == rhs.alpha
             && lhs.falseDiscoveryRate == rhs.falseDiscoveryRate && lhs.bandit == rhs.bandit
             && lhs.windowSeconds == rhs.windowSeconds && lhs.serversOnly == rhs.serversOnly
+            && lhs.secondaryGoals == rhs.secondaryGoals
     }
 }
 
 extension ExperimentPlan: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 15 + self.hypothesis.packedBytesMax + self.variations.packedBytesMax
+        fieldBytesMax * 16 + self.hypothesis.packedBytesMax + self.variations.packedBytesMax
             + self.unit.packedBytesMax + self.goal.packedBytesMax + self.guardrails.packedBytesMax
             + self.group.packedBytesMax + self.holdout.packedBytesMax + self.bandit.packedBytesMax
+            + self.secondaryGoals.packedBytesMax
     }
 }
 
@@ -1090,12 +1098,12 @@ extension ExperimentPlan: Documented {
     private static let names = [
         "hypothesis", "variations", "unit", "share", "goal", "guardrails", "group", "holdout",
         "planned_units", "days_min", "alpha", "false_discovery_rate", "bandit", "window_seconds",
-        "servers_only",
+        "servers_only", "secondary_goals",
     ]
 
     /// An object of `hypothesis`, `variations`, `unit`, `share`, `goal`, `guardrails`, `group`,
     /// `holdout`, `planned_units`, `days_min`, `alpha`, `false_discovery_rate`, `bandit`,
-    /// `window_seconds`, `servers_only`.
+    /// `window_seconds`, `servers_only`, `secondary_goals`.
     public var document: Value {
         .document([
             "hypothesis": .text(self.hypothesis), "variations": .documents(self.variations),
@@ -1108,6 +1116,7 @@ extension ExperimentPlan: Documented {
             "bandit": self.bandit.map(\.document) ?? .null,
             "window_seconds": .wholeIfAny(self.windowSeconds),
             "servers_only": .ifTrue(self.serversOnly),
+            "secondary_goals": .documents(self.secondaryGoals),
         ])
     }
 
@@ -1133,7 +1142,8 @@ extension ExperimentPlan: Documented {
             falseDiscoveryRate: try reader.bool("false_discovery_rate", default: false),
             bandit: try reader.itemIfAny("bandit"),
             windowSeconds: try reader.whole("window_seconds", default: 0),
-            serversOnly: try reader.bool("servers_only", default: false)
+            serversOnly: try reader.bool("servers_only", default: false),
+            secondaryGoals: try reader.items("secondary_goals")
         )
     }
 }

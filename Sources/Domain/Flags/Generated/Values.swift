@@ -266,6 +266,62 @@ extension ArmResult: Documented {
     }
 }
 
+/// One metric in each arm.
+package struct MetricResult: Hashable, Sendable {
+    package var metric: FlagMetric
+    /// The value of the dimension that all these units have, such as a plan.
+    ///
+    /// Empty for all units, or those without one.
+    package var segment: String
+    /// In a comparison, the control group first.
+    package var arms: [ArmResult]
+
+    package init(metric: FlagMetric, segment: String = "", arms: [ArmResult]) {
+        self.metric = metric
+        self.segment = segment
+        self.arms = arms
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.metric == rhs.metric && lhs.segment.isSame(as: rhs.segment) && lhs.arms == rhs.arms
+    }
+}
+
+extension MetricResult: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 3 + self.metric.packedBytesMax + self.segment.packedBytesMax
+            + self.arms.packedBytesMax
+    }
+}
+
+extension MetricResult: Documented {
+    private static let names = ["metric", "segment", "arms"]
+
+    /// An object of `metric`, `segment`, `arms`.
+    package var document: Value {
+        .document([
+            "metric": self.metric.document, "segment": .text(self.segment),
+            "arms": .array(self.arms.map(\.document)),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "the result of a metric", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            metric: try reader.item("metric"),
+            segment: try reader.text("segment", default: ""),
+            arms: try reader.items("arms")
+        )
+    }
+}
+
 /// The evidence about one guardrail, in the arm where it is worst.
 package struct GuardrailResult: Hashable, Sendable {
     package var guardrail: Guardrail
@@ -642,6 +698,13 @@ package struct ExperimentResult: Hashable, Sendable {
     package var biases: [Bias]
     /// The value at which a percentile caps the goal of a unit.
     package var cap: Double?
+    /// The secondary goals.
+    ///
+    /// Their p-values are corrected for all of their comparisons together.
+    package var secondaryGoals: [MetricResult]
+    /// Whether the goal and the sizes of the arms come from the event engine, which has more
+    /// units than the nodes.
+    package var isFromEngine: Bool
 
     package init(
         recommendation: ExperimentResult.Recommendation,
@@ -651,7 +714,9 @@ package struct ExperimentResult: Hashable, Sendable {
         quality: DataQuality,
         provisional: Bool = false,
         biases: [Bias] = [],
-        cap: Double? = nil
+        cap: Double? = nil,
+        secondaryGoals: [MetricResult] = [],
+        isFromEngine: Bool = false
     ) {
         self.recommendation = recommendation
         self.leader = leader
@@ -661,6 +726,8 @@ package struct ExperimentResult: Hashable, Sendable {
         self.provisional = provisional
         self.biases = biases
         self.cap = cap
+        self.secondaryGoals = secondaryGoals
+        self.isFromEngine = isFromEngine
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -669,25 +736,27 @@ package struct ExperimentResult: Hashable, Sendable {
             && lhs.goal == rhs.goal && lhs.guardrails == rhs.guardrails
             && lhs.quality == rhs.quality && lhs.provisional == rhs.provisional
             && lhs.biases == rhs.biases && lhs.cap == rhs.cap
+            && lhs.secondaryGoals == rhs.secondaryGoals && lhs.isFromEngine == rhs.isFromEngine
     }
 }
 
 extension ExperimentResult: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 8 + self.leader.packedBytesMax + self.goal.packedBytesMax
+        fieldBytesMax * 10 + self.leader.packedBytesMax + self.goal.packedBytesMax
             + self.guardrails.packedBytesMax + self.quality.packedBytesMax
-            + self.biases.packedBytesMax
+            + self.biases.packedBytesMax + self.secondaryGoals.packedBytesMax
     }
 }
 
 extension ExperimentResult: Documented {
     private static let names = [
         "recommendation", "leader", "goal", "guardrails", "quality", "provisional", "biases", "cap",
+        "secondary_goals", "from_engine",
     ]
 
     /// An object of `recommendation`, `leader`, `goal`, `guardrails`, `quality`, `provisional`,
-    /// `biases`, `cap`.
+    /// `biases`, `cap`, `secondary_goals`, `from_engine`.
     package var document: Value {
         .document([
             "recommendation": .string(self.recommendation.rawValue), "leader": .text(self.leader),
@@ -695,6 +764,8 @@ extension ExperimentResult: Documented {
             "guardrails": .array(self.guardrails.map(\.document)), "quality": self.quality.document,
             "provisional": .ifTrue(self.provisional), "biases": .documents(self.biases),
             "cap": self.cap.map { .number($0) } ?? .null,
+            "secondary_goals": .documents(self.secondaryGoals),
+            "from_engine": .ifTrue(self.isFromEngine),
         ])
     }
 
@@ -713,7 +784,9 @@ extension ExperimentResult: Documented {
             quality: try reader.item("quality"),
             provisional: try reader.bool("provisional", default: false),
             biases: try reader.items("biases"),
-            cap: try reader.numberIfAny("cap")
+            cap: try reader.numberIfAny("cap"),
+            secondaryGoals: try reader.items("secondary_goals"),
+            isFromEngine: try reader.bool("from_engine", default: false)
         )
     }
 }

@@ -20,12 +20,13 @@ extension ExperimentPlan {
         try require(plan.share != RolloutPercentage.none, .zeroShare)
         try require(plan.goal != nil, .noGoal)
         try plan.goal?.validate()
+        try plan.checkSecondaryGoals()
         try Guardrail.validate(plan.guardrails)
         try require((0.0001...0.2).contains(plan.significanceLevel), .alphaOutOfRange)
         try TextRules.checkCount(
             Int(clamping: plan.plannedUnits),
             .plannedUnits,
-            max: ExperimentLimits.unitsMax
+            max: ExperimentLimits.engineUnitsMax
         )
         try TextRules.checkCount(Int(plan.daysMin), .days, max: 366)
         try require(plan.windowSeconds <= ExperimentLimits.windowSecondsMax, .windowOutOfRange)
@@ -40,6 +41,21 @@ extension ExperimentPlan {
         try require(
             (1...ExperimentLimits.windowSecondsMax).contains(self.windowSeconds),
             .windowOutOfRange
+        )
+    }
+
+    private func checkSecondaryGoals() throws(FlagsError) {
+        guard !self.secondaryGoals.isEmpty else { return }
+        let countMax = ExperimentLimits.secondaryGoalsMax
+        try TextRules.checkCount(self.secondaryGoals.count, .secondaryGoals, max: countMax)
+        for goal in self.secondaryGoals {
+            try goal.validate()
+            try require(!goal.readsAllUnits && self.bandit == nil, .unfitSecondaryGoal)
+        }
+        try TextRules.checkCount(
+            self.events.count,
+            .measuredEvents,
+            max: ExperimentLimits.eventsMax
         )
     }
 
@@ -90,7 +106,11 @@ extension Guardrail {
         try require((self.metric == nil) != self.query.isEmpty, .metricOrQuery)
         try TextRules.checkText(self.query, .theQuery, bytesMax: 1_000)
         try self.metric?.validate()
-        try require(self.metric?.readsAllUnits != true, .guardrailWithQuantile)
+        try require(
+            self.metric?.capQuantile == nil
+                && (self.metric?.quantile == nil || self.threshold != nil),
+            .guardrailWithQuantile
+        )
         try require(self.metric != nil || self.threshold != nil, .queryWithoutThreshold)
         try require(self.threshold == nil || self.margin == nil, .thresholdOrMargin)
         try require(abs(self.threshold ?? 0) <= ExperimentLimits.valueMax, .thresholdTooLarge)
@@ -99,7 +119,7 @@ extension Guardrail {
             .marginNotPositive
         )
         guard self.metric?.aggregation == .share || self.metric == .errorRate, !self.relative,
-            let limit = self.threshold ?? self.margin
+            self.metric?.savedName == nil, let limit = self.threshold ?? self.margin
         else { return }
         try require(limit > 0 && limit < 1, .shareLimitOutOfRange)
     }
@@ -111,7 +131,9 @@ extension FlagMetric {
 
     /// Checks that its parts fit together.
     package func validate() throws(FlagsError) {
-        for name in [self.event] + [self.per, self.covariate].filter({ !$0.isEmpty }) {
+        for name in [self.savedName ?? self.event]
+            + [self.per, self.covariate].filter({ !$0.isEmpty })
+        {
             try TextRules.checkIdentifier(name, .theEvent)
         }
         try require((self.aggregation == .rate) != self.per.isEmpty, .rateNeedsDivisor)

@@ -55,8 +55,16 @@ extension Phrase {
         es: "un guardrail necesita una métrica o una consulta, pero no ambas"
     )
     static let guardrailWithQuantile = Phrase(
-        en: "a guardrail cannot use a quantile: use a cap, or a Prometheus query",
-        es: "un guardrail no admite cuantiles: usa un tope o una consulta de Prometheus"
+        en:
+            "a guardrail needs a threshold for a percentile, such as p95(latency) max=500ms, and a number for a cap",
+        es:
+            "un guardrail necesita un umbral para un percentil, como p95(latency) max=500ms, y un número para un tope"
+    )
+    static let secondaryGoals = Phrase(en: "secondary goals", es: "objetivos secundarios")
+    static let measuredEvents = Phrase(en: "different events", es: "eventos distintos")
+    static let unfitSecondaryGoal = Phrase(
+        en: "a secondary goal cannot use a percentile, or be part of a bandit",
+        es: "un objetivo secundario no admite percentiles ni puede ser parte de un bandit"
     )
     static let queryWithoutThreshold = Phrase(
         en: "a guardrail with a query needs a threshold",

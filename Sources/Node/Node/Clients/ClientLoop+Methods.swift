@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Doors
+internal import Events
 internal import FlagStore
 internal import Flags
 internal import Ledger
@@ -216,6 +217,8 @@ extension ClientLoop {
         case .administer(let action):
             self.ask(.administer(call)) { .administer($0, action) }
         case .count(let report): try self.count(report, for: call, caller)
+        case .events(let organization, let find): self.search(call, of: organization, find)
+        case .localEvents(let request): self.read(request, for: call)
         case .diskUse:
             let folder = self.surroundings.dataFolder
             self.compute(call, for: "") { DiskUseResponse(measuring: folder) }
@@ -265,6 +268,7 @@ extension ClientLoop {
         context.providers = self.surroundings.access.providers
         context.channels = self.surroundings.notifier
         context.allowsDrills = self.surroundings.drills != nil
+        context.eventStorage = self.surroundings.events.keeper.settings.storage
         context.isBehind = self.isBehind
         context.isStale = call.isStale
         context.regionMap = self.surroundings.regionMap

@@ -17,7 +17,9 @@ extension ClientLoop {
             }
             // The evaluations of a batch, or parsing a long text, would delay the other calls of this loop.
             let isLong = report.json?.count ?? 0 > NodeLimits.loopParsedBytesMax
-            guard report.units.count > 1 || isLong else { return call.answer(try count()) }
+            guard report.units.count + report.events.count > 1 || isLong else {
+                return call.answer(try count())
+            }
             return self.compute(call, for: organization, count)
         }
         let answer: AwaitedAnswer<UsageReceipt>? = self.awaitAnswer(
@@ -62,7 +64,20 @@ extension UsageCounter {
             throw .noEnvironment(report.environment)
         }
         counted.completion = completion
-        guard self.queue(for: counted).add(counted) else { throw .tooManyEvents }
+        if let completion, let (change, undo) = counted.stage() {
+            // The sender relies on the answer, so the raw events reach the disk before the log.
+            let keeper = self.keeper
+            guard keeper.hasRoom else { throw .tooManyEvents }
+            counted.completion = { result in keeper.afterWrites { completion(result) } }
+            keeper.submit([change])
+            keeper.afterWrites { [counted] in
+                guard !self.queue(for: counted).add(counted) else { return }
+                keeper.submit([undo])
+                completion(.failure(.tooManyEvents))
+            }
+        } else if !self.queue(for: counted).add(counted) {
+            throw .tooManyEvents
+        }
         var receipt = counted.receipt
         receipt.isDuplicate = counted.isCommitted(in: store, now: now)
         return receipt

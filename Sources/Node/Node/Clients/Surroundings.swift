@@ -29,6 +29,7 @@ extension ClientLoop {
         let downloads: BackupDownloads
         let transfers = Transfers()
         let usage: UsageCounter
+        let events: EventThreads
         let notifier: Notifier
         let signals: SignalCollector
         let group: GroupWatch?

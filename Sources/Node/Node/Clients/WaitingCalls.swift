@@ -53,7 +53,7 @@ final class WaitingTicket: Sendable {
 struct AwaitedAnswer<Found: Sendable>: Sendable {
     fileprivate let organization: String
     fileprivate let calls: WaitingCalls
-    fileprivate let ticket = WaitingTicket()
+    let ticket = WaitingTicket()
     fileprivate let promise: EventLoopPromise<Result<Found, Status>>
 
     /// Finds the answer, if somebody still waits for it.

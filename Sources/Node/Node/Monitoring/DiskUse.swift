@@ -5,13 +5,18 @@ internal import RaftStorage
 extension DiskUseResponse {
     /// Measures a data folder, which can block.
     init(measuring folder: String) {
-        var disk = statvfs()
-        let blocks = unsafe statvfs(folder, &disk) == 0 ? UInt64(disk.f_bavail) : 0
         self.init(
             logBytes: Self.size(of: "\(folder)/log", prefix: ""),
             recordsBytes: Self.size(of: folder, prefix: "ledger."),
-            freeBytes: blocks &* UInt64(disk.f_frsize)
+            freeBytes: Self.freeBytes(in: folder)
         )
+    }
+
+    /// The space that a folder's disk has left.
+    static func freeBytes(in folder: String) -> UInt64 {
+        var disk = statvfs()
+        let blocks = unsafe statvfs(folder, &disk) == 0 ? UInt64(disk.f_bavail) : 0
+        return blocks &* UInt64(disk.f_frsize)
     }
 
     /// Files that disappear meanwhile count as empty.

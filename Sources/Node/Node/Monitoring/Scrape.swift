@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Events
 internal import Flags
 internal import PeerProtocol
 internal import Raft
@@ -31,6 +32,8 @@ struct Scrape: Sendable {
             self.node.metrics.backups.withLock { $0 },
             ageMilliseconds: BackupSummary(nodes)?.age(at: self.node.time.now)
         )
+        let keeper = self.node.events.keeper
+        keeper.metrics.withLock { $0 }.add(to: &text, hasEngine: keeper.settings.engine != nil)
         self.addStorage(to: &text)
         self.addClients(to: &text)
         text.addDisk(of: self.node.dataFolder)

@@ -1,5 +1,6 @@
 internal import Backups
 internal import BanderaClientProtocol
+internal import Events
 internal import Flags
 internal import FoundationEssentials
 internal import Notifications
@@ -69,7 +70,7 @@ extension NodeConfiguration {
     private static let names = [
         "cluster", "node", "data", "members", "tls", "tokens", "timing", "listen", "client_threads",
         "join", "priorities", "reads", "snapshots", "compaction", "drills", "web", "backup",
-        "notifications", "prometheus", "simulated_round_trips_ms", "region_map", "probes",
+        "notifications", "prometheus", "simulated_round_trips_ms", "region_map", "probes", "events",
     ]
 
     private init(_ file: Value, in folder: String) throws {
@@ -118,6 +119,13 @@ extension NodeConfiguration {
             try BackupSettings($0, resolve: resolve)
         }
         self.regionMap = try Self.regionMap(reader)
+        if let events = try reader.partIfAny("events", EventSettings.names) {
+            self.events = try EventSettings(
+                events,
+                secret: files.secret,
+                authority: files.authority
+            )
+        }
         self.reads = try Reads(reader)
         if self.timing.adapts { self.timing.outlast(self.reads.leaseMilliseconds) }
         self.compaction = try CompactionPolicy(reader)

@@ -1,5 +1,6 @@
 package import Backups
 package import BanderaClientProtocol
+internal import Events
 internal import FoundationEssentials
 package import Notifications
 package import OpenID
@@ -106,6 +107,8 @@ package struct NodeConfiguration: Sendable {
     package var node: NodeID
     /// Whether the node waits to be added to a cluster that runs, instead of founding one.
     package var join = false
+    /// Where raw events are stored.
+    var events = EventSettings()
     /// `nil` if `members` lists the nodes, each with a fixed id.
     package var group: NodeGroup?
     /// `nil` unless the settings name no cluster.

@@ -108,10 +108,9 @@ struct NodeStart {
             if case .installed = event { drills?.countSnapshot() }
             consensusEventLoop.execute { consensus.value.received(event) }
         }
-        let current: @Sendable () -> Ledger = { ledger.ledger }
         let source = SnapshotSource(
             folder: recovery.folder,
-            ledger: current,
+            ledger: { ledger.ledger },
             bytesPerSecond: self.configuration.snapshotBytesPerSecond,
             logger: self.logger
         ) { event in
@@ -130,6 +129,7 @@ struct NodeStart {
             log: log,
             ledger: ledger,
             answers: AnswerThread(),
+            events: EventThreads(self.configuration, time: self.time, logger: self.logger),
             source: source,
             sink: sink,
             backups: BackupCopier(self.configuration, folder: recovery.folder, ledger: ledger)
@@ -247,8 +247,10 @@ struct NodeStart {
             usage: UsageCounter(
                 node: self.configuration.node.rawValue,
                 region: self.configuration.local.region,
-                loopCount: max(1, self.configuration.clientThreads)
+                loopCount: max(1, self.configuration.clientThreads),
+                keeper: threads.events.keeper
             ),
+            events: threads.events,
             notifier: Notifier(self.configuration.notifications),
             signals: SignalCollector(servers: self.configuration.prometheus),
             group: GroupWatch(self.configuration, logger: self.logger),

@@ -28,6 +28,7 @@ final class UsageCounter: Sendable {
 
     /// The reports that wait for their commit.
     let waitingReports = WaitingCalls(perOrganizationMax: NodeLimits.waitingReportsMax)
+    let keeper: EventKeeper
     private let serverEvents = EventQueue()
     private let publicEvents = EventQueue()
     private let node: UInt64
@@ -36,13 +37,14 @@ final class UsageCounter: Sendable {
     private let loopCount: Int
     private let state: Mutex<State>
 
-    init(node: UInt64, region: String, loopCount: Int) {
+    init(node: UInt64, region: String, loopCount: Int, keeper: EventKeeper) {
+        self.keeper = keeper
         self.node = node
         self.region = region
         self.loopCount = loopCount
         let posting = UsagePosting(batchers: [
-            EventBatcher(self.publicEvents, node: node, isPublic: true),
-            EventBatcher(self.serverEvents, node: node, isPublic: false),
+            EventBatcher(self.publicEvents, node: node, isPublic: true) { keeper.submit($0) },
+            EventBatcher(self.serverEvents, node: node, isPublic: false) { keeper.submit($0) },
         ])
         self.state = Mutex(State(aggregator: UsageAggregator(node: node), posting: posting))
     }

@@ -25,4 +25,14 @@ extension Phrase {
         en: "this organization has too many pages open on this node; try again",
         es: "esta organización tiene demasiadas páginas abiertas en este nodo; reintenta"
     )
+    static let tooManyEventQueries = Phrase(
+        en: "too many queries of events run on this node: try again, or ask another node",
+        es: "hay demasiadas consultas de eventos en este nodo: reintenta o pregunta a otro nodo"
+    )
+    static let engineFailed = Phrase(
+        en:
+            "the event engine did not answer the query: try again or choose a shorter period; the node's log has the cause",
+        es:
+            "el motor de eventos no respondió la consulta: reintenta o elige un período más corto; el log del nodo tiene la causa"
+    )
 }

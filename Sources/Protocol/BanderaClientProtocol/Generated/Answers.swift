@@ -347,6 +347,8 @@ extension UsageReceipt: JSONAnswer {
         if self.uncounted != [] { json.member("uncounted", self.uncounted) }
         if self.isDuplicate { json.member("duplicate", self.isDuplicate) }
         if self.revision != .zero { json.member("revision", self.revision.rawValue) }
+        if self.keepsEvents { json.member("keep_events", self.keepsEvents) }
+        if self.expired != 0 { json.member("expired", self.expired) }
         json.endObject()
     }
 }
@@ -563,6 +565,120 @@ extension ReadBackupResponse: JSONAnswer {
         if self.size != 0 { json.member("size", self.size) }
         if self.revision != .zero { json.member("revision", self.revision.rawValue) }
         if self.checksum != 0 { json.member("checksum", self.checksum) }
+        json.endObject()
+    }
+}
+
+extension RawEventsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("events", self.events)
+        if self.next != "" { json.member("next", self.next) }
+        json.member("gaps", self.gaps)
+        if self.hasMore { json.member("has_more", self.hasMore) }
+        json.endObject()
+    }
+}
+
+extension RawEvent: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("id", self.id)
+        json.member("time", self.time)
+        json.member("name", self.name)
+        json.member("flag", self.flag)
+        json.member("variation", self.variation)
+        json.member("revision", self.revision.rawValue)
+        json.member("phase", self.phase.rawValue)
+        json.member("user", self.user)
+        json.member("company", self.company)
+        json.member("plan", self.plan)
+        json.member("role", self.role)
+        json.member("region", self.region)
+        json.member("count", self.count)
+        json.member("value", self.value)
+        json.member("metadata", self.metadata)
+        json.endObject()
+    }
+}
+
+extension EventGaps: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("silent_nodes", self.silentNodes)
+        json.member("lost", self.lost)
+        json.member("undelivered", self.undelivered)
+        json.endObject()
+    }
+}
+
+extension SilentNode: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("node", self.node)
+        json.member("problem", self.problem)
+        json.endObject()
+    }
+}
+
+extension ExportEventsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("content", self.content)
+        if self.next != "" { json.member("next", self.next) }
+        json.member("gaps", self.gaps)
+        json.endObject()
+    }
+}
+
+extension BreakdownResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("results", self.results)
+        json.member("comparisons", self.comparisons)
+        json.member("warnings", self.warnings)
+        json.member("gaps", self.gaps)
+        json.endObject()
+    }
+}
+
+extension EventSettingsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("days", self.days)
+        json.member("hash_users", self.hashesUsers)
+        json.member("storage", self.storage)
+        json.endObject()
+    }
+}
+
+extension SavedMetricsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("metrics", self.metrics)
+        json.endObject()
+    }
+}
+
+extension SavedMetric: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("name", self.name)
+        json.member("definition", self.definition)
+        json.member("description", self.description)
+        json.endObject()
+    }
+}
+
+extension LocalEventsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        if self.events != [] { json.member("events", self.events) }
+        if self.labels != [] { json.member("labels", self.labels) }
+        if self.next != "" { json.member("next", self.next) }
+        if self.lost != 0 { json.member("lost", self.lost) }
+        if self.undelivered != 0 { json.member("undelivered", self.undelivered) }
+        if self.storage != "" { json.member("storage", self.storage) }
         json.endObject()
     }
 }

@@ -6881,6 +6881,136 @@ extension VerifyHistoryResponse: WireMessage {
     }
 }
 
+/// An evaluation or an outcome, as an environment keeps it.
+package struct RawEvent: Hashable, Sendable {
+    /// Unique in the cluster.
+    ///
+    /// Empty in reports.
+    package var id: String
+    /// When it happened.
+    package var time: Timestamp
+    /// `evaluation`, another built-in event, or the application's own.
+    package var name: String
+    /// The key of the flag.
+    ///
+    /// Empty for an event of the application that names none.
+    package var flag: String
+    /// The variation that the user had.
+    package var variation: String
+    /// The revision of the flag.
+    package var revision: Revision
+    /// The phase of the experiment or guarded release that an evaluation exposed the user to.
+    ///
+    /// 0 = none.
+    package var phase: Revision
+    /// The targeting key, or its hash if the environment hashes user IDs.
+    package var user: String
+    /// The company of the context.
+    package var company: String
+    /// The plan of the context.
+    package var plan: String
+    /// The role of the context.
+    package var role: String
+    /// The region of the context.
+    package var region: String
+    /// The number of equal events that the sender has added up.
+    package var count: UInt64
+    /// The sum of their values, rounded to thousandths.
+    package var value: Double
+    /// The sender's JSON object.
+    package var metadata: Value?
+
+    package init(
+        id: String,
+        time: Timestamp,
+        name: String,
+        flag: String,
+        variation: String,
+        revision: Revision,
+        phase: Revision,
+        user: String,
+        company: String,
+        plan: String,
+        role: String,
+        region: String,
+        count: UInt64,
+        value: Double,
+        metadata: Value? = nil
+    ) {
+        self.id = id
+        self.time = time
+        self.name = name
+        self.flag = flag
+        self.variation = variation
+        self.revision = revision
+        self.phase = phase
+        self.user = user
+        self.company = company
+        self.plan = plan
+        self.role = role
+        self.region = region
+        self.count = count
+        self.value = value
+        self.metadata = metadata
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.id.isSame(as: rhs.id) && lhs.time == rhs.time && lhs.name.isSame(as: rhs.name)
+            && lhs.flag.isSame(as: rhs.flag) && lhs.variation.isSame(as: rhs.variation)
+            && lhs.revision == rhs.revision && lhs.phase == rhs.phase
+            && lhs.user.isSame(as: rhs.user) && lhs.company.isSame(as: rhs.company)
+            && lhs.plan.isSame(as: rhs.plan) && lhs.role.isSame(as: rhs.role)
+            && lhs.region.isSame(as: rhs.region) && lhs.count == rhs.count && lhs.value == rhs.value
+            && lhs.metadata == rhs.metadata
+    }
+}
+
+extension RawEvent: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__RawEvent>?) {
+        bandera__v1__raw_event__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__RawEvent, in arena: Arena) {
+        message.id = arena.bytes(self.id)
+        message.time_ms = self.time.milliseconds
+        message.name = arena.bytes(self.name)
+        message.flag = arena.bytes(self.flag)
+        message.variation = arena.bytes(self.variation)
+        message.revision = self.revision.rawValue
+        message.phase = self.phase.rawValue
+        message.user = arena.bytes(self.user)
+        message.company = arena.bytes(self.company)
+        message.plan = arena.bytes(self.plan)
+        message.role = arena.bytes(self.role)
+        message.region = arena.bytes(self.region)
+        message.count = self.count
+        message.value = self.value
+        message.metadata = self.metadata?.build(in: arena)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__RawEvent>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            id: try raw.id.identifier("id"),
+            time: Timestamp(milliseconds: raw.time_ms),
+            name: try raw.name.text("name"),
+            flag: try raw.flag.text("flag"),
+            variation: try raw.variation.text("variation"),
+            revision: Revision(raw.revision),
+            phase: Revision(raw.phase),
+            user: try raw.user.text("user"),
+            company: try raw.company.text("company"),
+            plan: try raw.plan.text("plan"),
+            role: try raw.role.text("role"),
+            region: try raw.region.text("region"),
+            count: raw.count,
+            value: try finite(raw.value, "value"),
+            metadata: try readMessageIfAny(raw.metadata)
+        )
+    }
+}
+
 /// The events of one context.
 ///
 /// The node determines its unit and arm in each experiment.
@@ -6971,7 +7101,7 @@ package struct UnitEvent: Hashable, Sendable {
     ///
     /// 0 = unknown.
     package var time: Timestamp
-    /// A JSON object of up to 4 KiB, which nodes validate and do not store.
+    /// A JSON object of up to 4 KiB, which is stored if the environment keeps events.
     package var metadata: Value?
 
     package init(
@@ -7040,17 +7170,26 @@ package struct UsageReceipt: Hashable, Sendable {
     package var isDuplicate: Bool
     /// With `wait_for_commit`: a revision that includes the report.
     package var revision: Revision
+    /// Whether the environment keeps raw events, so that an SDK should send them.
+    package var keepsEvents: Bool
+    /// Events that are not kept as raw events, because they are older than the environment's
+    /// retention.
+    package var expired: UInt64
 
     package init(
         dropped: UInt64,
         uncounted: [EventCount] = [],
         isDuplicate: Bool = false,
-        revision: Revision = .zero
+        revision: Revision = .zero,
+        keepsEvents: Bool = false,
+        expired: UInt64 = 0
     ) {
         self.dropped = dropped
         self.uncounted = uncounted
         self.isDuplicate = isDuplicate
         self.revision = revision
+        self.keepsEvents = keepsEvents
+        self.expired = expired
     }
 }
 
@@ -7065,6 +7204,8 @@ extension UsageReceipt: WireStruct {
         message.uncounted = arena.messages(self.uncounted)
         message.duplicate = self.isDuplicate ? 1 : 0
         message.revision = self.revision.rawValue
+        message.keep_events = self.keepsEvents ? 1 : 0
+        message.expired = self.expired
     }
 
     init(_ message: UnsafePointer<Bandera__V1__UsageReceipt>) throws(WireError) {
@@ -7078,7 +7219,9 @@ extension UsageReceipt: WireStruct {
                 "uncounted"
             ),
             isDuplicate: raw.duplicate != 0,
-            revision: Revision(raw.revision)
+            revision: Revision(raw.revision),
+            keepsEvents: raw.keep_events != 0,
+            expired: raw.expired
         )
     }
 }

@@ -86,6 +86,28 @@ extension ArmResult: WireStruct {
     }
 }
 
+extension MetricResult: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__MetricResult>?) {
+        bandera__flags__v1__metric_result__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__MetricResult, in arena: Arena) {
+        message.metric = self.metric.build(in: arena)
+        message.segment = arena.bytes(self.segment)
+        message.n_arms = self.arms.count
+        message.arms = arena.messages(self.arms)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__MetricResult>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            metric: try readMessage(raw.metric, "metric"),
+            segment: try raw.segment.text("segment"),
+            arms: try readMessages(raw.n_arms, raw.arms, max: ListMax.armResult, "arms")
+        )
+    }
+}
+
 extension GuardrailResult: WireStruct {
     static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__GuardrailResult>?) {
         bandera__flags__v1__guardrail_result__init(message)
@@ -246,6 +268,9 @@ extension ExperimentResult: WireStruct {
             message.capped_case = BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED_CAP
             message.cap = cap
         }
+        message.n_secondary_goals = self.secondaryGoals.count
+        message.secondary_goals = arena.messages(self.secondaryGoals)
+        message.from_engine = self.isFromEngine ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentResult>) throws(WireError) {
@@ -264,7 +289,14 @@ extension ExperimentResult: WireStruct {
             provisional: raw.provisional != 0,
             biases: try readMessages(raw.n_biases, raw.biases, max: ListMax.bias, "biases"),
             cap: raw.capped_case == BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED_CAP
-                ? try finite(raw.cap, "cap") : nil
+                ? try finite(raw.cap, "cap") : nil,
+            secondaryGoals: try readMessages(
+                raw.n_secondary_goals,
+                raw.secondary_goals,
+                max: ListMax.metricResult,
+                "secondary goals"
+            ),
+            isFromEngine: raw.from_engine != 0
         )
     }
 }

@@ -1029,6 +1029,8 @@ extension ExperimentPlan: WireStruct {
         message.bandit = self.bandit?.build(in: arena)
         message.window_seconds = self.windowSeconds
         message.servers_only = self.serversOnly ? 1 : 0
+        message.n_secondary_goals = self.secondaryGoals.count
+        message.secondary_goals = arena.messages(self.secondaryGoals)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentPlan>) throws(WireError) {
@@ -1060,7 +1062,13 @@ extension ExperimentPlan: WireStruct {
             falseDiscoveryRate: raw.false_discovery_rate != 0,
             bandit: try readMessageIfAny(raw.bandit),
             windowSeconds: raw.window_seconds,
-            serversOnly: raw.servers_only != 0
+            serversOnly: raw.servers_only != 0,
+            secondaryGoals: try readMessages(
+                raw.n_secondary_goals,
+                raw.secondary_goals,
+                max: 64,
+                "secondary goals"
+            )
         )
     }
 }

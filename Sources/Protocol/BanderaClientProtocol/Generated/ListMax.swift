@@ -55,6 +55,7 @@ enum ListMax {
     static let removalBlocker = 1_000
     static let flagRemoval = 20_000
     static let armResult = 256
+    static let metricResult = 4_096
     static let guardrailResult = 64
     static let armSize = 256
     static let bias = 64
@@ -78,6 +79,7 @@ enum ListMax {
     static let tokenUse = 262_144
     static let auditRow = 4_096
     static let hourlyCalls = 4_096
+    static let rawEvent = 10_000
     static let unitActivity = 5_000
     static let unitEvent = 1_000
     static let changeSet = 16_384
@@ -86,6 +88,8 @@ enum ListMax {
     static let objectChange = 125_000
     static let requiredRight = 1_024
     static let channelSummary = 1_024
+    static let silentNode = 256
+    static let savedMetric = 1_024
     static let accountSummary = 20_000
     static let namedReleasePlan = 256
     static let previewedStep = 1_024

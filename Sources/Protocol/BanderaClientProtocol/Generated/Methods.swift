@@ -287,6 +287,52 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``ReadBackupRequest`` → ``ReadBackupResponse``.
     case readBackup = "bandera.v1.Backups/Read"
+    /// List raw events, newest first, or follow them as they arrive.
+    ///
+    /// ``RawEventsRequest`` → ``RawEventsResponse``.
+    case rawEvents = "bandera.v1.Events/List"
+    /// Export raw events as CSV or JSON Lines, oldest first.
+    ///
+    /// ``ExportEventsRequest`` → ``ExportEventsResponse``.
+    case exportEvents = "bandera.v1.Events/Export"
+    /// Compute metrics from raw events, by variation and by plan, region, role or company.
+    ///
+    /// ``BreakdownRequest`` → ``BreakdownResponse``.
+    case breakdown = "bandera.v1.Events/Breakdown"
+    /// Get whether an environment keeps raw events, and for how long.
+    ///
+    /// ``EventSettingsRequest`` → ``EventSettingsResponse``.
+    case eventSettings = "bandera.v1.Events/GetSettings"
+    /// Set whether an environment keeps raw events, and for how long.
+    ///
+    /// ``PutEventSettingsRequest`` → ``WriteResponse``.
+    case putEventSettings = "bandera.v1.Events/PutSettings"
+    /// Erase the raw events of users in all environments of an organization.
+    ///
+    /// This cannot be undone.
+    ///
+    /// ``EraseEventsRequest`` → ``WriteResponse``.
+    case eraseEvents = "bandera.v1.Events/Erase"
+    /// List the saved metrics of an organization.
+    ///
+    /// ``SavedMetricsRequest`` → ``SavedMetricsResponse``.
+    case savedMetrics = "bandera.v1.Events/ListMetrics"
+    /// Save a metric, or replace the one with this name.
+    ///
+    /// Running experiments keep the earlier definition.
+    ///
+    /// ``SaveMetricRequest`` → ``WriteResponse``.
+    case saveMetric = "bandera.v1.Events/SaveMetric"
+    /// Remove a saved metric.
+    ///
+    /// ``RemoveMetricRequest`` → ``WriteResponse``.
+    case removeMetric = "bandera.v1.Events/RemoveMetric"
+    /// Read the raw events on the disk of this node.
+    ///
+    /// Only for nodes.
+    ///
+    /// ``LocalEventsRequest`` → ``LocalEventsResponse``.
+    case localEvents = "bandera.v1.Events/ReadLocal"
     /// Create a one-time link with which a member sets up a passkey or a password.
     ///
     /// It replaces the member's earlier link. Using it replaces the member's passkeys and
@@ -390,6 +436,16 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .testChannel: TestChannelRequest.self
         case .startBackup: StartBackupRequest.self
         case .readBackup: ReadBackupRequest.self
+        case .rawEvents: RawEventsRequest.self
+        case .exportEvents: ExportEventsRequest.self
+        case .breakdown: BreakdownRequest.self
+        case .eventSettings: EventSettingsRequest.self
+        case .putEventSettings: PutEventSettingsRequest.self
+        case .eraseEvents: EraseEventsRequest.self
+        case .savedMetrics: SavedMetricsRequest.self
+        case .saveMetric: SaveMetricRequest.self
+        case .removeMetric: RemoveMetricRequest.self
+        case .localEvents: LocalEventsRequest.self
         case .invite: InviteRequest.self
         case .withdrawInvitation: WithdrawInvitationRequest.self
         case .accounts: AccountsRequest.self
@@ -405,8 +461,9 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     package var isWrite: Bool {
         switch self {
         case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .apply,
-            .testNotification, .putChannel, .removeChannel, .testChannel, .invite,
-            .withdrawInvitation, .saveReleasePlan, .removeReleasePlan:
+            .testNotification, .putChannel, .removeChannel, .testChannel, .putEventSettings,
+            .eraseEvents, .saveMetric, .removeMetric, .invite, .withdrawInvitation,
+            .saveReleasePlan, .removeReleasePlan:
             true
         default: false
         }
@@ -473,6 +530,16 @@ package enum MethodCall: Hashable, Sendable {
     case testChannel(TestChannelRequest)
     case startBackup(StartBackupRequest)
     case readBackup(ReadBackupRequest)
+    case rawEvents(RawEventsRequest)
+    case exportEvents(ExportEventsRequest)
+    case breakdown(BreakdownRequest)
+    case eventSettings(EventSettingsRequest)
+    case putEventSettings(PutEventSettingsRequest)
+    case eraseEvents(EraseEventsRequest)
+    case savedMetrics(SavedMetricsRequest)
+    case saveMetric(SaveMetricRequest)
+    case removeMetric(RemoveMetricRequest)
+    case localEvents(LocalEventsRequest)
     case invite(InviteRequest)
     case withdrawInvitation(WithdrawInvitationRequest)
     case accounts(AccountsRequest)
@@ -544,6 +611,16 @@ package enum MethodCall: Hashable, Sendable {
         case .testChannel: self = .testChannel(try TestChannelRequest.decode(body))
         case .startBackup: self = .startBackup(try StartBackupRequest.decode(body))
         case .readBackup: self = .readBackup(try ReadBackupRequest.decode(body))
+        case .rawEvents: self = .rawEvents(try RawEventsRequest.decode(body))
+        case .exportEvents: self = .exportEvents(try ExportEventsRequest.decode(body))
+        case .breakdown: self = .breakdown(try BreakdownRequest.decode(body))
+        case .eventSettings: self = .eventSettings(try EventSettingsRequest.decode(body))
+        case .putEventSettings: self = .putEventSettings(try PutEventSettingsRequest.decode(body))
+        case .eraseEvents: self = .eraseEvents(try EraseEventsRequest.decode(body))
+        case .savedMetrics: self = .savedMetrics(try SavedMetricsRequest.decode(body))
+        case .saveMetric: self = .saveMetric(try SaveMetricRequest.decode(body))
+        case .removeMetric: self = .removeMetric(try RemoveMetricRequest.decode(body))
+        case .localEvents: self = .localEvents(try LocalEventsRequest.decode(body))
         case .invite: self = .invite(try InviteRequest.decode(body))
         case .withdrawInvitation:
             self = .withdrawInvitation(try WithdrawInvitationRequest.decode(body))
@@ -618,6 +695,16 @@ package enum MethodCall: Hashable, Sendable {
         case .testChannel(let request): request
         case .startBackup(let request): request
         case .readBackup(let request): request
+        case .rawEvents(let request): request
+        case .exportEvents(let request): request
+        case .breakdown(let request): request
+        case .eventSettings(let request): request
+        case .putEventSettings(let request): request
+        case .eraseEvents(let request): request
+        case .savedMetrics(let request): request
+        case .saveMetric(let request): request
+        case .removeMetric(let request): request
+        case .localEvents(let request): request
         case .invite(let request): request
         case .withdrawInvitation(let request): request
         case .accounts(let request): request
@@ -690,6 +777,16 @@ package enum MethodCall: Hashable, Sendable {
         case .testChannel(let request): request.question(own: own)
         case .startBackup(let request): request.question(own: own)
         case .readBackup(let request): request.question(own: own)
+        case .rawEvents(let request): request.question(own: own)
+        case .exportEvents(let request): request.question(own: own)
+        case .breakdown(let request): request.question(own: own)
+        case .eventSettings(let request): request.question(own: own)
+        case .putEventSettings(let request): request.question(own: own)
+        case .eraseEvents(let request): request.question(own: own)
+        case .savedMetrics(let request): request.question(own: own)
+        case .saveMetric(let request): request.question(own: own)
+        case .removeMetric(let request): request.question(own: own)
+        case .localEvents(let request): request.question(own: own)
         case .invite(let request): request.question(own: own)
         case .withdrawInvitation(let request): request.question(own: own)
         case .accounts(let request): request.question(own: own)
@@ -1557,6 +1654,124 @@ extension ReadBackupRequest: MethodRequest {
 }
 
 extension ReadBackupRequest: JSONRequest {}
+
+extension RawEventsRequest: MethodRequest {
+    package typealias Answer = RawEventsResponse
+    package static let method = ClientMethod.rawEvents
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readUsage, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension RawEventsRequest: JSONRequest {}
+
+extension ExportEventsRequest: MethodRequest {
+    package typealias Answer = ExportEventsResponse
+    package static let method = ClientMethod.exportEvents
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readUsage, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension ExportEventsRequest: JSONRequest {}
+
+extension BreakdownRequest: MethodRequest {
+    package typealias Answer = BreakdownResponse
+    package static let method = ClientMethod.breakdown
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readUsage, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension BreakdownRequest: JSONRequest {}
+
+extension EventSettingsRequest: MethodRequest {
+    package typealias Answer = EventSettingsResponse
+    package static let method = ClientMethod.eventSettings
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readUsage, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension EventSettingsRequest: JSONRequest {}
+
+extension PutEventSettingsRequest: MethodRequest {
+    package typealias Answer = WriteResponse
+    package static let method = ClientMethod.putEventSettings
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageTenancy, self.environment)
+    }
+}
+
+extension PutEventSettingsRequest: JSONRequest {}
+
+extension EraseEventsRequest: MethodRequest {
+    package typealias Answer = WriteResponse
+    package static let method = ClientMethod.eraseEvents
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageTenancy, organization: self.organization)
+    }
+}
+
+extension EraseEventsRequest: JSONRequest {}
+
+extension SavedMetricsRequest: MethodRequest {
+    package typealias Answer = SavedMetricsResponse
+    package static let method = ClientMethod.savedMetrics
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension SavedMetricsRequest: JSONRequest {}
+
+extension SaveMetricRequest: MethodRequest {
+    package typealias Answer = WriteResponse
+    package static let method = ClientMethod.saveMetric
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.release, organization: self.organization)
+    }
+}
+
+extension SaveMetricRequest: JSONRequest {}
+
+extension RemoveMetricRequest: MethodRequest {
+    package typealias Answer = WriteResponse
+    package static let method = ClientMethod.removeMetric
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.release, organization: self.organization)
+    }
+}
+
+extension RemoveMetricRequest: JSONRequest {}
+
+extension LocalEventsRequest: MethodRequest {
+    package typealias Answer = LocalEventsResponse
+    package static let method = ClientMethod.localEvents
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension LocalEventsRequest: JSONRequest {}
 
 extension InviteRequest: MethodRequest {
     package typealias Answer = InviteResponse

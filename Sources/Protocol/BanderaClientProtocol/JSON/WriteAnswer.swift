@@ -32,6 +32,22 @@ package struct WriteAnswer: JSONAnswer {
         self.differences = isDryRun ? response.differences : nil
     }
 
+    /// The answer to a change of a resource.
+    init(
+        _ action: String,
+        _ kind: String,
+        _ name: String,
+        isDryRun: Bool,
+        _ response: WriteResponse
+    ) {
+        (self.action, self.kind, self.name) = (action, kind, name)
+        self.environment = nil
+        self.revision = response.revision
+        self.differences = isDryRun ? response.differences : nil
+        self.isProposal = false
+        self.effects = []
+    }
+
     package func write(to json: inout JSONWriter) {
         json.beginObject()
         self.writeContents(to: &json)

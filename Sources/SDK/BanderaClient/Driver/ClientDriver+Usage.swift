@@ -27,7 +27,8 @@ extension ClientDriver {
         let delay = ClientLimits.observationInterval.wholeMilliseconds
         self.timers.observations = self.schedule(at: .now + delay) { driver in
             driver.outbox.add(recorder.observations.drain())
-            if driver.outbox.hasObservations { driver.reportUsage() }
+            driver.outbox.addEvents(from: recorder.events)
+            if driver.outbox.hasObservations || driver.outbox.hasEvents { driver.reportUsage() }
             driver.reportObservationsLater()
         }
     }
@@ -69,6 +70,7 @@ extension ClientDriver {
         recorder.drain { self.outbox.add($0) }
         self.outbox.add(recorder.observations.drain())
         self.outbox.addActivity(from: recorder.activity)
+        self.outbox.addEvents(from: recorder.events)
         recorder.statistics = self.outbox.statistics
     }
 
@@ -95,6 +97,9 @@ extension ClientDriver {
             if case .success(let bytes) = result, let receipt = Self.receipt(bytes) {
                 self.isRefusalTold = false
                 self.outbox.delivered(receipt)
+                if let recorder = self.outputs.recorder {
+                    self.outbox.catchUp(with: recorder.events)
+                }
                 self.outputs.recorder?.statistics = self.outbox.statistics
                 if !self.reportUsage() { self.usageIsReported() }
             } else {

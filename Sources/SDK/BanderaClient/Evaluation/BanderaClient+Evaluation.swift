@@ -34,6 +34,17 @@ extension BanderaClient: FlagEvaluating {
                 }
             } else {
                 recorder.evaluated(key, evaluation.variation, context)
+                if recorder.events.isOn {
+                    recorder.events.record(
+                        BuiltInEvent.evaluation.rawValue,
+                        EventTotal(count: 1),
+                        of: key,
+                        variation: evaluation.variation,
+                        copy context,
+                        in: publication.ruleset,
+                        now: self.published.time.now
+                    )
+                }
             }
         }
         return EvaluationAnswer(
@@ -79,7 +90,7 @@ extension BanderaClient: FlagEvaluating {
     /// Tracks a custom event.
     ///
     /// The event goes to ``ClientConfiguration/onTrack`` and to the experiments and guardrails that
-    /// measure it.
+    /// measure it. An environment that keeps events stores it, with its `data` as metadata.
     public func track(_ event: TrackedEvent) {
         self.onTrack?(event)
         guard let recorder = self.recorder, UnitEvent.isMetric(event.name),
@@ -94,6 +105,16 @@ extension BanderaClient: FlagEvaluating {
                 event.context,
                 now: self.published.time.now,
                 in: rules
+            )
+            guard recorder.events.isOn else { return }
+            recorder.events.record(
+                event.name,
+                total,
+                of: nil,
+                data: event.data,
+                event.context,
+                in: rules,
+                now: self.published.time.now
             )
         case .values(let values):
             recorder.record(UnitEvent(event.name, total), for: values, self.published.time)
@@ -110,6 +131,35 @@ extension BanderaClient: FlagEvaluating {
         _ key: FlagKey,
         variation: String?,
         context: borrowing EvaluationContext
+    ) {
+        self.record(event, key, variation: variation, data: [:], context)
+    }
+
+    /// Counts a usage event of a flag, with metadata for an environment that keeps events.
+    ///
+    /// Metadata of more than 4 KiB as JSON, or more than 8 levels, is omitted.
+    public func track(
+        _ event: UsageEvent,
+        _ key: FlagKey,
+        variation: String? = nil,
+        data: [String: Value],
+        context: EvaluationContext = .unsaid
+    ) {
+        self.record(
+            event,
+            key,
+            variation: variation,
+            data: data,
+            context.whole(over: self.contextDefaults)
+        )
+    }
+
+    private func record(
+        _ event: UsageEvent,
+        _ key: FlagKey,
+        variation: String?,
+        data: [String: Value],
+        _ context: borrowing EvaluationContext
     ) {
         guard let recorder = self.recorder else { return }
         let publication = self.published.publication
@@ -132,6 +182,18 @@ extension BanderaClient: FlagEvaluating {
                 now: self.published.time.now,
                 in: publication.ruleset
             )
+            for (name, total) in recorder.events.isOn ? counts.eventTotals : [] {
+                recorder.events.record(
+                    name,
+                    total,
+                    of: key,
+                    variation: variation,
+                    data: data,
+                    copy context,
+                    in: publication.ruleset,
+                    now: self.published.time.now
+                )
+            }
         }
     }
 

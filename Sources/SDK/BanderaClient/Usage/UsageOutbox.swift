@@ -16,6 +16,12 @@ package struct UsageOutbox: Sendable {
     private var sketches = PendingSketches()
     private var observations = ObservationBuffer(capacity: ClientLimits.unitsPendingMax)
     private var activities: [UnitActivity] = []
+    private var events: ArraySlice<RawEvent> = []
+    private var eventsDropped: UInt64 = 0
+    /// Whether raw events had to stay in the recorder.
+    private var hasLeftEvents = false
+    /// Whether the environment keeps raw events; `nil` until a receipt tells.
+    private var keepsEvents: Bool?
     private var dropped: UInt64 = 0
     /// When the first of what waits may have happened.
     private var start: Timestamp
@@ -78,6 +84,29 @@ package struct UsageOutbox: Sendable {
         self.activities += recorder.drain()
     }
 
+    /// Takes the raw events of a recorder, and tells it whether to go on.
+    ///
+    /// While earlier ones wait here, they stay there, where their number is bounded.
+    package mutating func addEvents(from recorder: RawEventRecorder) {
+        recorder.isOn = self.keepsEvents != false
+        self.hasLeftEvents = !self.events.isEmpty
+        guard !self.hasLeftEvents else { return }
+        let (events, dropped) = recorder.drain()
+        guard self.keepsEvents != false else { return }
+        self.events = events[...]
+        self.eventsDropped &+= dropped
+    }
+
+    /// After a receipt: takes the events that had to stay in the recorder, so that a flush includes them.
+    package mutating func catchUp(with recorder: RawEventRecorder) {
+        if self.hasLeftEvents || self.keepsEvents != recorder.isOn {
+            self.addEvents(from: recorder)
+        }
+    }
+
+    /// Whether raw events wait to be reported.
+    package var hasEvents: Bool { self.keepsEvents == true && !self.events.isEmpty }
+
     /// Whether exposures or outcomes wait to be reported.
     package var hasObservations: Bool {
         !self.observations.isEmpty || self.unanswered?.observations.isEmpty == false
@@ -102,7 +131,7 @@ package struct UsageOutbox: Sendable {
         let sketches = self.sketches.drain(sketchesMax: ClientLimits.usageSketchesPerReportMax)
         guard
             !entries.isEmpty || !sketches.isEmpty || self.dropped > 0 || self.hasObservations
-                || !self.activities.isEmpty
+                || !self.activities.isEmpty || !self.events.isEmpty
         else {
             self.start = now
             return nil
@@ -119,6 +148,12 @@ package struct UsageOutbox: Sendable {
         )
         report.observations = self.observations.drain(bytes: UsageLimits.observationBytesMax)
         if !self.activities.isEmpty { report.units = [self.activities.removeFirst()] }
+        var room = self.keepsEvents == true ? ClientLimits.rawEventBytesPerReportMax : 0
+        if room > 0 { report.eventsDropped = exchange(&self.eventsDropped, with: 0) }
+        while room > 0, let event = self.events.popFirst() {
+            report.events.append(event)
+            room -= event.reportedBytes
+        }
         self.dropped = 0
         self.isElsewhere = false
         if self.counts.isEmpty { self.start = now }
@@ -130,6 +165,8 @@ package struct UsageOutbox: Sendable {
     package mutating func delivered(_ receipt: UsageReceipt) {
         guard let report = self.inFlight else { return }
         self.inFlight = nil
+        self.keepsEvents = receipt.keepsEvents
+        if !receipt.keepsEvents { (self.events, self.eventsDropped) = ([], 0) }
         let sum = report.total
         self.statistics.reported &+= sum &- min(sum, receipt.dropped)
         self.statistics.dropped &+= receipt.dropped
@@ -147,6 +184,9 @@ package struct UsageOutbox: Sendable {
         self.inFlight = nil
         self.drop(report.total)
         self.dropped &+= report.dropped
+        self.eventsDropped = report.events.reduce(self.eventsDropped &+ report.eventsDropped) {
+            $0 &+ $1.count
+        }
         for lost in report.observations { self.observations.add(lost.asDropped) }
     }
 

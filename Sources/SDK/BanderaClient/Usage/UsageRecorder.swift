@@ -16,6 +16,8 @@ package final class UsageRecorder: Sendable {
     let observations = ObservationRecorder()
     /// The same of a client that has values.
     let activity = ActivityRecorder()
+    /// Single events of a client that has rules.
+    package let events = RawEventRecorder()
     private let stripes: [Stripe]
     private let dropped = Atomic<UInt64>(0)
     private let current = Mutex(UsageStatistics())

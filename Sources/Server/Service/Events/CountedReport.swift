@@ -1,6 +1,7 @@
 package import BanderaClientProtocol
 internal import BanderaUsage
 package import BanderaWire
+package import Events
 package import FlagStore
 package import Flags
 
@@ -24,6 +25,8 @@ package struct CountedReport: Sendable {
         let arm: Int?
         /// `nil` if no experiment counts the events.
         let observation: Observation?
+        /// If the environment keeps events: its row, and then those of its holdouts.
+        var rows: [EventRow] = []
     }
 
     /// A phase that has lost events; revision 0 stands for the time before the flag's current phase.
@@ -51,6 +54,16 @@ package struct CountedReport: Sendable {
     var droppedUsage: UInt64 = 0
     /// The number of events that were sent.
     var eventCount: UInt64 = 0
+    /// Where raw events go; `nil` if the environment keeps none.
+    var stream: KeptStream?
+    /// The raw events that are not part of `events`.
+    var rows: [EventRow] = []
+    /// The raw events that the sender or this node had no room for.
+    var lostRows: UInt64 = 0
+    /// The bytes of all raw events.
+    var rowBytes = 0
+    /// The number of the ticket under which the raw events are on the disk already; 0 if they are not.
+    var ticket: UInt64 = 0
     /// The answer to the sender.
     package internal(set) var receipt = UsageReceipt(dropped: 0)
     /// Receives the answer after the commit; `nil` if the sender does not wait.
@@ -63,9 +76,8 @@ package struct CountedReport: Sendable {
 
     /// A measure of its memory, and of its part of a log entry.
     var weight: Int {
-        self.observations.reduce(8 + self.events.count + self.entries.count + self.sketches.count) {
-            $0 + $1.rows.count
-        }
+        let count = 8 + self.events.count + self.entries.count + self.sketches.count
+        return self.observations.reduce(count + self.rowBytes >> 10) { $0 + $1.rows.count }
     }
 
     /// Whether a guardrail or the sender waits for it.
@@ -83,8 +95,42 @@ package struct CountedReport: Sendable {
         return self.id.flatMap { marks.value(of: $0, now: now) } != nil
     }
 
+    /// The change that writes the raw events before the commit, so that a crash after it cannot lose them.
+    ///
+    /// - Returns: `nil` if there are none; otherwise also the change that takes them back.
+    package mutating func stage() -> (change: EventChange, undo: EventChange)? {
+        let rows = self.events.flatMap(\.rows) + self.rows
+        guard let stream = self.stream, !rows.isEmpty else { return nil }
+        self.ticket = UInt64.random(in: 1...(.max))
+        let id = self.id ?? self.ticket
+        self.id = id
+        let ticket = EventTicket(number: self.ticket, mark: id, table: self.batchTable)
+        return (.append(stream, rows, ticket: ticket), .settle(self.ticket, isKept: false))
+    }
+
+    /// The changes of the disk once the report is committed, given the events that are new.
+    func changes(keeping events: [Event], isWhole: Bool) -> [EventChange] {
+        guard let stream = self.stream else { return [] }
+        let settlement = self.ticket == 0 ? [] : [EventChange.settle(self.ticket, isKept: isWhole)]
+        var rows: [EventRow] = []
+        if self.ticket == 0 || !isWhole {
+            rows = self.rows
+            for event in events where event.total.count > 0 && !event.rows.isEmpty {
+                rows += event.rows
+                rows[rows.count - event.rows.count].event.total = event.total
+            }
+        }
+        return settlement
+            + (rows.isEmpty && self.lostRows == 0
+                ? [] : [.append(stream, rows, lost: self.lostRows)])
+    }
+
     /// Counts all events as lost because of an overload, and removes them.
     mutating func discard() {
+        if self.ticket == 0, self.stream != nil {
+            self.lostRows &+= self.events.reduce(self.rows.eventCount) { $0 &+ $1.total.count }
+        }
+        (self.rows, self.rowBytes, self.ticket) = ([], 0, 0)
         var lost = self.entries.reduce(0 as UInt64) { $0.addingCapped($1.counts.total) }
         for event in self.events {
             lost = lost.addingCapped(event.total.count)

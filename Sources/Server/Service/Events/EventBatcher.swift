@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaUsage
 internal import BanderaWire
+package import Events
 package import FlagStore
 package import Flags
 
@@ -17,6 +18,7 @@ package struct EventBatcher: Sendable {
         /// Only before format level 3.
         var localMarks: [StoredMarks] = []
         var uncounted: [EventCount] = []
+        var changes: [EventChange] = []
     }
 
     /// The reports that wait.
@@ -26,6 +28,7 @@ package struct EventBatcher: Sendable {
     /// The events of this node's committed entries that were not counted.
     package private(set) var uncounted: [EventCount] = []
     private let isPublic: Bool
+    private let keep: @Sendable ([EventChange]) -> Void
     /// Between entries: the part of a very large report that did not fit into one.
     private var sums: EventDraft.Sums
     /// Reports that go before the queue, the next one last.
@@ -36,8 +39,16 @@ package struct EventBatcher: Sendable {
     private var conflicts = 0
     private var localMarks: [EventDraft.Place: MarkTable] = [:]
 
-    /// - Parameter isPublic: whether the queue is that of `client_sdk` tokens.
-    package init(_ queue: EventQueue, node: UInt64, isPublic: Bool) {
+    /// - Parameters:
+    ///   - isPublic: whether the queue is that of `client_sdk` tokens.
+    ///   - keep: takes the raw events of committed reports, before their senders are answered.
+    package init(
+        _ queue: EventQueue,
+        node: UInt64,
+        isPublic: Bool,
+        keep: @escaping @Sendable ([EventChange]) -> Void = { _ in }
+    ) {
+        self.keep = keep
         self.queue = queue
         self.isPublic = isPublic
         self.sums = EventDraft.Sums(usage: UsageAggregator(node: node))
@@ -64,6 +75,7 @@ package struct EventBatcher: Sendable {
         self.isDue = true
         if self.sums.isEmpty { self.fill(&draft, &entry) }
         self.sums = draft.sums
+        entry.changes = draft.changes
         var batch = self.sums.usage.drain(
             maxRows: 4 * UsageLimits.rowsPerBatchMax,
             maxBytes: UsageLimits.batchBytesMax / 2
@@ -115,6 +127,7 @@ package struct EventBatcher: Sendable {
     package mutating func committed(at revision: Revision) {
         guard let entry = self.entry.take() else { return }
         self.conflicts = 0
+        self.keep(entry.changes)
         self.uncounted.add(entry.uncounted)
         for stored in entry.localMarks {
             var marks = stored.marks
@@ -147,6 +160,7 @@ package struct EventBatcher: Sendable {
     /// Gives up an entry that may have had an effect: its events count as dropped, never twice.
     package mutating func lost() {
         guard let entry = self.entry.take() else { return }
+        self.keep(entry.reports.map(\.report.ticket).filter { $0 != 0 }.map(EventChange.abandon))
         self.sums = EventDraft.Sums(usage: UsageAggregator(node: self.sums.usage.node))
         for report in self.unanswered + entry.reports.map(\.report) {
             report.completion?(.failure(.reportOutcomeUnknown))
@@ -175,6 +189,7 @@ package struct EventBatcher: Sendable {
 extension CountedReport {
     fileprivate var hasEvents: Bool {
         !self.events.isEmpty || !self.entries.isEmpty || !self.observations.isEmpty
+            || !self.rows.isEmpty
     }
 }
 

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaUsage
+internal import Events
 internal import FlagStore
 internal import Flags
 
@@ -27,6 +28,8 @@ struct EventDraft {
     private(set) var sums: Sums
     private(set) var marks: [Place: [UInt64: UInt64]] = [:]
     private(set) var uncounted: [EnvironmentID: [EventCount]] = [:]
+    /// The changes of the raw events on the disk, for after the commit.
+    private(set) var changes: [EventChange] = []
     private var markCount = 0
     private let committed: (Place) -> MarkTable
     private let now: Timestamp
@@ -47,9 +50,10 @@ struct EventDraft {
                 self.marks[place]?[id] ?? self.committed(place).value(of: id, now: self.now) == nil
             else {
                 self.uncounted[environment, default: []].add(report.eventCount, .duplicateBatch)
+                if report.ticket != 0 { self.changes.append(.settle(report.ticket, isKept: false)) }
                 return false
             }
-            self.marks[place, default: [:]][id] = 0
+            self.marks[place, default: [:]][id] = report.ticket
         }
         self.uncounted[environment, default: []].add(report.uncounted)
         self.sums.usage.drop(report.droppedUsage)
@@ -57,7 +61,9 @@ struct EventDraft {
             self.add(Row(key: entry.key, minute: report.minute), entry.counts, in: environment)
         }
         for sketch in report.sketches { self.sums.usage.add(sketch) }
-        for var observations in self.addEvents(of: report) {
+        let (events, isWhole) = report.events.isEmpty ? ([], true) : self.newEvents(of: report)
+        self.changes += report.changes(keeping: events, isWhole: isWhole)
+        for var observations in self.add(events, of: report) {
             // A report may take several log entries. In the order of the hashes, each is a random sample.
             observations.rows.sort { $0.unit < $1.unit }
             let lost = self.sums.observations.add(observations)
@@ -77,12 +83,15 @@ struct EventDraft {
     }
 
     /// Counts the new events as usage, and returns all observations of the report.
-    private mutating func addEvents(of report: CountedReport) -> [Observations] {
+    private mutating func add(
+        _ events: [CountedReport.Event],
+        of report: CountedReport
+    ) -> [Observations] {
         guard !report.events.isEmpty else { return report.observations }
         let environment = report.environment
         var rows: [Row: (counts: UsageCounts, users: [UInt16])] = [:]
         var buffer = ObservationBuffer(capacity: .max)
-        for event in self.newEvents(of: report) {
+        for event in events {
             if var observation = event.observation {
                 observation.setTotal(event.total)
                 buffer.add(observation, in: environment)
@@ -111,7 +120,9 @@ struct EventDraft {
     /// The events of a report that no other route has delivered.
     ///
     /// A repeated exposure stays, with a count of 0: its arm or its time may be new, and both are idempotent.
-    private mutating func newEvents(of report: CountedReport) -> [CountedReport.Event] {
+    private mutating func newEvents(
+        of report: CountedReport
+    ) -> ([CountedReport.Event], isWhole: Bool) {
         let place = Place(organization: report.environment.organization, table: report.eventTable)
         let committed = self.committed(place)
         var marks = self.marks.removeValue(forKey: place) ?? [:]
@@ -135,7 +146,7 @@ struct EventDraft {
         }
         self.marks[place] = marks
         self.uncounted[report.environment, default: []].add(repeated, .duplicateEvent)
-        return events
+        return (events, repeated == 0)
     }
 
     private mutating func add(_ row: Row, _ counts: UsageCounts, in environment: EnvironmentID) {

@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 internal import BanderaUsage
+internal import Events
 package import FlagStore
 package import Flags
 
@@ -8,23 +9,27 @@ package import Flags
 /// Servers are trusted. A `client_sdk` token is public: it cannot choose an arm, and flags that it cannot
 /// see do not exist for it.
 package struct EventIntake {
-    private typealias Assignment = (evaluation: Evaluation, arm: Int?)
+    typealias Assignment = (evaluation: Evaluation, arm: Int?)
 
-    private let store: FlagStore
-    private let view: EnvironmentView
-    private let caller: Caller
-    private let now: Timestamp
-    private var report: CountedReport
-    private var buffer = ObservationBuffer(capacity: UsageLimits.unitsPendingMax)
+    let store: FlagStore
+    let view: EnvironmentView
+    let caller: Caller
+    let now: Timestamp
+    var report: CountedReport
+    var buffer = ObservationBuffer(capacity: UsageLimits.unitsPendingMax)
     /// Whether built-in events count as usage.
     private var countsUnits = true
     /// The milliseconds by which exposures are dated earlier.
-    private var lead: Int64 = 0
+    var lead: Int64 = 0
     /// Those of the current unit: a flag is evaluated once, however many events name it.
     private var assignments: [FlagKey: Assignment] = [:]
     /// The variants that the current unit's exposures name.
     private var variants: [String: [String]] = [:]
     private lazy var flagsByMetric = self.findFlagsByMetric()
+    /// The flags that experiments of the environment use as holdouts.
+    lazy var holdouts = Set(
+        self.store.experiments(in: self.report.environment).map(\.experiment.plan.holdout)
+    )
 
     /// The events of a report; `nil` if its environment does not exist.
     package static func read(
@@ -43,6 +48,7 @@ package struct EventIntake {
             intake.report.id = HyperLogLog.hash("\(id) \(sender)")
         }
         intake.addTotals(of: report)
+        intake.keepEvents(of: report)
         let isDated = intake.isPublic || !report.countsUnits
         for unit in isDated ? report.units : intake.changes.dated(report.units) { intake.add(unit) }
         intake.report.observations += intake.buffer.drain()
@@ -79,14 +85,16 @@ package struct EventIntake {
             environment: environment,
             isPublic: caller.authority.role == .clientSDK
         )
+        self.report.stream = store.keptStream(in: environment)
+        self.report.receipt.keepsEvents = self.report.stream != nil
     }
 
-    private var isPublic: Bool { self.report.isPublic }
+    var isPublic: Bool { self.report.isPublic }
 
-    private var changes: RecentChanges { RecentChanges(view: self.view, now: self.now) }
+    var changes: RecentChanges { RecentChanges(view: self.view, now: self.now) }
 
     /// A flag that the caller can see.
-    private func flag(_ key: FlagKey) -> CompiledFlag? {
+    func flag(_ key: FlagKey) -> CompiledFlag? {
         guard let flag = self.view.compiledFlag(key),
             !(self.isPublic && (flag.flag.isHiddenFromClients || flag.flag.isArchived))
         else { return nil }
@@ -96,7 +104,7 @@ package struct EventIntake {
     /// Counts events by their cause.
     ///
     /// A public token learns only of unknown flags: other causes would show what is measured.
-    private mutating func reject(_ count: UInt64, _ cause: UncountedCause, isDropped: Bool = true) {
+    mutating func reject(_ count: UInt64, _ cause: UncountedCause, isDropped: Bool = true) {
         self.report.uncounted.add(count, cause)
         guard cause == .unknownFlag || !self.isPublic && cause != .unmeasured else { return }
         self.report.receipt.uncounted.add(count, cause)
@@ -207,6 +215,7 @@ extension EventIntake {
         tally = HyperLogLog.hash(self.caller.actor, seed: tally)
         tally = HyperLogLog.hash(self.report.environment.environment, seed: tally)
         tally = HyperLogLog.hash(event.name, seed: HyperLogLog.hash(event.flag, seed: tally))
+        let rows = self.rows(of: event, of: unit, in: flag, variation: name, observation)
         self.report.events.append(
             CountedReport.Event(
                 kind: kind,
@@ -217,7 +226,8 @@ extension EventIntake {
                 tally: tally,
                 route: route,
                 arm: assignment.arm,
-                observation: observation
+                observation: observation,
+                rows: rows
             )
         )
     }
@@ -266,134 +276,10 @@ extension EventIntake {
         return UsageAggregator.minute(reported: time, now: self.isPublic ? self.now : time)
     }
 
-    private mutating func assignment(of unit: UnitActivity, to flag: CompiledFlag) -> Assignment {
+    mutating func assignment(of unit: UnitActivity, to flag: CompiledFlag) -> Assignment {
         if let known = self.assignments[flag.flag.key] { return known }
         let assignment = flag.assign(unit.context, now: self.now, in: self.view)
         self.assignments[flag.flag.key] = assignment
         return assignment
-    }
-}
-
-// MARK: Experiments
-
-extension EventIntake {
-    private func findFlagsByMetric() -> [String: [CompiledFlag]] {
-        // A page may report a purchase for a server's experiment, but only for its own user.
-        let reachesHidden = !self.isPublic || !self.caller.contextKey.isEmpty
-        var flags: [String: [CompiledFlag]] = [:]
-        for stored in self.store.experiments(in: self.report.environment)
-        where stored.experiment.isRunning {
-            guard let flag = self.view.compiledFlag(stored.experiment.flag),
-                reachesHidden || !flag.flag.isHiddenFromClients
-            else { continue }
-            for name in flag.phase?.events ?? [] where UnitEvent.isMetric(name) {
-                flags[name, default: []].append(flag)
-            }
-        }
-        return flags
-    }
-
-    /// Takes events that count only for experiments.
-    private mutating func measure(
-        _ event: UnitEvent,
-        of unit: UnitActivity,
-        in flags: [CompiledFlag]
-    ) {
-        var (cause, isMeasured) = (UncountedCause?.none, !UnitEvent.isMetric(event.name))
-        for flag in flags where flag.phase?.events.contains(event.name) == true {
-            isMeasured = true
-            let assignment = self.assignment(of: unit, to: flag)
-            if let observation = self.observe(event, of: unit, in: flag, assignment, &cause) {
-                self.buffer.add(observation, in: self.report.environment)
-            }
-        }
-        if let cause = isMeasured ? cause : .unmeasured { self.reject(event.count, cause) }
-    }
-
-    /// The events as the flag's experiment counts them; sets `cause` if it should, but cannot.
-    private mutating func observe(
-        _ event: UnitEvent,
-        of unit: UnitActivity,
-        in flag: CompiledFlag,
-        _ assignment: Assignment,
-        _ cause: inout UncountedCause?
-    ) -> Observation? {
-        guard let phase = flag.phase, phase.events.contains(event.name),
-            let id = flag.flag.phase?.experiment,
-            let experiment = self.store.experiment(id, of: self.report.environment.organization)?
-                .experiment
-        else { return nil }
-        func lose(_ reason: UncountedCause) -> Observation? {
-            cause = reason
-            let place = CountedReport.Phase(
-                flag: phase.flag,
-                id: reason == .late ? .zero : phase.id
-            )
-            if reason != .serversOnly { self.report.losses[place, default: 0] &+= event.count }
-            return nil
-        }
-        if self.isPublic, experiment.plan.serversOnly { return lose(.serversOnly) }
-        // Without a time of its own, an exposure gets the earliest possible one, and an outcome the latest.
-        let start = self.bounded(event.time) ?? self.bounded(unit.start) ?? self.now
-        let exposed = max(start.advanced(by: -self.lead), min(start, experiment.splitStartedAt))
-        let time = event.isExposure ? exposed : self.bounded(event.time) ?? self.now
-        guard
-            var observation = Observation(
-                event.name,
-                event.total,
-                at: time,
-                of: unit.context,
-                in: phase
-            )
-        else { return phase.hasUnit(unit.context) ? nil : lose(.missingUnit) }
-        // Late in all arms: comparing variants alone would keep the units whose variant has not changed, and
-        // so favor the control group. A device's exposure is checked against the current weights.
-        let earliest =
-            self.isPublic && event.isExposure
-            ? experiment.splitStartedAt : experiment.phaseStartedAt
-        if start < min(earliest, self.now) {
-            // Each step begins with batches under way. Only their errors cast doubt on the release.
-            guard experiment.isRelease, event.name != BuiltInEvent.error.rawValue,
-                self.now.milliseconds(since: start) <= FlagStore.transitMilliseconds
-            else { return lose(.late) }
-            cause = .late
-            return nil
-        }
-        if event.isExposure || self.isPublic && !event.variant.isEmpty {
-            guard var arm = assignment.arm else {
-                return self.bypass(event, of: unit, in: flag, assignment.evaluation)
-            }
-            if !event.variant.isEmpty, event.variant != assignment.evaluation.variation {
-                guard !self.isPublic, let served = phase.arm(serving: event.variant) else {
-                    return lose(.unknownVariant)
-                }
-                arm = served
-            }
-            if event.isExposure { observation.expose(to: arm) }
-        }
-        observation.isEligibleError = event.isEligibleError(assignment.evaluation, assignment.arm)
-        return observation
-    }
-
-    /// An evaluation without an arm, if its unit may have had one earlier.
-    private func bypass(
-        _ event: UnitEvent,
-        of unit: UnitActivity,
-        in flag: CompiledFlag,
-        _ evaluation: Evaluation
-    ) -> Observation? {
-        let served = self.isPublic || event.variant.isEmpty ? evaluation.variation : event.variant
-        guard let served, let phase = flag.phase, flag.mayHaveMoved(evaluation, in: self.view)
-        else { return nil }
-        let time = self.bounded(event.time) ?? self.now
-        return Observation(bypassServing: served, at: time, of: unit.context, in: phase)
-    }
-
-    /// A reported time, unless it is in the future or a device's clock is too slow; `nil` if there is none.
-    private func bounded(_ time: Timestamp) -> Timestamp? {
-        guard time.milliseconds != 0 else { return nil }
-        let earliest =
-            self.isPublic ? self.now.milliseconds &- UsageLimits.deviceLagMillisecondsMax : .min
-        return min(max(time, Timestamp(milliseconds: earliest)), self.now)
     }
 }

@@ -1,4 +1,6 @@
+internal import BanderaClientProtocol
 internal import BanderaUsage
+internal import Events
 internal import Flags
 internal import Synchronization
 
@@ -103,6 +105,8 @@ package final class EventQueue: Sendable {
             served.report.uncounted.add(report.uncounted)
             served.report.losses.merge(report.losses, uniquingKeysWith: &+)
             served.report.droppedUsage &+= report.droppedUsage
+            served.report.stream = report.stream
+            served.report.lostRows &+= report.lostRows
             state.served[environment] = served
             if served.report.events.count >= ServiceLimits.eventsPerEntry / 2 {
                 state.close(environment)
@@ -150,5 +154,6 @@ extension CountedReport.Event {
     fileprivate func isLike(_ other: Self) -> Bool {
         self.minute == other.minute && self.key == other.key && self.arm == other.arm
             && self.observation?.phase === other.observation?.phase
+            && self.rows.first?.event.revision == other.rows.first?.event.revision
     }
 }

@@ -20,6 +20,20 @@ struct RecentChanges {
         return (old, evaluation.variation, arm)
     }
 
+    /// Whether an evaluation at `time` preceded the growth of an experiment's share that has let its unit in.
+    ///
+    /// The unit had the off variation then, and would inflate the control group.
+    func wasOutsideShare(
+        _ context: EvaluationContext,
+        of flag: CompiledFlag,
+        at time: Timestamp
+    ) -> Bool {
+        guard let old = self.view.replacedFlag(flag.flag.key), time < old.until,
+            old.compiled.flag.rollout < flag.flag.rollout, old.compiled.phase?.id == flag.phase?.id
+        else { return false }
+        return old.compiled.assign(context, now: old.until, in: self.view).arm == nil
+    }
+
     /// The units, in which exposures without a time have one before the change if they preceded it.
     ///
     /// An exposure preceded it if only the earlier flag explains its variant. So did those before it in the

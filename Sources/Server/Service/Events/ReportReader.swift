@@ -48,7 +48,8 @@ private struct ReportReader {
         let usage = try head.values("usage")
         let users = try head.values("users")
         let observations = try head.values("observations")
-        let rowCount = usage.count + users.count + observations.count
+        let events = try head.values("events")
+        let rowCount = usage.count + users.count + observations.count + events.count
         try Self.check(rowCount, ServiceLimits.reportRowsMax, of: "rows")
         var reader = Self(
             report: UsageReport(
@@ -64,6 +65,14 @@ private struct ReportReader {
         for row in users { reader.add(users: row) }
         try Self.check(reader.keyCount, ServiceLimits.reportKeysMax, of: "keys")
         for row in observations { reader.add(observation: row) }
+        reader.report.eventsDropped = try head.whole("events_dropped", default: 0)
+        for row in events {
+            if let event = try? reader.event(row) {
+                reader.report.events.append(event)
+            } else {
+                reader.report.eventsDropped &+= 1
+            }
+        }
         return reader.finish()
     }
 
@@ -128,6 +137,35 @@ private struct ReportReader {
         for case .string(let key) in keys where key.isUnit {
             _ = self.users[use, default: HyperLogLog()].insert(key)
         }
+    }
+
+    // MARK: Raw events
+
+    private func event(_ value: Value) throws(FlagsError) -> RawEvent {
+        let row = try DocumentReader(opening: value, "a row")
+        func text(_ name: String) throws(FlagsError) -> String { try row.text(name, default: "") }
+        var event = RawEvent(
+            id: "",
+            time: try row.momentIfAny("time") ?? self.report.start,
+            name: try row.text("name"),
+            flag: try text("flag"),
+            variation: try text("variant"),
+            revision: try row.revision("revision"),
+            phase: try row.revision("phase"),
+            user: try text("user"),
+            company: try text("company"),
+            plan: try text("plan"),
+            role: try text("role"),
+            region: try text("region"),
+            count: 0,
+            value: 0,
+            metadata: row.value("metadata")
+        )
+        event.total = EventTotal(
+            count: try row.whole("count", default: 1),
+            sum: try row.whole("sum", default: 0)
+        )
+        return event
     }
 
     // MARK: Observations

@@ -57,7 +57,7 @@ extension SaveReleasePlanRequest: ServedRequest {
         )
         let edit = ResourceEdit(resource: resource, isUnconditional: true)
         return try context.write(
-            ResourceChange(ofReleasePlan: edit, in: self.organization),
+            ResourceChange([edit], of: self.organization, needing: .release),
             reason: self.reason,
             isDryRun: self.isDryRun
         )
@@ -74,7 +74,7 @@ extension RemoveReleasePlanRequest: ServedRequest {
         else { throw .noReleasePlan(self.name, of: self.organization) }
         let edit = ResourceEdit(resource: present, isRemoval: true, isUnconditional: true)
         return try context.write(
-            ResourceChange(ofReleasePlan: edit, in: self.organization),
+            ResourceChange([edit], of: self.organization, needing: .release),
             reason: self.reason,
             isDryRun: self.isDryRun
         )
@@ -93,17 +93,6 @@ extension FlagStore {
         return self.resources(NamedReleasePlan.kind, of: organization).first {
             NamedReleasePlan($0)?.isNamed(name) == true
         }
-    }
-}
-
-extension ResourceChange {
-    fileprivate init(ofReleasePlan edit: ResourceEdit, in organization: String) {
-        self.init(
-            organization: organization,
-            edits: [edit],
-            permission: AccessAction.release.rawValue,
-            isRecorded: true
-        )
     }
 }
 

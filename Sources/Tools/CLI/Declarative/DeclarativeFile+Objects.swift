@@ -66,6 +66,11 @@ extension FileNode {
             var node = member.node
             if member.name == "goal" {
                 node = node.expanding(FlagMetric.init(text:))
+            } else if member.name == "secondary_goals", case .list(let items) = node.content {
+                node = FileNode(
+                    .list(items.map { $0.expanding(FlagMetric.init(text:)) }),
+                    line: node.line
+                )
             } else if member.name == "guardrails", case .list(let items) = node.content {
                 node = FileNode(
                     .list(items.map { $0.expanding(Guardrail.init(text:)) }),

@@ -4,10 +4,12 @@ internal import TimeZones
 
 /// The options that name a period in the past.
 struct PeriodOptions: ParsableArguments {
+    private static let defaultStart = "24h"
+
     @Option(
         help: ArgumentHelp("The start: a date, or a duration before now.", valueName: "when")
     )
-    var from: String = "24h"
+    var from: String = Self.defaultStart
 
     @Option(
         help: ArgumentHelp(
@@ -16,6 +18,9 @@ struct PeriodOptions: ParsableArguments {
         )
     )
     var to: String?
+
+    /// Whether it is the period that applies without options.
+    var isDefault: Bool { self.from == Self.defaultStart && self.to == nil }
 
     /// The time zone of dates without an offset.
     func zone(_ connection: ConnectionOptions) async throws -> TimeZoneRules {

@@ -8,7 +8,8 @@ enum MetricText {
         ArgumentHelp(
             "The metric that decides: conversion, error_rate, latency, feedback, or your own events "
                 + "in share(x), count(x), sum(x), mean(x), rate(x/y) or p95(x). Add 'lower' if lower "
-                + "is better, cap=500 or cap=p99 to limit outliers, and covariate=x for CUPED.",
+                + "is better, cap=500 or cap=p99 to limit outliers, and covariate=x for CUPED. "
+                + "@name is a saved metric.",
             valueName: "metric"
         )
     }

@@ -63,6 +63,8 @@ struct ExperimentRendering {
             warning.map { self.paragraph(self.say("Warning: ", "Advertencia: ") + $0) } ?? "",
             self.paragraph(headline) + (repeatsGuardrails ? "" : "\n" + self.paragraph(reason)),
             self.goalTables(experiment, showsStatistics: showsStatistics),
+            experiment.result?.isFromEngine == true ? self.paragraph(self.wording.engineNote) : "",
+            self.secondaryGoals(experiment),
             self.guardrails(experiment),
             self.section(self.say("Can it be trusted?", "¿Es confiable?"), checks),
             self.section(

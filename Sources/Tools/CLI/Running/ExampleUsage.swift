@@ -44,19 +44,28 @@ struct ExampleUsage {
     func report(to client: AdministrationClient) async throws {
         let now = SystemClock.now
         let recorder = UsageRecorder()
+        // Below format level 3, the example has only sums.
+        let settings = try? await client.call(
+            EventSettingsRequest(environment: ExampleTenant.environment)
+        )
+        if settings?.days == 0 {
+            _ = try? await client.call(
+                PutEventSettingsRequest(environment: ExampleTenant.environment, days: 30)
+            )
+        }
         for age in (0...Self.minutes).reversed() {
             let percentActive = 85 - abs(age - 15)
+            let start = Timestamp(
+                milliseconds: now.milliseconds - Int64(age) * UsageResolution.minute.milliseconds
+            )
             for (context, values) in self.users {
                 let visit = "\(age) \(context.targetingKey)"
                 guard HyperLogLog.hash(visit) % 100 < percentActive else { continue }
-                for value in values { Self.use(value, by: context, in: visit, recorder) }
+                for value in values { Self.use(value, by: context, in: visit, at: start, recorder) }
             }
-            let start = now.milliseconds - Int64(age) * UsageResolution.minute.milliseconds
-            var outbox = UsageOutbox(
-                environment: ExampleTenant.environment,
-                start: Timestamp(milliseconds: start)
-            )
+            var outbox = UsageOutbox(environment: ExampleTenant.environment, start: start)
             recorder.drain { outbox.add($0) }
+            outbox.addEvents(from: recorder.events)
             while let report = outbox.next(now: now) {
                 outbox.delivered(try await client.call(report))
             }
@@ -70,6 +79,7 @@ struct ExampleUsage {
         _ value: WatchEvent.Values.FlagValue,
         by context: EvaluationContext,
         in visit: String,
+        at time: Timestamp,
         _ recorder: UsageRecorder
     ) {
         var digits = HyperLogLog.hash("\(visit) \(value.flag.rawValue)")
@@ -87,6 +97,15 @@ struct ExampleUsage {
         if draw(below: 100) < (isOn ? 8 : 6) { events.append(.conversion) }
         if draw(below: 100) < 3 { events.append(.feedback(Double(5 - draw(below: isOn ? 2 : 3)))) }
         recorder.evaluated(value.flag, variation, context)
-        for event in events { recorder.happened(event, value.flag, variation, context) }
+        let outcomes = events.compactMap { recorder.happened($0, value.flag, variation, context) }
+            .flatMap(\.eventTotals)
+        for (name, total) in [(BuiltInEvent.evaluation.rawValue, EventTotal(count: 1))] + outcomes {
+            var event = RawEvent(name, total, at: time, of: context)
+            (event.flag, event.variation) = (value.flag.rawValue, variation ?? "")
+            if name == BuiltInEvent.error.rawValue {
+                event.metadata = .document(["status": .number(isOn ? 504 : 500)])
+            }
+            recorder.events.add(event)
+        }
     }
 }

@@ -196,6 +196,9 @@ struct APIParameters {
     }
 
     private static func value(of parameter: WebAddress.Parameter) throws(FlagsError) -> Value {
+        guard parameter.name != "metrics" else {
+            return .array(parameter.value.split(separator: ",").map { .string(String($0)) })
+        }
         let isSwitch = APIRoute.switches.contains(parameter.name)
         let others = ["dry_run", "proposal", "prune", "compare", "all", "compiled"]
         guard isSwitch || others.contains(parameter.name) else {

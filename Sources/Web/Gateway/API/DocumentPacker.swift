@@ -28,6 +28,15 @@ struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
         guard let answer = message as? Request.Answer else {
             preconditionFailure("\(Request.self) was answered with \(type(of: message))")
         }
+        if let part = answer as? ExportEventsResponse,
+            let export = self.request as? ExportEventsRequest
+        {
+            var packed = PackedAnswer(body: Array(part.content.utf8))
+            (packed.type, packed.next) = (
+                export.mediaType, part.next.isEmpty ? nil : ("after", part.next)
+            )
+            return packed
+        }
         guard let list, let lists = answer as? any ListedAnswer else {
             return self.packWhole(answer)
         }
@@ -117,6 +126,7 @@ struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
             tenancy.companies.last.map { ("companies_after", $0.id) }
         case let compared as CompareResponse where compared.hasMore:
             compared.differences.last.map { ("after", "\($0.kind)/\($0.subject)") }
+        case let page as RawEventsResponse: page.next.isEmpty ? nil : ("after", page.next)
         case let portion as any Portion: Self.place(portion).map { ("after", $0) }
         default: nil
         }

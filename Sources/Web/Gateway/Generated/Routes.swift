@@ -13,15 +13,17 @@ extension APIRoute {
         .getMember, .getToken, .listCompanies, .listMembers, .listTokens, .listTokensPlatform,
         .whoAmI, .releases, .waitForRelease, .experiments, .proposals, .alerts, .alertsPlatform,
         .queryUsage, .metrics, .overview, .overviewPlatform, .changeSets, .inbox, .notifications,
-        .channels, .putChannel, .removeChannel, .testChannel, .invite, .withdrawInvitation,
-        .accounts, .releasePlans, .fitReleasePlan, .previewRelease, .saveReleasePlan,
-        .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
-        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
-        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
-        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
-        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .putCodeScan,
-        .removeCodeScan, .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal,
-        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
+        .channels, .putChannel, .removeChannel, .testChannel, .rawEvents, .exportEvents, .breakdown,
+        .eventSettings, .putEventSettings, .eraseEvents, .savedMetrics, .saveMetric, .removeMetric,
+        .invite, .withdrawInvitation, .accounts, .releasePlans, .fitReleasePlan, .previewRelease,
+        .saveReleasePlan, .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan,
+        .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember, .removeMember,
+        .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
+        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
+        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
+        .erasePerson, .putCodeScan, .removeCodeScan, .startExperiment, .stopExperiment,
+        .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode, .replaceNode,
+        .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -37,9 +39,9 @@ extension APIRoute {
 
     /// Parameters that are true or false.
     static let switches: Set<String> = [
-        "access", "approve", "disabled", "dry_run", "explain", "include_acknowledged",
-        "include_archived", "include_finished", "linearizable", "newest_first", "scheduled",
-        "without_companies",
+        "access", "approve", "disabled", "discard", "dry_run", "explain", "include_acknowledged",
+        "include_archived", "include_finished", "linearizable", "newest_first", "partial",
+        "scheduled", "tail", "without_companies",
     ]
 
     private static let rankOrganizations = APIRoute(
@@ -1093,6 +1095,187 @@ extension APIRoute {
                 name: try reader.text("name")
             ),
             MethodCall.testChannel
+        )
+    }
+
+    private static let rawEvents = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("usage-events")],
+        body: .none,
+        names: [
+            "environment", "from", "to", "flag", "name", "user", "company", "after", "limit",
+            "tail", "at_least",
+        ]
+    ) { reader throws(FlagsError) in
+        .read(
+            RawEventsRequest(
+                environment: try reader.environment("environment"),
+                from: try reader.momentIfAny("from") ?? Timestamp(milliseconds: 0),
+                to: try reader.momentIfAny("to") ?? Timestamp(milliseconds: 0),
+                flag: try reader.text("flag", default: ""),
+                name: try reader.text("name", default: ""),
+                user: try reader.text("user", default: ""),
+                company: try reader.text("company", default: ""),
+                after: try reader.text("after", default: ""),
+                limit: try reader.whole("limit", default: 0),
+                isTail: try reader.bool("tail", default: false),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.rawEvents
+        )
+    }
+
+    private static let exportEvents = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("usage-events"), .word("export")],
+        body: .none,
+        names: [
+            "environment", "from", "to", "flag", "name", "user", "company", "after", "format",
+            "partial", "at_least",
+        ]
+    ) { reader throws(FlagsError) in
+        .read(
+            ExportEventsRequest(
+                environment: try reader.environment("environment"),
+                from: try reader.momentIfAny("from") ?? Timestamp(milliseconds: 0),
+                to: try reader.momentIfAny("to") ?? Timestamp(milliseconds: 0),
+                flag: try reader.text("flag", default: ""),
+                name: try reader.text("name", default: ""),
+                user: try reader.text("user", default: ""),
+                company: try reader.text("company", default: ""),
+                after: try reader.text("after", default: ""),
+                format: try reader.text("format", default: ""),
+                allowsGaps: try reader.bool("partial", default: false),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.exportEvents
+        )
+    }
+
+    private static let breakdown = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("breakdown")],
+        body: .none,
+        names: [
+            "environment", "from", "to", "metrics", "by", "flag", "experiment", "holdout",
+            "at_least",
+        ]
+    ) { reader throws(FlagsError) in
+        .read(
+            BreakdownRequest(
+                environment: try reader.environment("environment"),
+                from: try reader.momentIfAny("from") ?? Timestamp(milliseconds: 0),
+                to: try reader.momentIfAny("to") ?? Timestamp(milliseconds: 0),
+                metrics: try reader.texts("metrics"),
+                by: try reader.choiceIfAny("by") ?? .total,
+                flag: try reader.text("flag", default: ""),
+                experiment: try reader.revision("experiment"),
+                holdout: try reader.text("holdout", default: ""),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.breakdown
+        )
+    }
+
+    private static let eventSettings = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("event-settings")],
+        body: .none,
+        names: ["environment", "at_least"]
+    ) { reader throws(FlagsError) in
+        .read(
+            EventSettingsRequest(
+                environment: try reader.environment("environment"),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.eventSettings
+        )
+    }
+
+    private static let putEventSettings = APIRoute(
+        .put,
+        [.word("environments"), .pair("environment"), .word("event-settings")],
+        body: .members,
+        names: ["environment", "days", "hash_users", "discard", "reason", "dry_run"]
+    ) { reader throws(FlagsError) in
+        .read(
+            PutEventSettingsRequest(
+                environment: try reader.environment("environment"),
+                days: try reader.whole("days", default: 30),
+                hashesUsers: try reader.boolIfAny("hash_users"),
+                discards: try reader.bool("discard", default: false),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false)
+            ),
+            MethodCall.putEventSettings
+        )
+    }
+
+    private static let eraseEvents = APIRoute(
+        .post,
+        [.word("organizations"), .name("organization"), .word("event-erasures")],
+        body: .members,
+        names: ["organization", "users", "reason", "dry_run"]
+    ) { reader throws(FlagsError) in
+        .read(
+            EraseEventsRequest(
+                organization: try reader.text("organization"),
+                users: try reader.texts("users"),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false)
+            ),
+            MethodCall.eraseEvents
+        )
+    }
+
+    private static let savedMetrics = APIRoute(
+        .get,
+        [.word("organizations"), .name("organization"), .word("saved-metrics")],
+        body: .none,
+        names: ["organization", "at_least"]
+    ) { reader throws(FlagsError) in
+        .read(
+            SavedMetricsRequest(
+                organization: try reader.text("organization"),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.savedMetrics
+        )
+    }
+
+    private static let saveMetric = APIRoute(
+        .put,
+        [.word("organizations"), .name("organization"), .word("saved-metrics"), .name("name")],
+        body: .members,
+        names: ["organization", "name", "definition", "description", "reason", "dry_run"]
+    ) { reader throws(FlagsError) in
+        .read(
+            SaveMetricRequest(
+                organization: try reader.text("organization"),
+                name: try reader.text("name"),
+                definition: try reader.text("definition"),
+                description: try reader.text("description", default: ""),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false)
+            ),
+            MethodCall.saveMetric
+        )
+    }
+
+    private static let removeMetric = APIRoute(
+        .delete,
+        [.word("organizations"), .name("organization"), .word("saved-metrics"), .name("name")],
+        body: .none,
+        names: ["organization", "name", "reason", "dry_run"]
+    ) { reader throws(FlagsError) in
+        .read(
+            RemoveMetricRequest(
+                organization: try reader.text("organization"),
+                name: try reader.text("name"),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false)
+            ),
+            MethodCall.removeMetric
         )
     }
 

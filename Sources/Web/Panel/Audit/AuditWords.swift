@@ -21,6 +21,15 @@ enum AuditWords {
             "change_set", ("Change sets", "Conjuntos de cambios"),
             ("the change set", "el conjunto de cambios")
         ),
+        ("metric", ("Saved metrics", "Métricas guardadas"), ("the metric", "la métrica")),
+        (
+            "event_settings", ("Settings of events", "Ajustes de eventos"),
+            ("the keeping of events in", "el guardado de eventos en")
+        ),
+        (
+            "event_erasure", ("Erasures of events", "Borrados de eventos"),
+            ("the erasure of events", "el borrado de eventos")
+        ),
         ("proposal", ("Proposals", "Propuestas"), ("a proposal for", "una propuesta para")),
         ("alert", ("Alerts", "Alertas"), ("an alert for", "una alerta de")),
         (

@@ -15,6 +15,8 @@ enum PanelActions {
 
             // Monitoring.
             TransferAction.self,
+            EventSettingsAction.self, EventEraseAction.self, MetricSaveAction.self,
+            MetricRemoveAction.self,
 
             // Administration.
             SavePlanAction.self, RemovePlanAction.self, GrantFeaturesAction.self,

@@ -46,6 +46,7 @@ struct LivePage {
         let (backend, address) = (self.backend, self.first.address)
         let context = try await PanelContext(self.first.request, at: address, backend)
         try context.store.check(address.section.method(in: address.environment))
+        guard self.type.isLive(context) else { return (context, "") }
         let page = try await self.type.init(context)
         return (context, await PanelFrame(context: context).liveParts(of: page).text)
     }

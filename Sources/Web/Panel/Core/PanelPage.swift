@@ -8,6 +8,9 @@ protocol PanelPage: PanelView {
     /// Reads what the page shows.
     init(_ context: PanelContext) async throws
 
+    /// Whether an open page is rendered again after changes.
+    static func isLive(_ context: PanelContext) -> Bool
+
     var title: String { get }
     var contents: HTML { get }
     /// Modules that the page needs besides `panel.js`.
@@ -20,6 +23,8 @@ protocol PanelPage: PanelView {
 }
 
 extension PanelPage {
+    static func isLive(_ context: PanelContext) -> Bool { true }
+
     var title: String { self.context.address.section.label(in: self.format.language).name }
     var scripts: [String] { [] }
     var style: String { "" }

@@ -7,7 +7,7 @@ enum PanelSection: String, CaseIterable, Sendable {
     case overview = ""
     case flags, releases, alerts, plans, companies, segments, playground, analytics, cluster
     case report, people, audit, branding, organizations, settings, search, emergency, experiments
-    case notifications
+    case notifications, events
     case newFlag = "new-flag"
     /// Answers inputs: see `SuggestionRoute`.
     case suggestions
@@ -20,7 +20,8 @@ enum PanelSection: String, CaseIterable, Sendable {
         .platform,
         .overview, .flags, .releases, .experiments, .alerts, .plans, .companies, .segments,
         .playground,
-        .analytics, .cluster, .report, .people, .notifications, .audit, .branding, .organizations,
+        .analytics, .events, .cluster, .report, .people, .notifications, .audit, .branding,
+        .organizations,
     ]
 
     /// The page at the rest of a path; `nil` if there is none.
@@ -51,6 +52,9 @@ enum PanelSection: String, CaseIterable, Sendable {
         case (.overview, 0): OverviewPage.self
         case (.platform, 0): PlatformPage.self
         case (.analytics, 0): AnalyticsPage.self
+        case (.events, 0): EventsPage.self
+        case (.events, 1) where rest[0] == "breakdown": BreakdownPage.self
+        case (.events, 1) where rest[0] == "metrics": SavedMetricsPage.self
         case (.report, 0): ReportPage.self
         case (.cluster, 0): ClusterPage.self
         case (.cluster, 1): DrillReportPage.self
@@ -86,6 +90,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .experiments: .experiments(ExperimentsRequest(environment: id))
         case .segments: .segments(SegmentsRequest(environment: id))
         case .analytics: .metrics(MetricsRequest(environment: id))
+        case .events: .rawEvents(RawEventsRequest(environment: id))
         case .plans, .companies, .branding, .organizations:
             .tenancy(TenancyRequest(organization: organization))
         case .people: .tenancy(TenancyRequest(organization: organization, wantsAccess: true))
@@ -116,6 +121,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .segments: (.sets, say("Segments", "Segmentos"))
         case .playground: (.person, say("Playground", "Simulador"))
         case .analytics: (.chart, say("Analytics", "Analítica"))
+        case .events: (.clock, say("Events", "Eventos"))
         case .cluster: (.nodes, say("Cluster", "Clúster"))
         case .platform: (.drill, say("Platform", "Plataforma"))
         case .report: (.page, say("Report", "Informe"))

@@ -42,11 +42,36 @@ struct ExperimentPage: PanelPage {
             <small>\(plan.progress(of: experiment))</small></div></section>
             \(ExperimentChoices(context: context, experiment: experiment).html)
             \(ArmsView(context: context, experiment: experiment).html)
+            \(self.furtherFigures)
             <div class="cols">\(each: columns.filter { !$0.text.isEmpty }, { "<div>\($0)</div>" })</div>
             \(if: !experiment.isRelease, self.section("plan", "Plan", plan.html))
             \(self.section("days", history.title, history.html))
             \(self.section("decisions", guardrails.decisionsTitle, guardrails.decisions(of: experiment)))
             \(StatisticsView(context: context, experiment: experiment).html)
+            """
+    }
+
+    /// The secondary goals, and the way to other metrics and to segments.
+    private var furtherFigures: HTML {
+        guard let result = self.experiment.result, result.isComparable,
+            self.experiment.plan.bandit == nil
+        else { return "" }
+        let title = self.say("Secondary goals", "Objetivos secundarios")
+        let comparisons = result.secondaryGoals.count * (self.experiment.plan.variations.count - 1)
+        let table = self.table(
+            result.secondaryGoals,
+            by: nil,
+            comparisons: comparisons,
+            label: title
+        )
+        let link = self.link(
+            .events,
+            "breakdown",
+            query: [("experiment", self.experiment.id.description), ("by", "plan")]
+        )
+        return """
+            \(if: result.isFromEngine, .notice(.info, "\(self.wording.engineNote)"))\(self.section("secondary", title, comparisons > 0 ? table : ""))
+            <p class="after noprint"><a href="\(link)">\(self.say("Other metrics, and results by plan, region or company", "Otras métricas, y resultados por plan, región o empresa"))</a></p>
             """
     }
 

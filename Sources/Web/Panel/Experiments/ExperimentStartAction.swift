@@ -1,5 +1,7 @@
+internal import Experiments
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Starts an experiment.
 struct ExperimentStartAction: PanelAction {
@@ -54,10 +56,13 @@ struct ExperimentStartAction: PanelAction {
             bandit: form["period"].isEmpty ? nil : bandit,
             serversOnly: form.has("servers_only")
         )
+        plan.secondaryGoals = try form["secondary_goals"].split(separator: ",").map {
+            try fields.metric(String($0))
+        }
         if !form["window"].isEmpty {
             try plan.setWindow(milliseconds: try self.milliseconds(form["window"]))
         }
-        return plan
+        return try self.store.metricDefinitions(in: self.environment).resolve(plan)
     }
 
     /// The control group, and then the other variations that have a weight.

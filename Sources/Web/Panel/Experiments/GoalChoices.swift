@@ -39,9 +39,19 @@ struct GoalChoices: PanelView {
                 "share(signup) cuenta quiénes se registraron, y sum(order_value) suma sus pedidos."
             )
         )
+        let secondary = HTML.field(
+            self.say("Secondary goals", "Objetivos secundarios"),
+            "secondary_goals",
+            "",
+            "class=\"code\"",
+            hint: self.say(
+                "Optional, separated by commas, such as: click, @revenue. They are compared too, but do not decide.",
+                "Opcional, separados por comas, por ejemplo: click, @revenue. También se comparan, pero no deciden."
+            )
+        )
         return """
             <fieldset class="plans goals"><legend class="field">\(self.say("What should improve?", "¿Qué debería mejorar?"))</legend>\
-            \(cards)\(own)</fieldset><div data-if="\(Self.other)">\(field)</div>
+            \(cards)\(own)</fieldset><div data-if="\(Self.other)">\(field)</div>\(secondary)
             """
     }
 

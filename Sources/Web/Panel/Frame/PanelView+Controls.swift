@@ -59,15 +59,20 @@ extension PanelView {
         """
     }
 
-    /// A dialog with the form of an action.
-    func dialog(_ id: String, title: String, _ action: any PanelAction.Type, _ fields: HTML) -> HTML
-    {
+    /// A dialog with the form of an action; `verb` names the button of one that has no review.
+    func dialog(
+        _ id: String,
+        title: String,
+        _ action: any PanelAction.Type,
+        _ fields: HTML,
+        verb: String? = nil
+    ) -> HTML {
         """
         <dialog id="\(id)" class="broad" aria-labelledby="\(id)-title">
         <form method="post" action="\(self.link(to: action))"><h2 id="\(id)-title">\(title)</h2>
         \(fields)
         <div class="acts">\(self.cancelButton(dialog: id))\
-        <button class="button go">\(self.say("Review…", "Revisar…"))</button></div></form></dialog>
+        <button class="button go">\(verb ?? self.say("Review…", "Revisar…"))</button></div></form></dialog>
         """
     }
 

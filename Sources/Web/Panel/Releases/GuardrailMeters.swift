@@ -55,6 +55,10 @@ struct GuardrailMeters: PanelView {
     private func reading(_ result: GuardrailResult) -> String? {
         let guardrail = result.guardrail
         guard let value = result.value else { return nil }
+        if let share = guardrail.exceedance {
+            return self.wording.value(value, of: share.metric)
+                + self.say(" beyond it", " lo excede")
+        }
         guard guardrail.threshold == nil else {
             return self.wording.value(value, of: guardrail.metric)
         }
@@ -68,7 +72,7 @@ struct GuardrailMeters: PanelView {
     static func used(_ result: GuardrailResult) -> Double? {
         guard result.status != .breached else { return 1 }
         guard let value = result.value else { return nil }
-        let guardrail = result.guardrail
+        let guardrail = result.guardrail.exceedance ?? result.guardrail
         let isMaximum = guardrail.metric?.lowerIsBetter ?? true
         var share = Double.nan
         if let threshold = guardrail.threshold {

@@ -23,12 +23,13 @@ extension NodeConfiguration {
     /// Refuses a setting with too few underscores: without it, the node would be a new cluster of its own.
     static func rejectMisspelledVariables(beside path: String?) throws(CommandFailure) {
         guard path == nil || Self.hasVariables else { return }
-        let parts = ["BACKUP", "GROUP", "LISTEN", "PROBES", "TLS", "WEB"]
+        let parts = ["BACKUP", "EVENTS", "GROUP", "LISTEN", "PROBES", "TLS", "WEB"]
         for name in Files.environment.keys.sorted() {
             let part = parts.first { name.hasPrefix("BANDERA_\($0)_") }
             // Kubernetes sets variables such as BANDERA_WEB_PORT for a service named bandera-web.
             let isForeign =
-                name == "BANDERA_WEB_TOKEN" || name.contains("_PORT") || name.contains("_SERVICE_")
+                name == "BANDERA_WEB_TOKEN"
+                || !name.contains("__") && (name.contains("_PORT") || name.contains("_SERVICE_"))
             guard ["BANDERA_DATA", "BANDERA_HOST"].contains(name) || part != nil && !isForeign
             else { continue }
             let start = part.map { "\($0)__" } ?? ""

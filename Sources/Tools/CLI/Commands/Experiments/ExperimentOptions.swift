@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Declarative
+internal import Experiments
 internal import Flags
 
 /// The plan of an experiment: in options, in a file, or both.
@@ -14,7 +15,7 @@ struct ExperimentOptions: ParsableArguments {
     @Option(
         name: [.short, .long],
         help: ArgumentHelp(
-            "A YAML or JSON file with the plan. Options replace its values; --guardrail adds.",
+            "A YAML or JSON file with the plan. Options replace its values; --guardrail and --secondary-goal add.",
             valueName: "file"
         ),
         completion: .file(extensions: ["yaml", "yml", "json"])
@@ -23,6 +24,15 @@ struct ExperimentOptions: ParsableArguments {
 
     @Option(help: MetricText.goalHelp)
     var goal: String?
+
+    @Option(
+        name: .customLong("secondary-goal"),
+        help: ArgumentHelp(
+            "A further metric to compare, which does not decide. Can be repeated.",
+            valueName: "metric"
+        )
+    )
+    var secondaryGoals: [String] = []
 
     @OptionGroup var guardrails: GuardrailOptions
 
@@ -110,6 +120,13 @@ struct ExperimentOptions: ParsableArguments {
             throw .usage(
                 "no goal is set",
                 next: "use --goal, such as --goal conversion, or --file with a plan"
+            )
+        }
+        for text in self.secondaryGoals {
+            plan.secondaryGoals.append(
+                try MetricText.reading("--secondary-goal") { () throws(FlagsError) in
+                    try FlagMetric(text: text)
+                }
             )
         }
         if let variations = self.variations { plan.variations = try Self.variations(variations) }

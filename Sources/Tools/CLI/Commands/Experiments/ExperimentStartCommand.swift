@@ -36,8 +36,15 @@ struct ExperimentStartCommand: AsyncParsableCommand {
         ) { session in
             let environment = try session.settings.requiredEnvironment()
             let flag = try await session.client.getFlag(key, in: environment).flag
+            // The sizing needs the definitions.
+            let saved =
+                requested.metrics.contains { $0.savedName != nil }
+                ? try await session.client.call(
+                    SavedMetricsRequest(organization: environment.organization)
+                ).metrics : []
             var plan = try MetricText.reading("plan") { () throws(FlagsError) in
-                try requested.validated(for: flag)
+                try SavedMetrics(saved.map { ($0.name, $0.definition) }).resolve(requested)
+                    .validated(for: flag)
             }
             let sizing = try self.size(of: plan)
             plan.plannedUnits = sizing?.units ?? plan.plannedUnits
@@ -71,7 +78,7 @@ struct ExperimentStartCommand: AsyncParsableCommand {
         let sizing = try self.sizing.checked(for: plan)
         guard sizing.isFeasible else {
             throw .usage(
-                "the effect needs \(sizing.units) units, and an experiment holds \(ExperimentLimits.unitsMax)",
+                "the effect needs \(sizing.units) units, and an experiment holds \(ExperimentLimits.engineUnitsMax)",
                 next: "plan for a larger --effect or fewer variations"
             )
         }

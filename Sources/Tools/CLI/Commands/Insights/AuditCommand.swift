@@ -73,7 +73,10 @@ struct AuditCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     private static let kinds =
-        ["flag", ChangeSet.kind, NamedReleasePlan.kind]
+        [
+            "flag", ChangeSet.kind, NamedReleasePlan.kind, EventKind.settings, EventKind.erasure,
+            EventKind.metric,
+        ]
         + ObjectHistoryRow.Kind.allCases.map(\.rawValue)
     private static let pause = Duration.seconds(2)
 

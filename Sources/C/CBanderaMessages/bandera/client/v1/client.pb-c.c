@@ -6622,6 +6622,51 @@ void   bandera__v1__usage_report__free_unpacked
   assert(message->base.descriptor == &bandera__v1__usage_report__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__raw_event__init
+                     (Bandera__V1__RawEvent         *message)
+{
+  static const Bandera__V1__RawEvent init_value = BANDERA__V1__RAW_EVENT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__raw_event__get_packed_size
+                     (const Bandera__V1__RawEvent *message)
+{
+  assert(message->base.descriptor == &bandera__v1__raw_event__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__raw_event__pack
+                     (const Bandera__V1__RawEvent *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__raw_event__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__raw_event__pack_to_buffer
+                     (const Bandera__V1__RawEvent *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__raw_event__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RawEvent *
+       bandera__v1__raw_event__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RawEvent *)
+     protobuf_c_message_unpack (&bandera__v1__raw_event__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__raw_event__free_unpacked
+                     (Bandera__V1__RawEvent *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__raw_event__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__unit_activity__init
                      (Bandera__V1__UnitActivity         *message)
 {
@@ -18213,7 +18258,7 @@ const ProtobufCMessageDescriptor bandera__v1__verify_history_response__descripto
   (ProtobufCMessageInit) bandera__v1__verify_history_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[10] =
+static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[12] =
 {
   {
     "environment",
@@ -18335,12 +18380,38 @@ static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "events",
+    62,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__UsageReport, n_events),
+    offsetof(Bandera__V1__UsageReport, events),
+    &bandera__v1__raw_event__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "events_dropped",
+    63,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageReport, events_dropped),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__usage_report__field_indices_by_name[] = {
   4,   /* field[4] = client */
   8,   /* field[8] = counts_units */
   3,   /* field[3] = dropped */
   0,   /* field[0] = environment */
+  10,   /* field[10] = events */
+  11,   /* field[11] = events_dropped */
   5,   /* field[5] = number */
   6,   /* field[6] = observations */
   1,   /* field[1] = start_ms */
@@ -18352,7 +18423,7 @@ static const ProtobufCIntRange bandera__v1__usage_report__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 60, 8 },
-  { 0, 10 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
 {
@@ -18362,11 +18433,231 @@ const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
   "Bandera__V1__UsageReport",
   "bandera.v1",
   sizeof(Bandera__V1__UsageReport),
-  10,
+  12,
   bandera__v1__usage_report__field_descriptors,
   bandera__v1__usage_report__field_indices_by_name,
   2,  bandera__v1__usage_report__number_ranges,
   (ProtobufCMessageInit) bandera__v1__usage_report__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__raw_event__field_descriptors[15] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "time_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, time_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "name",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flag",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, flag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "variation",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, variation),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "revision",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "phase",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, phase),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "user",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, user),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "company",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, company),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "plan",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, plan),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "role",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, role),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "region",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, region),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "metadata",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RawEvent, metadata),
+    &bandera__flags__v1__value__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__raw_event__field_indices_by_name[] = {
+  8,   /* field[8] = company */
+  12,   /* field[12] = count */
+  3,   /* field[3] = flag */
+  0,   /* field[0] = id */
+  14,   /* field[14] = metadata */
+  2,   /* field[2] = name */
+  6,   /* field[6] = phase */
+  9,   /* field[9] = plan */
+  11,   /* field[11] = region */
+  5,   /* field[5] = revision */
+  10,   /* field[10] = role */
+  1,   /* field[1] = time_ms */
+  7,   /* field[7] = user */
+  13,   /* field[13] = value */
+  4,   /* field[4] = variation */
+};
+static const ProtobufCIntRange bandera__v1__raw_event__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 15 }
+};
+const ProtobufCMessageDescriptor bandera__v1__raw_event__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RawEvent",
+  "RawEvent",
+  "Bandera__V1__RawEvent",
+  "bandera.v1",
+  sizeof(Bandera__V1__RawEvent),
+  15,
+  bandera__v1__raw_event__field_descriptors,
+  bandera__v1__raw_event__field_indices_by_name,
+  1,  bandera__v1__raw_event__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__raw_event__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__unit_activity__field_descriptors[5] =
@@ -18577,7 +18868,7 @@ const ProtobufCMessageDescriptor bandera__v1__unit_event__descriptor =
   (ProtobufCMessageInit) bandera__v1__unit_event__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__usage_receipt__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__usage_receipt__field_descriptors[6] =
 {
   {
     "dropped",
@@ -18627,10 +18918,36 @@ static const ProtobufCFieldDescriptor bandera__v1__usage_receipt__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "keep_events",
+    63,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageReceipt, keep_events),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expired",
+    64,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageReceipt, expired),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__usage_receipt__field_indices_by_name[] = {
   0,   /* field[0] = dropped */
   2,   /* field[2] = duplicate */
+  5,   /* field[5] = expired */
+  4,   /* field[4] = keep_events */
   3,   /* field[3] = revision */
   1,   /* field[1] = uncounted */
 };
@@ -18638,7 +18955,7 @@ static const ProtobufCIntRange bandera__v1__usage_receipt__number_ranges[2 + 1] 
 {
   { 1, 0 },
   { 60, 1 },
-  { 0, 4 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__usage_receipt__descriptor =
 {
@@ -18648,7 +18965,7 @@ const ProtobufCMessageDescriptor bandera__v1__usage_receipt__descriptor =
   "Bandera__V1__UsageReceipt",
   "bandera.v1",
   sizeof(Bandera__V1__UsageReceipt),
-  4,
+  6,
   bandera__v1__usage_receipt__field_descriptors,
   bandera__v1__usage_receipt__field_indices_by_name,
   2,  bandera__v1__usage_receipt__number_ranges,

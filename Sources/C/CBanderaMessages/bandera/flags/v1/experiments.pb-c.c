@@ -97,6 +97,51 @@ void   bandera__flags__v1__arm_result__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__arm_result__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__metric_result__init
+                     (Bandera__Flags__V1__MetricResult         *message)
+{
+  static const Bandera__Flags__V1__MetricResult init_value = BANDERA__FLAGS__V1__METRIC_RESULT__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__metric_result__get_packed_size
+                     (const Bandera__Flags__V1__MetricResult *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__metric_result__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__metric_result__pack
+                     (const Bandera__Flags__V1__MetricResult *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__metric_result__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__metric_result__pack_to_buffer
+                     (const Bandera__Flags__V1__MetricResult *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__metric_result__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__MetricResult *
+       bandera__flags__v1__metric_result__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__MetricResult *)
+     protobuf_c_message_unpack (&bandera__flags__v1__metric_result__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__metric_result__free_unpacked
+                     (Bandera__Flags__V1__MetricResult *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__metric_result__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__guardrail_result__init
                      (Bandera__Flags__V1__GuardrailResult         *message)
 {
@@ -850,6 +895,70 @@ const ProtobufCMessageDescriptor bandera__flags__v1__arm_result__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__arm_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor bandera__flags__v1__metric_result__field_descriptors[3] =
+{
+  {
+    "metric",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__MetricResult, metric),
+    &bandera__flags__v1__flag_metric__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "segment",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__MetricResult, segment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "arms",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__MetricResult, n_arms),
+    offsetof(Bandera__Flags__V1__MetricResult, arms),
+    &bandera__flags__v1__arm_result__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__metric_result__field_indices_by_name[] = {
+  2,   /* field[2] = arms */
+  0,   /* field[0] = metric */
+  1,   /* field[1] = segment */
+};
+static const ProtobufCIntRange bandera__flags__v1__metric_result__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__metric_result__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.MetricResult",
+  "MetricResult",
+  "Bandera__Flags__V1__MetricResult",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__MetricResult),
+  3,
+  bandera__flags__v1__metric_result__field_descriptors,
+  bandera__flags__v1__metric_result__field_indices_by_name,
+  1,  bandera__flags__v1__metric_result__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__metric_result__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__field_descriptors[15] =
 {
   {
@@ -1355,7 +1464,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__bias__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__bias__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_result__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_result__field_descriptors[10] =
 {
   {
     "recommendation",
@@ -1453,23 +1562,50 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_result__fie
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "secondary_goals",
+    190,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__ExperimentResult, n_secondary_goals),
+    offsetof(Bandera__Flags__V1__ExperimentResult, secondary_goals),
+    &bandera__flags__v1__metric_result__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "from_engine",
+    191,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentResult, from_engine),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment_result__field_indices_by_name[] = {
   6,   /* field[6] = biases */
   7,   /* field[7] = cap */
+  9,   /* field[9] = from_engine */
   2,   /* field[2] = goal */
   3,   /* field[3] = guardrails */
   1,   /* field[1] = leader */
   5,   /* field[5] = provisional */
   4,   /* field[4] = quality */
   0,   /* field[0] = recommendation */
+  8,   /* field[8] = secondary_goals */
 };
-static const ProtobufCIntRange bandera__flags__v1__experiment_result__number_ranges[3 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__experiment_result__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 80, 5 },
   { 82, 6 },
-  { 0, 8 }
+  { 190, 8 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment_result__descriptor =
 {
@@ -1479,10 +1615,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_result__descript
   "Bandera__Flags__V1__ExperimentResult",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ExperimentResult),
-  8,
+  10,
   bandera__flags__v1__experiment_result__field_descriptors,
   bandera__flags__v1__experiment_result__field_indices_by_name,
-  3,  bandera__flags__v1__experiment_result__number_ranges,
+  4,  bandera__flags__v1__experiment_result__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__experiment_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

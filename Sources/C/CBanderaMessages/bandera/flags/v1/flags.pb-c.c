@@ -6823,7 +6823,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__bandit_plan__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__bandit_plan__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field_descriptors[15] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field_descriptors[16] =
 {
   {
     "hypothesis",
@@ -7005,6 +7005,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "secondary_goals",
+    190,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__ExperimentPlan, n_secondary_goals),
+    offsetof(Bandera__Flags__V1__ExperimentPlan, secondary_goals),
+    &bandera__flags__v1__flag_metric__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment_plan__field_indices_by_name[] = {
   10,   /* field[10] = alpha */
@@ -7017,18 +7029,20 @@ static const unsigned bandera__flags__v1__experiment_plan__field_indices_by_name
   7,   /* field[7] = holdout */
   0,   /* field[0] = hypothesis */
   8,   /* field[8] = planned_units */
+  15,   /* field[15] = secondary_goals */
   13,   /* field[13] = servers_only */
   3,   /* field[3] = share */
   2,   /* field[2] = unit */
   1,   /* field[1] = variations */
   14,   /* field[14] = window_seconds */
 };
-static const ProtobufCIntRange bandera__flags__v1__experiment_plan__number_ranges[3 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__experiment_plan__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 60, 13 },
   { 80, 14 },
-  { 0, 15 }
+  { 190, 15 },
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment_plan__descriptor =
 {
@@ -7038,10 +7052,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_plan__descriptor
   "Bandera__Flags__V1__ExperimentPlan",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ExperimentPlan),
-  15,
+  16,
   bandera__flags__v1__experiment_plan__field_descriptors,
   bandera__flags__v1__experiment_plan__field_indices_by_name,
-  3,  bandera__flags__v1__experiment_plan__number_ranges,
+  4,  bandera__flags__v1__experiment_plan__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__experiment_plan__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -167,6 +167,7 @@ typedef struct Bandera__V1__CallCountsResponse Bandera__V1__CallCountsResponse;
 typedef struct Bandera__V1__VerifyHistoryRequest Bandera__V1__VerifyHistoryRequest;
 typedef struct Bandera__V1__VerifyHistoryResponse Bandera__V1__VerifyHistoryResponse;
 typedef struct Bandera__V1__UsageReport Bandera__V1__UsageReport;
+typedef struct Bandera__V1__RawEvent Bandera__V1__RawEvent;
 typedef struct Bandera__V1__UnitActivity Bandera__V1__UnitActivity;
 typedef struct Bandera__V1__UnitEvent Bandera__V1__UnitEvent;
 typedef struct Bandera__V1__UsageReceipt Bandera__V1__UsageReceipt;
@@ -4478,10 +4479,92 @@ struct  Bandera__V1__UsageReport
    * Answer only after the report is committed.
    */
   protobuf_c_boolean wait_for_commit;
+  /*
+   * Raw events for an environment that keeps them. They count for nothing else.
+   */
+  size_t n_events;
+  Bandera__V1__RawEvent **events;
+  /*
+   * The number of raw events that the client had no room for.
+   */
+  uint64_t events_dropped;
 };
 #define BANDERA__V1__USAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__usage_report__descriptor) \
-    , NULL, 0, NULL, 0, 0, 0, 0,NULL, 0,NULL, 0, 0 }
+    , NULL, 0, NULL, 0, 0, 0, 0,NULL, 0,NULL, 0, 0, 0,NULL, 0 }
+
+
+/*
+ * An evaluation or an outcome, as an environment keeps it.
+ */
+struct  Bandera__V1__RawEvent
+{
+  ProtobufCMessage base;
+  /*
+   * Unique in the cluster. Empty in reports.
+   */
+  ProtobufCBinaryData id;
+  /*
+   * When it happened.
+   * Unit: milliseconds since 1970 (UTC).
+   */
+  int64_t time_ms;
+  /*
+   * `evaluation`, another built-in event, or the application's own.
+   */
+  ProtobufCBinaryData name;
+  /*
+   * The key of the flag. Empty for an event of the application that names none.
+   */
+  ProtobufCBinaryData flag;
+  /*
+   * The variation that the user had.
+   */
+  ProtobufCBinaryData variation;
+  /*
+   * The revision of the flag.
+   */
+  uint64_t revision;
+  /*
+   * The phase of the experiment or guarded release that an evaluation exposed the user to. 0 = none.
+   */
+  uint64_t phase;
+  /*
+   * The targeting key, or its hash if the environment hashes user IDs.
+   */
+  ProtobufCBinaryData user;
+  /*
+   * The company of the context.
+   */
+  ProtobufCBinaryData company;
+  /*
+   * The plan of the context.
+   */
+  ProtobufCBinaryData plan;
+  /*
+   * The role of the context.
+   */
+  ProtobufCBinaryData role;
+  /*
+   * The region of the context.
+   */
+  ProtobufCBinaryData region;
+  /*
+   * The number of equal events that the sender has added up.
+   */
+  uint64_t count;
+  /*
+   * The sum of their values, rounded to thousandths.
+   */
+  double value;
+  /*
+   * The sender's JSON object.
+   */
+  Bandera__Flags__V1__Value *metadata;
+};
+#define BANDERA__V1__RAW_EVENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__raw_event__descriptor) \
+    , {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL }
 
 
 /*
@@ -4552,7 +4635,7 @@ struct  Bandera__V1__UnitEvent
    */
   int64_t time_ms;
   /*
-   * A JSON object of up to 4 KiB, which nodes validate and do not store.
+   * A JSON object of up to 4 KiB, which is stored if the environment keeps events.
    */
   Bandera__Flags__V1__Value *metadata;
 };
@@ -4584,10 +4667,18 @@ struct  Bandera__V1__UsageReceipt
    * With `wait_for_commit`: a revision that includes the report.
    */
   uint64_t revision;
+  /*
+   * Whether the environment keeps raw events, so that an SDK should send them.
+   */
+  protobuf_c_boolean keep_events;
+  /*
+   * Events that are not kept as raw events, because they are older than the environment's retention.
+   */
+  uint64_t expired;
 };
 #define BANDERA__V1__USAGE_RECEIPT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__usage_receipt__descriptor) \
-    , 0, 0,NULL, 0, 0 }
+    , 0, 0,NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -7633,6 +7724,25 @@ Bandera__V1__UsageReport *
 void   bandera__v1__usage_report__free_unpacked
                      (Bandera__V1__UsageReport *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__RawEvent methods */
+void   bandera__v1__raw_event__init
+                     (Bandera__V1__RawEvent         *message);
+size_t bandera__v1__raw_event__get_packed_size
+                     (const Bandera__V1__RawEvent   *message);
+size_t bandera__v1__raw_event__pack
+                     (const Bandera__V1__RawEvent   *message,
+                      uint8_t             *out);
+size_t bandera__v1__raw_event__pack_to_buffer
+                     (const Bandera__V1__RawEvent   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RawEvent *
+       bandera__v1__raw_event__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__raw_event__free_unpacked
+                     (Bandera__V1__RawEvent *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__UnitActivity methods */
 void   bandera__v1__unit_activity__init
                      (Bandera__V1__UnitActivity         *message);
@@ -8247,6 +8357,9 @@ typedef void (*Bandera__V1__VerifyHistoryResponse_Closure)
 typedef void (*Bandera__V1__UsageReport_Closure)
                  (const Bandera__V1__UsageReport *message,
                   void *closure_data);
+typedef void (*Bandera__V1__RawEvent_Closure)
+                 (const Bandera__V1__RawEvent *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__UnitActivity_Closure)
                  (const Bandera__V1__UnitActivity *message,
                   void *closure_data);
@@ -8859,6 +8972,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__call_counts_response__descr
 extern const ProtobufCMessageDescriptor bandera__v1__verify_history_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__verify_history_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__raw_event__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__unit_activity__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__unit_event__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__usage_receipt__descriptor;

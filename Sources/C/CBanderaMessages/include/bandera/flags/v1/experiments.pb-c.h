@@ -18,6 +18,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Bandera__Flags__V1__Interval Bandera__Flags__V1__Interval;
 typedef struct Bandera__Flags__V1__ArmResult Bandera__Flags__V1__ArmResult;
+typedef struct Bandera__Flags__V1__MetricResult Bandera__Flags__V1__MetricResult;
 typedef struct Bandera__Flags__V1__GuardrailResult Bandera__Flags__V1__GuardrailResult;
 typedef struct Bandera__Flags__V1__ArmSize Bandera__Flags__V1__ArmSize;
 typedef struct Bandera__Flags__V1__DataQuality Bandera__Flags__V1__DataQuality;
@@ -284,6 +285,28 @@ struct  Bandera__Flags__V1__ArmResult
     , {0,NULL}, 0, BANDERA__FLAGS__V1__FINDING__FINDING_UNSPECIFIED, NULL, NULL, NULL, 0, 0, BANDERA__FLAGS__V1__ARM_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__SPREAD__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__SEQUENTIAL__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__FIXED__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__BAYESIAN__NOT_SET, {0} }
 
 
+/*
+ * One metric in each arm.
+ */
+struct  Bandera__Flags__V1__MetricResult
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__FlagMetric *metric;
+  /*
+   * The value of the dimension that all these units have, such as a plan. Empty for all units, or those without one.
+   */
+  ProtobufCBinaryData segment;
+  /*
+   * In a comparison, the control group first.
+   */
+  size_t n_arms;
+  Bandera__Flags__V1__ArmResult **arms;
+};
+#define BANDERA__FLAGS__V1__METRIC_RESULT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__metric_result__descriptor) \
+    , NULL, {0,NULL}, 0,NULL }
+
+
 typedef enum {
   BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET = 0,
   BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED_VALUE = 5
@@ -498,6 +521,15 @@ struct  Bandera__Flags__V1__ExperimentResult
    */
   size_t n_biases;
   Bandera__Flags__V1__Bias **biases;
+  /*
+   * The secondary goals. Their p-values are corrected for all of their comparisons together.
+   */
+  size_t n_secondary_goals;
+  Bandera__Flags__V1__MetricResult **secondary_goals;
+  /*
+   * Whether the goal and the sizes of the arms come from the event engine, which has more units than the nodes.
+   */
+  protobuf_c_boolean from_engine;
   Bandera__Flags__V1__ExperimentResult__CappedCase capped_case;
   union {
     /*
@@ -508,7 +540,7 @@ struct  Bandera__Flags__V1__ExperimentResult
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_result__descriptor) \
-    , BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, NULL, 0, 0,NULL, BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED__NOT_SET, {0} }
+    , BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, NULL, 0, 0,NULL, 0,NULL, 0, BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED__NOT_SET, {0} }
 
 
 /*
@@ -778,6 +810,25 @@ Bandera__Flags__V1__ArmResult *
 void   bandera__flags__v1__arm_result__free_unpacked
                      (Bandera__Flags__V1__ArmResult *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__MetricResult methods */
+void   bandera__flags__v1__metric_result__init
+                     (Bandera__Flags__V1__MetricResult         *message);
+size_t bandera__flags__v1__metric_result__get_packed_size
+                     (const Bandera__Flags__V1__MetricResult   *message);
+size_t bandera__flags__v1__metric_result__pack
+                     (const Bandera__Flags__V1__MetricResult   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__metric_result__pack_to_buffer
+                     (const Bandera__Flags__V1__MetricResult   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__MetricResult *
+       bandera__flags__v1__metric_result__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__metric_result__free_unpacked
+                     (Bandera__Flags__V1__MetricResult *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__GuardrailResult methods */
 void   bandera__flags__v1__guardrail_result__init
                      (Bandera__Flags__V1__GuardrailResult         *message);
@@ -995,6 +1046,9 @@ typedef void (*Bandera__Flags__V1__Interval_Closure)
 typedef void (*Bandera__Flags__V1__ArmResult_Closure)
                  (const Bandera__Flags__V1__ArmResult *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__MetricResult_Closure)
+                 (const Bandera__Flags__V1__MetricResult *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__GuardrailResult_Closure)
                  (const Bandera__Flags__V1__GuardrailResult *message,
                   void *closure_data);
@@ -1041,6 +1095,7 @@ extern const ProtobufCEnumDescriptor    bandera__flags__v1__bias_cause__descript
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__decision_cause__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__interval__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__arm_result__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__metric_result__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__arm_size__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__data_quality__descriptor;

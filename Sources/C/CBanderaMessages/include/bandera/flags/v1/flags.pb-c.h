@@ -1632,7 +1632,7 @@ struct  Bandera__Flags__V1__FlagMetric
   Bandera__Flags__V1__FlagMetric__RankedCase ranked_case;
   union {
     /*
-     * Compares this quantile of the units' values, such as 0.95, instead of their mean. Only for goals.
+     * Compares this quantile of the units' values, such as 0.95, instead of their mean. A guardrail needs a threshold for it.
      */
     double quantile;
   };
@@ -1793,6 +1793,11 @@ struct  Bandera__Flags__V1__ExperimentPlan
    * Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails.
    */
   protobuf_c_boolean servers_only;
+  /*
+   * Further metrics that are compared like the goal. They do not affect the recommendation.
+   */
+  size_t n_secondary_goals;
+  Bandera__Flags__V1__FlagMetric **secondary_goals;
   Bandera__Flags__V1__ExperimentPlan__SetShareCase set_share_case;
   union {
     /*
@@ -1811,7 +1816,7 @@ struct  Bandera__Flags__V1__ExperimentPlan
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT_PLAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_plan__descriptor) \
-    , {0,NULL}, 0,NULL, {0,NULL}, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, NULL, 0, 0, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE__NOT_SET, {0}, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA__NOT_SET, {0} }
+    , {0,NULL}, 0,NULL, {0,NULL}, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, NULL, 0, 0, 0,NULL, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE__NOT_SET, {0}, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA__NOT_SET, {0} }
 
 
 /*

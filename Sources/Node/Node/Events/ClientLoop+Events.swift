@@ -1,0 +1,202 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Doors
+internal import Events
+internal import FlagStore
+internal import Flags
+internal import Logging
+internal import NIOCore
+internal import NIOPosix
+internal import PeerProtocol
+internal import Raft
+internal import Replica
+internal import Service
+internal import Synchronization
+
+/// Calls that read raw events.
+extension ClientLoop {
+    /// Answers with what `find` makes of the events of all nodes.
+    func search(
+        _ call: any ServiceCall,
+        of organization: String,
+        _ find:
+            @escaping @Sendable (any EventSource) async throws(Status) -> any WireMessage & Sendable
+    ) {
+        (call as? any HoldableCall)?.hold(for: .seconds(Int64(EventLimits.statementSeconds)))
+        let (node, store) = (self.surroundings, self.store)
+        let pending = PendingCall.nodes(call) { report in
+            self.answer(call, about: organization, among: node.events.calls) {
+                ticket throws(Status) in
+                try await find(
+                    ClusterEvents(node: node, store: store, members: report.nodes, ticket: ticket)
+                )
+            }
+        }
+        self.ask(pending) { .nodes($0) }
+    }
+
+    /// Answers another node from this node's file.
+    func read(_ request: LocalEventsRequest, for call: any ServiceCall) {
+        let (events, store) = (self.surroundings.events, self.store)
+        self.answer(call, about: "", among: events.localCalls) { _ throws(Status) in
+            try await events.read(request, following: store)
+        }
+    }
+
+    private func answer(
+        _ call: any ServiceCall,
+        about organization: String,
+        among calls: WaitingCalls,
+        _ find:
+            @escaping @Sendable (WaitingTicket) async throws(Status) -> any WireMessage & Sendable
+    ) {
+        let answer: AwaitedAnswer<PackedAnswer>? = self.awaitAnswer(
+            to: call,
+            about: organization,
+            among: calls,
+            otherwise: .tooManyEventQueries
+        ) { call.answer($0) }
+        guard let answer else { return }
+        let (packer, readers) = (call.packer, self.surroundings.events.readers)
+        Task {
+            do throws(Status) {
+                let found = try await find(answer.ticket)
+                let packed = try await readers.compute { packer.pack(found) }
+                answer.fulfil { packed }
+            } catch {
+                answer.fulfil { () throws(Status) in throw error }
+            }
+        }
+    }
+}
+
+/// The raw events of all nodes, for one call.
+private struct ClusterEvents: EventSource {
+    let node: ClientLoop.Surroundings
+    let store: FlagStore
+    let members: [NodeView]
+    let ticket: WaitingTicket
+
+    var nodes: [UInt64] { self.members.map(\.member.id.rawValue) }
+    var storage: SQLDialect { self.node.events.keeper.settings.storage }
+
+    func read(
+        _ request: LocalEventsRequest,
+        at id: UInt64
+    ) async throws(Status) -> LocalEventsResponse {
+        guard self.ticket.isWaitedFor else { throw Status(code: .cancelled) }
+        guard id != self.node.local.id.rawValue else {
+            return try await self.node.events.read(request, following: self.store)
+        }
+        let silence = Status(code: .unavailable, message: "it cannot be reached")
+        guard let view = self.members.first(where: { $0.member.id.rawValue == id }),
+            view.isReachable
+        else { throw silence }
+        let (end, answering) = await self.node.events.caller.call(
+            ClientMethod.localEvents.rawValue,
+            request.encode(),
+            at: view.member.clientAddress,
+            timeout: NodeLimits.eventReadTimeout
+        )
+        // Behind a load balancer, another node could answer, and its events would count twice.
+        if end.status.code == .ok, answering == id,
+            let page = try? LocalEventsResponse.decode(end.body)
+        {
+            return page
+        }
+        // Tenants read the cause, so it names no address.
+        self.node.logger.warning(
+            "cannot read the raw events of a node",
+            metadata: [
+                "node": "\(id)", "answered_by": "\(answering)", "error": "\(end.status.message)",
+            ]
+        )
+        throw answering == 0
+            ? silence : Status(code: .unavailable, message: "it cannot read its events now")
+    }
+
+    func ask<Found: Sendable>(
+        about stream: UInt64,
+        _ query: @escaping @Sendable (any EventEngine, [Erasure]) throws(EventError) -> Found
+    ) async throws(Status) -> Found {
+        let (keeper, now) = (self.node.events.keeper, self.node.time.now)
+        guard let engine = keeper.settings.engine, self.ticket.isWaitedFor else {
+            throw Status(code: .cancelled)
+        }
+        do throws(EventError) {
+            let erasures = try await keeper.withFile(following: self.store) { _, policies in
+                policies.recentErasures(of: stream, now: now)
+            }
+            return try await self.node.events.queries.attempt { [ticket] () throws(EventError) in
+                guard ticket.isWaitedFor else { throw EventError("the caller stopped waiting") }
+                return try query(engine, erasures ?? [])
+            }
+        } catch {
+            self.node.logger.warning(
+                "cannot query the event engine",
+                metadata: ["error": "\(error.message)"]
+            )
+            throw Status(
+                code: .failedPrecondition,
+                message: .engineFailed,
+                detail: ErrorDetail(reason: "ENGINE_FAILED")
+            )
+        }
+    }
+
+    func compute<Found: Sendable>(
+        _ work: @escaping @Sendable () -> Found
+    ) async throws(Status) -> Found {
+        try await self.node.events.readers.compute(work)
+    }
+
+    func reserving<Found>(_ work: () async throws(Status) -> Found) async throws(Status) -> Found {
+        let running = self.node.events.breakdowns.add(1, ordering: .relaxed).newValue
+        defer { self.node.events.breakdowns.subtract(1, ordering: .relaxed) }
+        guard running <= NodeLimits.breakdownsMax else { throw .tooManyEventQueries }
+        return try await work()
+    }
+}
+
+extension EventThreads {
+    /// Reads this node's file, with all earlier writes, and without the users that `store` erases.
+    fileprivate func read(
+        _ request: LocalEventsRequest,
+        following store: FlagStore
+    ) async throws(Status) -> LocalEventsResponse {
+        do throws(EventError) {
+            let exists: Void? = try await self.keeper.withFile(following: store) {
+                file,
+                policies throws(EventError) in
+                try file.erase(in: request.selection.stream, policies)
+            }
+            var page = LocalEventsResponse()
+            if exists != nil {
+                page = try await self.readers.attempt { () throws(EventError) in
+                    try EventReader.read(request, in: self.keeper.folder)
+                }
+            }
+            page.storage = self.keeper.settings.storage.rawValue
+            return page
+        } catch {
+            throw Status(code: .unavailable, message: error.message)
+        }
+    }
+}
+
+extension NIOThreadPool {
+    fileprivate func compute<Found: Sendable>(
+        _ work: @escaping @Sendable () -> Found
+    ) async throws(Status) -> Found {
+        guard let found = try? await self.runIfActive(work) else { throw .answersStopped }
+        return found
+    }
+}
+
+extension Status {
+    fileprivate static let tooManyEventQueries = Status(
+        code: .unavailable,
+        message: .tooManyEventQueries,
+        detail: ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: 1_000)
+    )
+}

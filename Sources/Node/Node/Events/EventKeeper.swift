@@ -1,0 +1,149 @@
+internal import BanderaClientProtocol
+internal import Events
+internal import FlagStore
+internal import Flags
+internal import Logging
+internal import Synchronization
+
+/// Writes a node's raw events on a thread of their own.
+///
+/// A failure of the file loses events, which is counted; it never stops the node.
+final class EventKeeper: Sendable {
+    private enum Job {
+        case change([EventChange], bytes: Int)
+        /// Runs once all earlier changes are durable.
+        case run(@Sendable () -> Void)
+    }
+
+    /// Only the thread uses it.
+    private struct Disk {
+        /// `nil` until an environment keeps events, and after a failure.
+        var file: EventFile?
+        var policies = EventPolicies()
+    }
+
+    let settings: EventSettings
+    let folder: String
+    let metrics = Mutex(EventMetrics())
+    private let time: ClusterTime
+    private let logger: Logger
+    private let disk = Mutex(Disk())
+    private let queuedBytes = Atomic(0)
+    private let worker = Mutex<SerialWorker<Job>?>(nil)
+
+    init(_ configuration: NodeConfiguration, time: ClusterTime, logger: Logger) {
+        (self.settings, self.folder, self.time, self.logger) = (
+            configuration.events, configuration.data, time, logger
+        )
+        let worker = SerialWorker<Job> { [weak self] in self?.work($0) }
+        self.worker.withLock { $0 = worker }
+    }
+
+    /// Whether more events may wait for the disk.
+    var hasRoom: Bool { self.queuedBytes.load(ordering: .relaxed) < EventLimits.queuedBytesMax }
+
+    /// Queues changes; without room, their events count as lost.
+    func submit(_ changes: [EventChange]) {
+        guard !changes.isEmpty else { return }
+        let taken = self.hasRoom ? changes : changes.map(\.withoutRows)
+        let bytes = taken.reduce(0) { $0 + $1.size }
+        self.queuedBytes.add(bytes, ordering: .relaxed)
+        self.submit(.change(taken, bytes: bytes))
+    }
+
+    /// Runs `proceed` once all queued changes are durable; at once if the node stops.
+    func afterWrites(_ proceed: @escaping @Sendable () -> Void) {
+        if !self.submit(.run(proceed)) { proceed() }
+    }
+
+    /// Uses the file after all queued changes; `nil` if no environment has ever kept events here.
+    @discardableResult
+    func withFile<Found: Sendable>(
+        following store: FlagStore,
+        _ use: @escaping @Sendable (EventFile, EventPolicies) throws(EventError) -> Found
+    ) async throws(EventError) -> Found? {
+        try await withCheckedContinuation {
+            (done: CheckedContinuation<Result<Found?, EventError>, Never>) in
+            let job = Job.run { done.resume(returning: self.attempt(following: store, use)) }
+            if !self.submit(job) { done.resume(returning: .failure(EventError("the node stops"))) }
+        }.get()
+    }
+
+    /// Finishes what was queued.
+    func stop() async {
+        await self.worker.withLock { $0 }?.stop()
+        self.disk.withLock { $0.file = nil }
+    }
+
+    @discardableResult
+    private func submit(_ job: Job) -> Bool { self.worker.withLock { $0 }?.submit(job) ?? false }
+
+    /// Writes all changes in one transaction, and then runs the other jobs.
+    private func work(_ jobs: [Job]) {
+        var changes: [EventChange] = []
+        for case .change(let more, let bytes) in jobs {
+            changes += more
+            self.queuedBytes.subtract(bytes, ordering: .relaxed)
+        }
+        if !changes.isEmpty {
+            let (hasRoom, now) = (
+                DiskUseResponse.freeBytes(in: self.folder) >= EventLimits.freeBytesMin,
+                self.time.now
+            )
+            let result = self.attempt(following: nil) {
+                [changes] file, policies throws(EventError) in
+                try file.apply(changes, policies, hasRoom: hasRoom, now: now)
+            }
+            if case .failure = result {
+                self.metrics.withLock {
+                    $0.losses[.disk, default: 0] &+= changes.reduce(0) { $0 &+ $1.eventCount }
+                }
+            }
+        }
+        for case .run(let job) in jobs { job() }
+    }
+
+    /// Opens the file if it is needed; changes, which come without a store, always need it.
+    private func attempt<Found: Sendable>(
+        following store: FlagStore?,
+        _ use: @Sendable (EventFile, EventPolicies) throws(EventError) -> Found
+    ) -> Result<Found?, EventError> {
+        self.disk.withLock { disk in
+            if let store { disk.policies.update(from: store) }
+            do throws(EventError) {
+                if disk.file == nil,
+                    store == nil || !disk.policies.streams.isEmpty
+                        || EventFile.exists(in: self.folder)
+                {
+                    disk.file = try EventFile(
+                        in: self.folder,
+                        quotas: self.settings.quotas,
+                        hasEngine: self.settings.engine != nil,
+                        now: self.time.now
+                    )
+                }
+                guard let file = disk.file else { return .success(nil) }
+                let found = try use(file, disk.policies)
+                let (losses, bytes, backlog) = (
+                    exchange(&file.losses, with: [:]), file.bytes, file.backlog
+                )
+                self.metrics.withLock {
+                    $0.losses.merge(losses, uniquingKeysWith: &+)
+                    ($0.bytes, $0.backlog, $0.diskProblem) = (bytes, backlog, nil)
+                }
+                return .success(found)
+            } catch {
+                disk.file = nil
+                if self.metrics.withLock({ exchange(&$0.diskProblem, with: error.message) })
+                    != error.message
+                {
+                    self.logger.error(
+                        "cannot keep raw events",
+                        metadata: ["error": "\(error.message)"]
+                    )
+                }
+                return .failure(error)
+            }
+        }
+    }
+}

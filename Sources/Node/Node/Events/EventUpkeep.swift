@@ -1,0 +1,137 @@
+internal import BanderaClientProtocol
+internal import Events
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import Logging
+internal import NIOPosix
+internal import Service
+internal import Synchronization
+
+/// Maintains a node's file of raw events, and brings the engine up to date with it.
+struct EventUpkeep {
+    private static let interval = Duration.seconds(1)
+    private static let retryIntervalMax = Duration.seconds(15)
+    private static let copyInterval = Duration.seconds(10)
+
+    private let host: NotificationHost
+    private var isPrepared = false
+    private var nextCopy = ContinuousClock.now
+    /// By stream, the last row of the history that the engine has.
+    private var copied: [UInt64: UInt64] = [:]
+
+    private var threads: EventThreads { self.host.node.events }
+
+    /// Works until the task is cancelled.
+    static func run(on host: NotificationHost) async {
+        async let delivery: Void = Self(host: host).deliver()
+        while !Task.isCancelled, let store = await host.store() {
+            let now = host.now
+            _ = try? await host.node.events.keeper.withFile(following: store) {
+                file,
+                policies throws(EventError) in
+                try file.maintain(policies, store, now: now)
+            }
+            try? await Task.sleep(for: Self.interval)
+        }
+        await delivery
+    }
+
+    private consuming func deliver() async {
+        guard let engine = self.threads.keeper.settings.engine else { return }
+        var pause = Self.interval
+        while !Task.isCancelled, let store = await self.host.store() {
+            var problem: String?
+            do throws(EventError) {
+                pause = try await self.step(engine, store) ? .zero : Self.interval
+            } catch {
+                // Somebody may have replaced the database.
+                (problem, self.isPrepared, self.copied) = (error.message, false, [:])
+                pause = min(max(pause * 2, Self.interval), Self.retryIntervalMax)
+            }
+            guard !Task.isCancelled else { return }
+            self.report(problem)
+            try? await Task.sleep(for: pause)
+        }
+    }
+
+    /// Does one part of each kind of work, and returns whether more is due at once.
+    private mutating func step(
+        _ engine: any EventEngine,
+        _ store: FlagStore
+    ) async throws(EventError) -> Bool {
+        let (keeper, thread, now, start) = (
+            self.threads.keeper, self.threads.delivery, self.host.now, ContinuousClock.now
+        )
+        if !self.isPrepared {
+            try await thread.attempt { () throws(EventError) in try engine.prepare() }
+        }
+        self.isPrepared = true
+        let duties =
+            try await keeper.withFile(following: store) { file, policies throws(EventError) in
+                [try file.nextInsert(), file.nextDeletion(policies, now: now)].compactMap(\.self)
+            } ?? []
+        for duty in duties {
+            try await thread.attempt { () throws(EventError) in try engine.perform(duty) }
+            try await keeper.withFile(following: store) { file, _ throws(EventError) in
+                try file.finish(duty)
+            }
+        }
+        if !duties.contains(where: \.leavesRows) { keeper.metrics.withLock { $0.caughtUp = start } }
+        if let postgres = engine as? Postgres, start >= self.nextCopy {
+            self.nextCopy = start + Self.copyInterval
+            let streams = try await keeper.withFile(following: store) { _, policies in
+                Array(policies.streams.values)
+            }
+            for stream in streams ?? [] {
+                try await self.copyFlags(of: stream, in: store, to: postgres)
+            }
+        }
+        return duties.contains { $0.leavesRows || !$0.isInsert }
+    }
+
+    /// Every change of a flag has a row in the history, so the history tells when to copy.
+    private mutating func copyFlags(
+        of stream: KeptStream,
+        in store: FlagStore,
+        to postgres: Postgres
+    ) async throws(EventError) {
+        let (place, thread, known) = (
+            stream.environment, self.threads.delivery, self.copied[stream.id]
+        )
+        let last =
+            if let known { known } else {
+                try await thread.attempt { () throws(EventError) in
+                    try postgres.lastHistoryRow(of: stream)
+                }
+            }
+        guard
+            let page = await self.host.readHistory(
+                of: store,
+                { try $0.flagHistory(of: place, after: last) }
+            )
+        else { return }
+        let rows = page.rows.filter { $0.revision <= store.applied }
+        guard known == nil || !rows.isEmpty else { return }
+        try await thread.attempt { () throws(EventError) in
+            let flags = store.flags(in: place, includeArchived: true)?.map(\.flag) ?? []
+            try postgres.copy(flags, at: store.applied, history: rows, of: stream)
+        }
+        self.copied[stream.id] = rows.last?.id ?? last
+        if page.hasMore { self.nextCopy = .now }
+    }
+
+    private func report(_ problem: String?) {
+        guard
+            self.threads.keeper.metrics.withLock({ exchange(&$0.engineProblem, with: problem) })
+                != problem
+        else { return }
+        guard let problem else {
+            return self.host.node.logger.notice("the event engine works again")
+        }
+        self.host.node.logger.error(
+            "cannot deliver raw events; they wait on this node",
+            metadata: ["error": "\(problem)"]
+        )
+    }
+}

@@ -1,0 +1,116 @@
+package import Flags
+
+/// The rows that a node reads from its disk; `events.proto` describes the cases.
+package enum EventReading: String, Hashable, Sendable, CaseIterable {
+    case gaps, newest, oldest, arrivals, members, outcomes
+}
+
+/// The kinds of the resources of raw events, and of their rows in the history.
+package enum EventKind {
+    package static let settings = Resource.eventSettingsKind
+    package static let erasure = "event_erasure"
+    package static let metric = "metric"
+}
+
+extension RawEvent {
+    /// An event of a context.
+    package init(
+        _ name: String,
+        _ total: EventTotal,
+        at time: Timestamp,
+        of context: EvaluationContext
+    ) {
+        self.init(
+            id: "",
+            time: time,
+            name: name,
+            flag: "",
+            variation: "",
+            revision: .zero,
+            phase: .zero,
+            user: context.targetingKey,
+            company: context.company,
+            plan: context.plan,
+            role: context.role,
+            region: context.region,
+            count: 0,
+            value: 0
+        )
+        self.total = total
+    }
+
+    /// The count and the value, in the thousandths that are stored.
+    package var total: EventTotal {
+        get { EventTotal(count: self.count, sum: EventTotal(value: self.value)?.sum ?? 0) }
+        set {
+            (self.count, self.value) = (
+                newValue.count, Double(newValue.sum) / Double(EventTotal.scale)
+            )
+        }
+    }
+}
+
+extension EventGaps {
+    /// No gaps.
+    package static let none = EventGaps(silentNodes: [], lost: 0, undelivered: 0)
+
+    /// A sentence for each gap.
+    package var warnings: [Phrase] {
+        self.silentNodes.map { Phrase.silentNode($0.node, $0.problem) }
+            + (self.lost > 0 ? [.lostEvents(self.lost)] : [])
+            + (self.undelivered > 0 ? [.undeliveredEvents(self.undelivered)] : [])
+    }
+}
+
+extension SavedMetricsRequest {
+    /// A token of one environment can start experiments, so it can read the metrics too.
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readUsage, organization: self.organization, environment: own.environment)
+    }
+}
+
+extension PutEventSettingsRequest {
+    package func document(of answer: WriteResponse) -> WriteAnswer {
+        WriteAnswer(
+            "put",
+            EventKind.settings,
+            self.environment.description,
+            isDryRun: self.isDryRun,
+            answer
+        )
+    }
+}
+
+extension EraseEventsRequest {
+    package func document(of answer: WriteResponse) -> WriteAnswer {
+        WriteAnswer("erase", "events", self.organization, isDryRun: self.isDryRun, answer)
+    }
+}
+
+extension SaveMetricRequest {
+    package func document(of answer: WriteResponse) -> WriteAnswer {
+        WriteAnswer("save", EventKind.metric, self.name, isDryRun: self.isDryRun, answer)
+    }
+}
+
+extension RemoveMetricRequest {
+    package func document(of answer: WriteResponse) -> WriteAnswer {
+        WriteAnswer("remove", EventKind.metric, self.name, isDryRun: self.isDryRun, answer)
+    }
+}
+
+extension Phrase {
+    fileprivate static let silentNode = Phrase(
+        en: "node {0} did not answer, so the events on its disk are missing: {1}",
+        es: "el nodo {0} no respondió, así que faltan los eventos de su disco: {1}"
+    )
+    fileprivate static let lostEvents = Phrase(
+        en: "{0} events of this environment were lost to a quota, a full disk or a full buffer",
+        es:
+            "se perdieron {0} eventos de este entorno por una cuota, un disco lleno o un búfer lleno"
+    )
+    fileprivate static let undeliveredEvents = Phrase(
+        en: "{0} events wait for their delivery to the engine, and are not included yet",
+        es: "{0} eventos esperan su entrega al motor y aún no están incluidos"
+    )
+}

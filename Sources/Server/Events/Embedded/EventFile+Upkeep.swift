@@ -1,0 +1,156 @@
+package import FlagStore
+package import Flags
+
+/// Quotas, retention, erasure, and reports whose outcome a crash has hidden.
+extension EventFile {
+    /// The progress of the periodic work.
+    struct Upkeep {
+        /// When expired rows are next deleted.
+        var expiry = Timestamp(milliseconds: 0)
+        /// The rows that were delivered at a time; they are deleted when tails no longer need them.
+        var delivered: (sequence: Int64, time: Timestamp) = (0, Timestamp(milliseconds: 0))
+        /// By stream, the time before which the engine has no rows.
+        var expiredInEngine: [UInt64: Int64] = [:]
+    }
+
+    /// The rows that one statement deletes, so that new events do not wait long.
+    private static let chunk = 100_000
+
+    /// Does the work that is due; call it every second.
+    package func maintain(
+        _ policies: EventPolicies,
+        _ store: FlagStore,
+        now: Timestamp
+    ) throws(EventError) {
+        let isExpiring = now >= self.upkeep.expiry
+        if isExpiring { self.upkeep.expiry = now.advanced(by: 60_000) }
+        try self.transaction { () throws(EventError) in
+            try self.settleOrphans(store, now: now)
+            for stream in policies.streams.values where self.accounts[stream.id] == nil {
+                self.open(stream, day: 0)
+            }
+            for (id, account) in self.accounts {
+                if policies.hasEnded(id, account) {
+                    if try self.deleteOldest(of: id, Self.chunk) == 0, !self.hasEngine {
+                        self.update(id, to: nil)
+                    }
+                } else if isExpiring, let oldest = policies.streams[id]?.oldest(at: now),
+                    try self.deleteOldest(of: id, Self.chunk, before: oldest.milliseconds)
+                        == Self.chunk
+                {
+                    self.upkeep.expiry = now
+                }
+            }
+            if self.hasEngine { try self.deleteDelivered(now: now) }
+        }
+        for id in policies.erasures.keys { try self.erase(in: id, policies) }
+    }
+
+    /// Deletes the events of the users that were erased since the last call, also from the journal.
+    package func erase(in stream: UInt64, _ policies: EventPolicies) throws(EventError) {
+        while let done = self.accounts[stream]?.erased,
+            let (condition, revision) = policies.erasure(of: stream, after: done)
+        {
+            try self.transaction { () throws(EventError) in
+                try self.delete(condition)
+                self.accounts[stream]?.erased = revision
+                self.changed.insert(stream)
+            }
+            try self.database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+        }
+    }
+
+    /// Deletes the oldest events of the largest organization until all fit.
+    func evict() throws(EventError) {
+        while self.bytes > min(self.quotas.bytes, self.quotas.organizationBytes) {
+            let organizations = Dictionary(
+                grouping: self.accounts,
+                by: \.value.environment.organization
+            ).values
+                .map { (accounts: $0, bytes: $0.reduce(0) { $0 + $1.value.bytes }) }
+            guard let largest = organizations.max(by: { $0.bytes < $1.bytes }),
+                let stream = largest.accounts.max(by: { $0.value.bytes < $1.value.bytes })?.key
+            else { return }
+            let excess = max(
+                self.bytes - self.quotas.bytes,
+                largest.bytes - self.quotas.organizationBytes
+            )
+            guard excess > 0 else { return }
+            // Tails can do without delivered rows.
+            if self.hasEngine, try self.delete(self.firstRows(through: self.delivered)) > 0 {
+                continue
+            }
+            guard
+                try self.deleteOldest(
+                    of: stream,
+                    min(Int(excess >> 9) + 16, Self.chunk),
+                    isLoss: true
+                ) > 0
+            else { return }
+        }
+    }
+
+    private func firstRows(through last: Int64) -> String {
+        "seq IN (SELECT seq FROM feature_usage WHERE seq <= \(last) ORDER BY seq LIMIT \(Self.chunk))"
+    }
+
+    private func deleteDelivered(now: Timestamp) throws(EventError) {
+        let (sequence, time) = self.upkeep.delivered
+        guard now.milliseconds(since: time) >= EventLimits.tailMilliseconds,
+            try self.delete(self.firstRows(through: sequence)) < Self.chunk
+        else { return }
+        self.upkeep.delivered = (self.delivered, now)
+    }
+
+    private func deleteOldest(
+        of stream: UInt64,
+        _ count: Int,
+        before time: Int64 = .max,
+        isLoss: Bool = false
+    ) throws(EventError) -> Int {
+        try self.delete(
+            "seq IN (SELECT seq FROM feature_usage WHERE stream = \(stream) AND time_ms < \(time) ORDER BY time_ms LIMIT \(count))",
+            isLoss: isLoss
+        )
+    }
+
+    /// A report without a mark was not committed, once a later entry is applied.
+    private func settleOrphans(_ store: FlagStore, now: Timestamp) throws(EventError) {
+        for (ticket, since) in self.orphans {
+            let row = try self.database.prepare(
+                "SELECT organization, marks, mark FROM pending WHERE ticket = \(Int64(bitPattern: ticket))"
+            )
+            var value: UInt64?
+            while try row.step() {
+                let table = EventMarks.Table(rawValue: .init(clamping: row[1])) ?? .serverBatches
+                value = store.marks(of: row.text(0), in: table).value(
+                    of: UInt64(bitPattern: row[2]),
+                    now: store.time
+                )
+            }
+            if value != nil || store.time > since {
+                try self.settle(ticket, isKept: value == ticket)
+            }
+        }
+    }
+}
+
+extension EventPolicies {
+    /// Whether the environment no longer keeps this stream; an earlier state cannot tell.
+    func hasEnded(_ stream: UInt64, _ account: EventFile.Account) -> Bool {
+        self.streams[stream] == nil && self.revision.rawValue >= account.revision
+    }
+
+    /// The rows of the next erasures after a revision, and the revision of the last of them.
+    func erasure(of stream: UInt64, after done: Int64) -> (condition: String, revision: Int64)? {
+        guard let all = self.erasures[stream], all.last?.revision.rawValue ?? 0 > done else {
+            return nil
+        }
+        let next = all.drop { $0.revision.rawValue <= done }.prefix(
+            EventLimits.erasuresPerStatementMax
+        )
+        return next.last.map {
+            ("stream = \(stream) AND \(next.condition)", Int64(clamping: $0.revision.rawValue))
+        }
+    }
+}

@@ -1,0 +1,318 @@
+internal import BanderaClientProtocol
+package import Flags
+internal import Glibc
+
+/// The raw events on a node's disk; one thread writes them.
+///
+/// With an engine, the file is the queue of its deliveries. After an error, drop the object and open the file again.
+package final class EventFile {
+    /// The bookkeeping of one stream.
+    struct Account {
+        let environment: EnvironmentID
+        /// A revision at which the stream existed.
+        let revision: Int64
+        var bytes: Int64 = 0
+        var lost: Int64 = 0
+        /// A day since 1970, and the rows that were added on it.
+        var day: Int64 = 0
+        var rows: Int64 = 0
+        /// The revisions through which erasures are done, here and in the engine.
+        var erased: Int64 = 0
+        var erasedInEngine: Int64 = 0
+    }
+
+    private static let version: Int64 = 1
+
+    /// The events that were lost since the file was opened; the caller may take them.
+    package var losses: [EventLoss: UInt64] = [:]
+    let database: SQLiteConnection
+    let quotas: EventQuotas
+    let hasEngine: Bool
+    var accounts: [UInt64: Account] = [:]
+    var changed: Set<UInt64> = []
+    /// The number of the last row, and of the last one that the engine has.
+    var last: Int64
+    var delivered: Int64
+    /// The tickets that nobody will settle, and since when.
+    var orphans: [UInt64: Timestamp] = [:]
+    var upkeep = Upkeep()
+    /// By stream: the newest erasure, and when each user was last erased.
+    private var erasedUsers: [UInt64: (revision: Revision, times: [Int64: Timestamp])] = [:]
+
+    /// The path of the file in a data folder.
+    package static func path(in folder: String) -> String { "\(folder)/events.sqlite" }
+
+    /// Whether a node has ever kept events there.
+    package static func exists(in folder: String) -> Bool {
+        access(Self.path(in: folder), F_OK) == 0
+    }
+
+    /// Opens the file, or creates it.
+    package init(
+        in folder: String,
+        quotas: EventQuotas,
+        hasEngine: Bool,
+        now: Timestamp
+    ) throws(EventError) {
+        // SQLite gives its journal the permissions of the file.
+        if !Self.exists(in: folder) {
+            close(Glibc.open(Self.path(in: folder), O_CREAT | O_RDWR | O_CLOEXEC, 0o600))
+        }
+        let database = try SQLiteConnection(path: Self.path(in: folder))
+        try database.execute(
+            """
+            PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;
+            PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
+            """
+        )
+        let version = try database.number("PRAGMA user_version")
+        guard version <= Self.version else {
+            throw EventError("a later release has written events.sqlite")
+        }
+        if version == 0 { try database.execute(Self.schema(origin: Int64.random(in: 1..<1 << 40))) }
+        (self.database, self.quotas, self.hasEngine) = (database, quotas, hasEngine)
+        self.last = try database.number("SELECT last FROM progress")
+        self.delivered = try database.number("SELECT delivered FROM progress")
+        let rows = try database.prepare("SELECT * FROM streams")
+        while try rows.step() {
+            self.accounts[UInt64(rows[0])] = Account(
+                environment: EnvironmentID(organization: rows.text(1), environment: rows.text(2)),
+                revision: rows[3],
+                bytes: rows[4],
+                lost: rows[5],
+                day: rows[6],
+                rows: rows[7],
+                erased: rows[8],
+                erasedInEngine: rows[9]
+            )
+        }
+        let tickets = try database.prepare("SELECT ticket FROM pending")
+        while try tickets.step() { self.orphans[UInt64(bitPattern: tickets[0])] = now }
+    }
+
+    private static func schema(origin: Int64) -> String {
+        """
+        BEGIN;
+        CREATE TABLE feature_usage (
+            seq INTEGER PRIMARY KEY, stream INTEGER, time_ms INTEGER, name TEXT, flag TEXT, variation TEXT,
+            revision INTEGER, phase INTEGER, user_id TEXT, user_hash INTEGER, company TEXT, plan TEXT, role TEXT,
+            region TEXT, occurrences INTEGER, thousandths INTEGER, size INTEGER, metadata TEXT,
+            origin INTEGER AS (\(origin)));
+        CREATE INDEX by_time ON feature_usage (stream, time_ms);
+        CREATE TABLE streams (
+            stream INTEGER PRIMARY KEY, organization, environment, seen, bytes, lost, day, added, erased, erased_in_engine);
+        CREATE TABLE pending (ticket INTEGER PRIMARY KEY, organization, mark, marks, first, last);
+        CREATE TABLE progress (last, delivered);
+        INSERT INTO progress VALUES (0, 0);
+        PRAGMA user_version = \(Self.version);
+        COMMIT;
+        """
+    }
+
+    /// About the bytes of all events.
+    package var bytes: Int64 { self.accounts.values.reduce(0) { $0 + $1.bytes } }
+
+    /// About the number of events that the engine lacks.
+    package var backlog: Int64 { self.hasEngine ? self.last - self.delivered : 0 }
+
+    /// Makes changes durable, in one transaction.
+    ///
+    /// - Parameter hasRoom: whether the disk can take more events.
+    package func apply(
+        _ changes: [EventChange],
+        _ policies: EventPolicies,
+        hasRoom: Bool,
+        now: Timestamp
+    ) throws(EventError) {
+        try self.transaction { () throws(EventError) in
+            for change in changes {
+                switch change {
+                case .append(let stream, let rows, let lost, let ticket):
+                    self.open(stream, day: now.milliseconds / EventLimits.day)
+                    self.lose(lost, of: stream.id, to: .overload)
+                    let first = self.last + 1
+                    try self.append(rows, to: stream, policies, hasRoom: hasRoom)
+                    if let ticket, self.last >= first {
+                        try self.hide(first...self.last, of: stream, ticket)
+                    }
+                case .settle(let ticket, let isKept): try self.settle(ticket, isKept: isKept)
+                case .abandon(let ticket): self.orphans[ticket] = now
+                }
+            }
+            try self.evict()
+        }
+    }
+
+    /// Makes an account for a stream, also if this node has none of its events: an engine may have some.
+    func open(_ stream: KeptStream, day: Int64) {
+        guard self.accounts[stream.id]?.day != day else { return }
+        var account =
+            self.accounts[stream.id]
+            ?? Account(
+                environment: stream.environment,
+                revision: Int64(clamping: stream.revision.rawValue)
+            )
+        (account.day, account.rows) = (day, 0)
+        self.update(stream.id, to: account)
+    }
+
+    private func append(
+        _ rows: [EventRow],
+        to stream: KeptStream,
+        _ policies: EventPolicies,
+        hasRoom: Bool
+    ) throws(EventError) {
+        guard var account = self.accounts[stream.id], !rows.isEmpty else { return }
+        let today = self.accounts.values.reduce(0) {
+            $0
+                + ($1.day == account.day
+                    && $1.environment.organization == account.environment.organization
+                    ? $1.rows : 0)
+        }
+        let room = hasRoom ? Int(max(0, self.quotas.organizationEventsPerDay - today)) : 0
+        let erased = self.erasedUsers(of: stream.id, policies)
+        let insert = try self.database.prepare(
+            "INSERT INTO feature_usage VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"
+        )
+        var user = (given: "", stored: "", hash: stream.hash(ofStored: ""))
+        for row in rows.prefix(room) {
+            let event = row.event
+            if !event.user.utf8.elementsEqual(user.given.utf8) {
+                let stored = stream.stored(user: event.user)
+                user = (event.user, stored, stream.hash(ofStored: stored))
+            }
+            if let time = erased[user.hash], event.time <= time { continue }
+            let size = Int64(row.size - event.user.utf8.count + user.stored.utf8.count)
+            self.last += 1
+            insert.bind(self.last)
+            insert.bind(stream.id)
+            insert.bind(event.time.milliseconds)
+            insert.bind(event.name)
+            insert.bind(event.flag)
+            insert.bind(event.variation)
+            insert.bind(Int64(clamping: event.revision.rawValue))
+            insert.bind(Int64(clamping: event.phase.rawValue))
+            insert.bind(user.stored)
+            insert.bind(user.hash)
+            insert.bind(event.company)
+            insert.bind(event.plan)
+            insert.bind(event.role)
+            insert.bind(event.region)
+            insert.bind(event.count)
+            insert.bind(event.total.sum)
+            insert.bind(size)
+            insert.bind(row.metadata)
+            try insert.step()
+            (account.bytes, account.rows) = (account.bytes + size, account.rows + 1)
+        }
+        self.update(stream.id, to: account)
+        self.lose(rows.dropFirst(room).eventCount, of: stream.id, to: hasRoom ? .quota : .disk)
+    }
+
+    /// Events can arrive after the erasure of their user.
+    private func erasedUsers(of stream: UInt64, _ policies: EventPolicies) -> [Int64: Timestamp] {
+        guard let erasures = policies.erasures[stream], let newest = erasures.last else {
+            return [:]
+        }
+        if let known = self.erasedUsers[stream], known.revision == newest.revision {
+            return known.times
+        }
+        let times = Dictionary(
+            erasures.flatMap { erasure in erasure.hashes.map { ($0, erasure.time) } },
+            uniquingKeysWith: max
+        )
+        self.erasedUsers[stream] = (newest.revision, times)
+        return times
+    }
+
+    private func hide(
+        _ rows: ClosedRange<Int64>,
+        of stream: KeptStream,
+        _ ticket: EventTicket
+    ) throws(EventError) {
+        let insert = try self.database.prepare("INSERT INTO pending VALUES (?,?,?,?,?,?)")
+        insert.bind(ticket.number)
+        insert.bind(stream.environment.organization)
+        insert.bind(ticket.mark)
+        insert.bind(ticket.table.rawValue)
+        insert.bind(rows.lowerBound)
+        insert.bind(rows.upperBound)
+        try insert.step()
+    }
+
+    func settle(_ ticket: UInt64, isKept: Bool) throws(EventError) {
+        let row = "FROM pending WHERE ticket = \(Int64(bitPattern: ticket))"
+        if !isKept { try self.delete("seq BETWEEN (SELECT first \(row)) AND (SELECT last \(row))") }
+        try self.database.execute("DELETE \(row)")
+        self.orphans[ticket] = nil
+    }
+
+    /// Deletes rows, and returns their number.
+    ///
+    /// - Parameter isLoss: whether events that no engine has count as lost.
+    @discardableResult
+    func delete(_ condition: String, isLoss: Bool = false) throws(EventError) -> Int {
+        let rows = try self.database.prepare(
+            "DELETE FROM feature_usage WHERE \(condition) RETURNING stream, size, seq, occurrences"
+        )
+        var count = 0
+        while try rows.step() {
+            let stream = UInt64(rows[0])
+            self.accounts[stream]?.bytes -= rows[1]
+            self.changed.insert(stream)
+            if isLoss, !self.hasEngine || rows[2] > self.delivered {
+                self.lose(UInt64(rows[3]), of: stream, to: .quota)
+            }
+            count += 1
+        }
+        return count
+    }
+
+    private func lose(_ count: UInt64, of stream: UInt64, to cause: EventLoss) {
+        guard count > 0, var account = self.accounts[stream] else { return }
+        account.lost = min(account.lost + Int64(UInt32(clamping: count)), 1 << 52)
+        self.losses[cause, default: 0] &+= UInt64(UInt32(clamping: count))
+        self.update(stream, to: account)
+    }
+
+    /// Changes or removes an account, with the next commit.
+    func update(_ stream: UInt64, to account: Account?) {
+        self.accounts[stream] = account
+        self.changed.insert(stream)
+    }
+
+    func transaction(_ work: () throws(EventError) -> Void) throws(EventError) {
+        let before = (self.last, self.delivered)
+        try self.database.execute("BEGIN")
+        try work()
+        for stream in self.changed {
+            try self.database.execute("DELETE FROM streams WHERE stream = \(stream)")
+            guard let account = self.accounts[stream] else { continue }
+            let insert = try self.database.prepare(
+                "INSERT INTO streams VALUES (?,?,?,?,?,?,?,?,?,?)"
+            )
+            insert.bind(stream)
+            insert.bind(account.environment.organization)
+            insert.bind(account.environment.environment)
+            for number in [
+                account.revision, account.bytes, account.lost, account.day, account.rows,
+                account.erased, account.erasedInEngine,
+            ] {
+                insert.bind(number)
+            }
+            try insert.step()
+        }
+        self.changed = []
+        if before != (self.last, self.delivered) {
+            try self.database.execute(
+                "UPDATE progress SET last = \(self.last), delivered = \(self.delivered)"
+            )
+        }
+        try self.database.execute("COMMIT")
+    }
+}
+
+extension Sequence<EventRow> {
+    /// The number of events in the rows.
+    package var eventCount: UInt64 { self.reduce(0) { $0 &+ $1.event.count } }
+}

@@ -1,0 +1,41 @@
+/// Limits of raw events.
+package enum EventLimits {
+    /// The longest retention.
+    package static let daysMax: UInt32 = 3_660
+    /// The rows and bytes of a page.
+    package static let pageRowsMax = 10_000
+    package static let pageBytesMax = 2 << 20
+    /// The rows of a page that the caller does not size.
+    package static let pageRowsDefault = 100
+    /// The units that a node joins in its memory.
+    package static let joinedUnitsMax = 5_000_000
+    /// The bytes of an engine's response: about 5 million different values of units.
+    static let responseBytesMax = 256 << 20
+    /// The time that an engine or a node has for one statement.
+    package static let statementSeconds = 120
+    /// The rows and bytes of one delivery to an engine.
+    static let deliveryRowsMax = 50_000
+    static let deliveryBytesMax = 16 << 20
+    /// How long delivered events stay on the node, for tails: up to twice this time.
+    static let tailMilliseconds: Int64 = 300_000
+    /// The users of one erasure, and the erasures of one statement.
+    package static let erasedUsersMax = 100
+    static let erasuresPerStatementMax = 30
+    /// The metrics of one breakdown, and the saved ones of an organization.
+    package static let metricsPerBreakdownMax = 8
+    package static let savedMetricsMax = 1_000
+    /// The bytes of events that wait for the disk.
+    package static let queuedBytesMax = 256 << 20
+    /// The space that events leave on a disk for the log and the records.
+    package static let freeBytesMin: UInt64 = 512 << 20
+
+    package static let day: Int64 = 86_400_000
+}
+
+/// A failure of the disk or of an engine.
+package struct EventError: Error {
+    /// For operators: it can name paths and hosts.
+    package let message: String
+
+    package init(_ message: String) { self.message = message }
+}

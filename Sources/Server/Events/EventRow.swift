@@ -1,0 +1,91 @@
+package import BanderaClientProtocol
+internal import Flags
+
+/// An event on its way to the disk.
+package struct EventRow: Sendable {
+    /// The event without its metadata.
+    package var event: RawEvent
+    /// A JSON object.
+    let metadata: String
+
+    /// Bounds the texts and the count; metadata beyond its limits is replaced by a note.
+    package init(_ event: RawEvent) {
+        self.event = event.bounded
+        self.event.metadata = nil
+        self.metadata =
+            switch event.metadata {
+            case nil, .null?: "{}"
+            case let metadata?:
+                metadata.metadataText ?? #"{"$omitted":"no object, too large or too deep"}"#
+            }
+    }
+
+    /// About the bytes that it takes on the disk, with its index.
+    package var size: Int { self.event.size + self.metadata.utf8.count }
+}
+
+extension RawEvent {
+    /// The columns that `init(columns:)` reads.
+    static let columns = """
+        origin, seq, time_ms, name, flag, variation, revision, phase, user_id, company, plan, role, \
+        region, occurrences, thousandths, metadata
+        """
+
+    init(columns: [String]) throws(EventError) {
+        guard columns.count == 16, let time = Int64(columns[2]), let revision = UInt64(columns[6]),
+            let phase = UInt64(columns[7]), let count = UInt64(columns[13]),
+            let sum = Int64(columns[14])
+        else { throw EventError("a row of feature_usage has other columns than Bandera wrote") }
+        self.init(
+            id: "\(columns[0])-\(columns[1])",
+            time: Timestamp(milliseconds: time),
+            name: columns[3],
+            flag: columns[4],
+            variation: columns[5],
+            revision: Revision(revision),
+            phase: Revision(phase),
+            user: columns[8],
+            company: columns[9],
+            plan: columns[10],
+            role: columns[11],
+            region: columns[12],
+            count: 0,
+            value: 0
+        )
+        self.total = EventTotal(count: count, sum: sum)
+        let metadata = columns[15] == "{}" ? nil : try? JSONReader.context(Array(columns[15].utf8))
+        self.metadata = metadata ?? .object([])
+    }
+
+    /// Its place in the order of all events.
+    package var position: EventPosition {
+        EventPosition("\(self.time.milliseconds)-\(self.id)")
+            ?? EventPosition(time: 0, origin: 0, sequence: 0)
+    }
+}
+
+/// A place in the order of all events: by time, and then by ID.
+package struct EventPosition: Comparable, Sendable, LosslessStringConvertible {
+    let time: Int64
+    /// The random ID of the file that first held the event, and the event's number there.
+    let origin: Int64
+    package let sequence: Int64
+
+    init(time: Int64, origin: Int64, sequence: Int64) {
+        (self.time, self.origin, self.sequence) = (time, origin, sequence)
+    }
+
+    package init?(_ text: String) {
+        let parts = text.utf8.split(separator: UInt8(ascii: "-"), maxSplits: 2).compactMap {
+            Int64(Substring($0))
+        }
+        guard parts.count == 3 else { return nil }
+        self.init(time: parts[0], origin: parts[1], sequence: parts[2])
+    }
+
+    package var description: String { "\(self.time)-\(self.origin)-\(self.sequence)" }
+
+    package static func < (a: Self, b: Self) -> Bool {
+        (a.time, a.origin, a.sequence) < (b.time, b.origin, b.sequence)
+    }
+}

@@ -1,0 +1,175 @@
+internal import BanderaChecksum
+internal import BanderaClientProtocol
+internal import BanderaCrypto
+package import FlagStore
+package import Flags
+
+/// The events of an environment since it began to keep them, and their settings.
+///
+/// Rows carry the random ID of their stream, so a later environment or cluster of the same name never reads them.
+package struct KeptStream: Sendable {
+    package let id: UInt64
+    package let environment: EnvironmentID
+    package var days: UInt32
+    /// When the environment began to keep events.
+    package let since: Timestamp
+    /// The last change of the settings.
+    package private(set) var revision = Revision.zero
+    /// The key of the hashes of user IDs; empty if they are stored as they are.
+    private let key: String
+
+    /// Begins a stream.
+    package init(in environment: EnvironmentID, days: UInt32, hashesUsers: Bool, now: Timestamp) {
+        // JSON holds numbers of up to 53 bits exactly.
+        self.id = UInt64.random(in: 1..<1 << 53)
+        (self.environment, self.days, self.since) = (environment, days, now)
+        self.key =
+            hashesUsers
+            ? (0..<4).map { _ in String(UInt64.random(in: 0...(.max)), radix: 36) }.joined() : ""
+    }
+
+    fileprivate init?(_ resource: Resource) {
+        guard let content = try? DocumentReader(opening: resource.content, "settings"),
+            let hidden = try? DocumentReader(opening: resource.unrecorded, "settings"),
+            let days: UInt32 = try? content.whole("days"),
+            let id: UInt64 = try? hidden.whole("stream"),
+            let since: Int64 = try? hidden.whole("since"),
+            let key = try? hidden.text("key", default: "")
+        else { return nil }
+        (self.id, self.days, self.key, self.revision) = (id, days, key, resource.revision)
+        self.since = Timestamp(milliseconds: since)
+        self.environment = EnvironmentID(
+            organization: resource.organization,
+            environment: resource.name
+        )
+    }
+
+    package var hashesUsers: Bool { !self.key.isEmpty }
+
+    /// The settings as the cluster replicates them.
+    package var resource: Resource {
+        Resource(
+            kind: EventKind.settings,
+            name: self.environment.environment,
+            content: .document([
+                "days": .number(Double(self.days)), "hash_users": .bool(self.hashesUsers),
+            ]),
+            unrecorded: .document([
+                "stream": .number(Double(self.id)),
+                "since": .number(Double(self.since.milliseconds)),
+                "key": .string(self.key),
+            ]),
+            revision: self.revision
+        )
+    }
+
+    /// The time of the oldest events that are still kept.
+    package func oldest(at now: Timestamp) -> Timestamp {
+        now.advanced(by: -Int64(self.days) * EventLimits.day)
+    }
+
+    /// A targeting key as it is stored.
+    package func stored(user: String) -> String {
+        guard self.hashesUsers, !user.isEmpty else { return user }
+        return SHA256.hmac(Array(user.utf8), key: Array(self.key.utf8)).prefix(16).hexadecimal
+    }
+
+    /// The number by which a stored user is grouped, sharded and erased.
+    func hash(ofStored user: String) -> Int64 {
+        Int64(bitPattern: XXH64.hash(user.utf8.span, seed: self.id))
+    }
+
+    /// The resource that erases the events that these users had until `now`; it has only their hashes.
+    package func erasure(of users: [String], now: Timestamp) -> Resource {
+        let hashes = users.map {
+            Value.string("\(self.hash(ofStored: self.stored(user: $0.storable)))")
+        }
+        return Resource(
+            kind: EventKind.erasure,
+            name:
+                "\(self.environment.environment)/\(String(UInt64.random(in: 0...(.max)), radix: 36))",
+            content: .document(["users": .number(Double(users.count))]),
+            unrecorded: .document([
+                "stream": .number(Double(self.id)), "time": .number(Double(now.milliseconds)),
+                "hashes": .array(hashes),
+            ])
+        )
+    }
+}
+
+/// The order to delete the events that some users had until a time.
+package struct Erasure: Sendable {
+    package let stream: UInt64
+    package let time: Timestamp
+    let revision: Revision
+    let hashes: [Int64]
+
+    package init?(_ resource: Resource) {
+        guard let hidden = try? DocumentReader(opening: resource.unrecorded, "an erasure"),
+            let stream: UInt64 = try? hidden.whole("stream"),
+            let time: Int64 = try? hidden.whole("time"),
+            let hashes = try? hidden.texts("hashes")
+        else { return nil }
+        (self.stream, self.time, self.revision) = (
+            stream, Timestamp(milliseconds: time), resource.revision
+        )
+        self.hashes = hashes.compactMap { Int64($0) }
+    }
+}
+
+extension Collection<Erasure> {
+    /// The erased rows, in SQL.
+    var condition: String {
+        let parts = self.map {
+            "user_hash IN (\($0.hashes.map(String.init).joined(separator: ","))) AND time_ms <= \($0.time.milliseconds)"
+        }
+        return "(\(parts.joined(separator: " OR ")))"
+    }
+}
+
+/// The settings and erasures of all environments at one revision.
+package struct EventPolicies: Sendable {
+    package private(set) var streams: [UInt64: KeptStream] = [:]
+    /// By stream, oldest first.
+    private(set) var erasures: [UInt64: [Erasure]] = [:]
+    package private(set) var revision = Revision.zero
+    /// The revisions of the erasures, by which unchanged ones are recognized.
+    private var known: [String: [Revision]] = [:]
+
+    package init() {}
+
+    /// Follows a later state.
+    package mutating func update(from store: FlagStore) {
+        guard store.applied > self.revision else { return }
+        self.revision = store.applied
+        self.streams = [:]
+        for organization in store.organizations(withResources: EventKind.settings) {
+            let streams = store.resources(EventKind.settings, of: organization).compactMap(
+                KeptStream.init
+            )
+            for stream in streams { self.streams[stream.id] = stream }
+            let resources = store.resources(EventKind.erasure, of: organization)
+            let revisions = resources.map(\.revision)
+            guard revisions != self.known[organization] ?? [] else { continue }
+            self.known[organization] = revisions
+            let all = resources.compactMap(Erasure.init).sorted { $0.revision < $1.revision }
+            let byStream = Dictionary(grouping: all, by: \.stream)
+            for stream in streams { self.erasures[stream.id] = byStream[stream.id] }
+        }
+        self.erasures = self.erasures.filter { self.streams[$0.key] != nil }
+    }
+
+    /// The latest erasures of a stream, which an engine may not have finished.
+    package func recentErasures(of stream: UInt64, now: Timestamp) -> [Erasure] {
+        self.erasures[stream, default: []].suffix(EventLimits.erasuresPerStatementMax)
+            .filter { now.milliseconds(since: $0.time) < EventLimits.day }
+    }
+}
+
+extension FlagStore {
+    /// The stream of an environment; `nil` if it keeps no events.
+    package func keptStream(in environment: EnvironmentID) -> KeptStream? {
+        self.resource(EventKind.settings, environment.environment, of: environment.organization)
+            .flatMap(KeptStream.init)
+    }
+}

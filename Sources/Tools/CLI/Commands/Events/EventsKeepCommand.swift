@@ -1,0 +1,111 @@
+internal import ArgumentParser
+internal import BanderaClient
+internal import BanderaClientProtocol
+internal import Flags
+
+/// The command `bandera events keep`.
+struct EventsKeepCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "keep",
+        abstract: "Show or set whether an environment keeps raw events, and for how long.",
+        discussion:
+            "Without options, it shows the settings. JSON fields: days, hash_users, storage."
+    )
+
+    @Option(help: "For how many days events are kept; 0 turns that off.")
+    var days: UInt32?
+
+    @ArgumentParser.Flag(
+        name: .customLong("hash-users"),
+        inversion: .prefixedNo,
+        help: "Whether user IDs are stored as keyed hashes."
+    )
+    var hashesUsers: Bool?
+
+    @ArgumentParser.Flag(
+        help: "Confirm a change that deletes events: fewer days, or other hashing."
+    )
+    var discard = false
+
+    @OptionGroup var why: ReasonOptions
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        try await ClusterSession.run(
+            self.connection,
+            doing: Texts.cannot("set", "the keeping of events")
+        ) { session in
+            let environment = try session.settings.requiredEnvironment()
+            let present = try await session.client.call(
+                EventSettingsRequest(environment: environment)
+            )
+            guard self.days != nil || self.hashesUsers != nil else {
+                return session.answer(EventRendering.document(present, of: environment))
+            }
+            guard self.days != nil || present.days > 0 else {
+                throw CommandFailure.usage(
+                    "\(environment) keeps no events yet",
+                    next: "add --days, such as --days 30"
+                )
+            }
+            let request = PutEventSettingsRequest(
+                environment: environment,
+                days: self.days ?? present.days,
+                hashesUsers: self.hashesUsers,
+                discards: self.discard,
+                reason: self.why.reason,
+                isDryRun: self.why.trial.isDryRun
+            )
+            let response = try await session.client.call(request)
+            var document = WriteRendering.document(request.document(of: response))
+            if !request.isDryRun {
+                let settings = try await session.client.call(
+                    EventSettingsRequest(environment: environment, atLeast: response.revision)
+                )
+                document = Document(
+                    text: EventRendering.document(settings, of: environment).text,
+                    jsonText: document.json
+                )
+            }
+            session.answer(document)
+        }
+    }
+}
+
+/// The command `bandera events erase`.
+struct EventsEraseCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "erase",
+        abstract: "Erase the raw events of users in all environments of an organization.",
+        discussion: "This cannot be undone. Later events of these users are kept again."
+    )
+
+    @Argument(help: ArgumentHelp("Up to 100 targeting keys.", valueName: "user"))
+    var users: [String]
+
+    @OptionGroup var owner: OrganizationOption
+    @OptionGroup var why: ReasonOptions
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        try await ClusterSession.run(self.connection, doing: Texts.cannot("erase", "events")) {
+            session in
+            let request = EraseEventsRequest(
+                organization: try self.owner.id(session.settings),
+                users: self.users,
+                reason: self.why.reason,
+                isDryRun: self.why.trial.isDryRun
+            )
+            let answer = request.document(of: try await session.client.call(request))
+            let users = self.users.count == 1 ? "1 user" : "\(self.users.count) users"
+            let verb = request.isDryRun ? "Would erase" : "Erased"
+            session.answer(
+                Document(
+                    text:
+                        "\(verb) the events of \(users) in all environments of \(request.organization).",
+                    json: answer
+                )
+            )
+        }
+    }
+}

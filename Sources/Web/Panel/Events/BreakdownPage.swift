@@ -1,0 +1,84 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Flags
+internal import Gateway
+internal import Markup
+internal import Service
+
+/// Any metric by variation and dimension, from raw events.
+struct BreakdownPage: PanelPage {
+    let context: PanelContext
+    private let frame: EventsFrame
+    private let request: BreakdownRequest
+    private var result: Result<BreakdownResponse, Status>?
+
+    init(_ context: PanelContext) async throws {
+        self.context = context
+        self.frame = try await EventsFrame(context)
+        let experiment = Revision(UInt64(context.parameter("experiment")) ?? 0)
+        let key = experiment == .zero ? context.parameter("flag").trimmed : ""
+        let isHoldout = context.parameter("as") == "holdout"
+        self.request = BreakdownRequest(
+            environment: context.environment,
+            from: experiment == .zero ? self.frame.request.from : Timestamp(milliseconds: 0),
+            metrics: context.parameter("metrics").split(separator: ",").map { String($0).trimmed },
+            by: UsageDimension(rawValue: context.parameter("by")) ?? .total,
+            flag: isHoldout ? "" : key,
+            experiment: experiment,
+            holdout: isHoldout ? key : "",
+            atLeast: context.store.applied
+        )
+        guard self.frame.isKeeping else { return }
+        // A mistyped metric must leave the form in place.
+        do { self.result = .success(try await context.ask(self.request)) } catch {
+            self.result = .failure(error)
+        }
+    }
+
+    /// Each round would read all events of the period.
+    static func isLive(_ context: PanelContext) -> Bool { false }
+
+    private var dimensions: [(String, String)] {
+        [
+            ("plan", "Plan"), ("region", self.say("Region", "Región")),
+            ("role", self.say("Role", "Rol")), ("company", self.say("Company", "Empresa")),
+        ]
+    }
+
+    var contents: HTML {
+        let id = self.request.experiment.description
+        let scope: HTML =
+            self.request.experiment == .zero
+            ? """
+            \(self.frame.input("flag", "Flag"))\(self.filter("as", any: self.say("By variation", "Por variación"), [("holdout", self.say("As a holdout", "Como holdout"))]))\
+            \(self.frame.periodFilter)
+            """
+            : "\(HTML.hidden([("experiment", id)]))<a href=\"\(self.link(.experiments, id))\">\(self.say("Experiment", "Experimento")) \(id)</a>"
+        return self.frame.html(
+            """
+            <form class="filters" id="breakdown">\(self.frame.input("metrics", self.say("Metrics, such as conversion, sum(order)", "Métricas, como conversion, sum(order)")))
+            \(self.filter("by", any: self.say("All together", "Todos juntos"), self.dimensions))\(scope)
+            <button class="button go">\(self.say("Compute", "Calcular"))</button></form>\(self.figures)
+            """
+        )
+    }
+
+    private var figures: HTML {
+        switch self.result {
+        case nil: return ""
+        case .failure(let status)?:
+            return .notice(.bad, .message(status.phrase, in: self.format.language))
+        case .success(let response)?:
+            let dimension = self.dimensions.first { $0.0 == self.request.by.rawValue }?.1
+            let table = self.table(
+                response.results,
+                by: dimension,
+                comparisons: Int(response.comparisons),
+                label: self.title
+            )
+            let warnings = response.warnings.map(Phrase.breakdownWarning)
+            return
+                "\(self.frame.notices(response.gaps, warnings))\(if: !response.results.isEmpty, table)"
+        }
+    }
+}
