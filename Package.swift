@@ -294,6 +294,10 @@ let testFolders: KeyValuePairs<String, [Target]> = [
     "Server": [
         tests("BackupsTests", "Backups BanderaChecksum BanderaValues"),
         tests(
+            "EventsTests",
+            "BanderaClientProtocol Events Experiments FlagStore Flags PropertyTestKit"
+        ),
+        tests(
             "LedgerTests",
             """
             BanderaChecksum BanderaReleases BanderaUsage FlagStore Flags GRDB GRDBSQLite Ledger
@@ -308,7 +312,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "ServiceTests",
             """
             BanderaClient BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire Experiments FlagStore Flags Ledger Markup PeerProtocol
+            BanderaUsage BanderaWire Events Experiments FlagStore Flags Ledger Markup PeerProtocol
             PropertyTestKit Raft Replica Service
             """
         ),

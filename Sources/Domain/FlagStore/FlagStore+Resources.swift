@@ -96,7 +96,9 @@ extension FlagStore {
         }
     }
 
-    /// The row of a changed resource; a member's resource is a change of the member, so that erasing finds it.
+    /// The row of a changed resource, if it has content.
+    ///
+    /// A member's resource is a change of the member, so that erasing finds it.
     private func history(
         from before: Resource?,
         to after: Resource?,
@@ -104,6 +106,7 @@ extension FlagStore {
     ) -> [Effect] {
         guard let resource = after ?? before else { return [] }
         let isPersonal = !resource.member.isEmpty
+        guard isPersonal || resource.content != .null else { return [] }
         let document = { (resource: Resource?) -> Value in
             guard isPersonal else { return resource?.content ?? .null }
             return .object(resource.map { [Value.Field(name: $0.kind, value: $0.content)] } ?? [])

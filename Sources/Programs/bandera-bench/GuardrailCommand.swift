@@ -23,6 +23,8 @@ struct GuardrailCommand: AsyncParsableCommand {
     @Option(help: "Units that are reported to one release; 0 skips this part.")
     var units = 1_000_000
 
+    @OptionGroup var background: BackgroundEvents
+
     func validate() throws {
         try self.require("--rounds", self.rounds, in: 0...100)
         try self.require("--healthy-seconds", self.healthySeconds, in: 0...600)
@@ -37,6 +39,7 @@ struct GuardrailCommand: AsyncParsableCommand {
         parameters.add("healthy_seconds", self.healthySeconds)
         parameters.add("requests_per_second", GuardrailLoad.requestsPerSecond)
         parameters.add("units", self.units)
+        parameters.add("events", self.background.events)
         report.add("parameters", .object(parameters))
         try await ClusterOptions.withCluster(of: self.binary) { cluster in
             let client = try cluster.access.client(timeout: .seconds(20))
@@ -52,7 +55,11 @@ struct GuardrailCommand: AsyncParsableCommand {
                     // The errors begin at different points of the reporting intervals.
                     let healthy = self.healthySeconds * 1_000 + round * 1_000 / self.rounds
                     let key = FlagKey("\(name)-\(round)")
-                    times.append(try await load.rollBack(key, after: healthy, killsLeader: kills))
+                    times.append(
+                        try await self.background.during(in: environment, of: cluster) {
+                            try await load.rollBack(key, after: healthy, killsLeader: kills)
+                        }
+                    )
                 }
                 var spread = Report()
                 spread.add("median", times.isEmpty ? nil : times.median, digits: 0)

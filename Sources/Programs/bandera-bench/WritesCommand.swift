@@ -14,6 +14,7 @@ struct WritesCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var options: ClusterOptions
+    @OptionGroup var background: BackgroundEvents
 
     @Option(help: "Clients, each with its own session and one write in flight.")
     var clients = 1
@@ -62,6 +63,9 @@ struct WritesCommand: AsyncParsableCommand {
                 "--prune needs its own cluster: leave out --against and --endpoints"
             )
         }
+        guard self.against == nil || self.background.events == 0 else {
+            throw ValidationError("--events measures one program: leave out --against")
+        }
         guard self.against == nil || self.options.endpoints == nil else {
             throw ValidationError("--against starts both clusters itself: leave out --endpoints")
         }
@@ -92,7 +96,9 @@ struct WritesCommand: AsyncParsableCommand {
         let leader = try await cluster.leader(within: LocalClusterLimits.electionTimeout)
         let logBefore = try await cluster.client(of: leader).status()
         let before = cluster.processorMicroseconds
-        let outcome = try await load.run(writes: self.total)
+        let outcome = try await self.background.during(in: environment, of: cluster) {
+            try await load.run(writes: self.total)
+        }
         let after = cluster.processorMicroseconds
         let logAfter = try await cluster.client(of: leader).status()
         load.close()

@@ -88,7 +88,6 @@ package struct KeptStream: Sendable {
             kind: EventKind.erasure,
             name:
                 "\(self.environment.environment)/\(String(UInt64.random(in: 0...(.max)), radix: 36))",
-            content: .document(["users": .number(Double(users.count))]),
             unrecorded: .document([
                 "stream": .number(Double(self.id)), "time": .number(Double(now.milliseconds)),
                 "hashes": .array(hashes),

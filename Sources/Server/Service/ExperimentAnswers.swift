@@ -35,20 +35,18 @@ extension ExperimentsRequest: ServedRequest {
                 hasMore: page.hasMore
             )
         }
-        guard context.eventStorage != .sqlite, let stream = store.keptStream(in: self.environment),
-            !self.flag.isEmpty, selected.first?.data.droppedEvents ?? 0 > 0
+        let hasDrops = selected.contains {
+            ($0.experiment.result?.quality.droppedEvents ?? $0.data.droppedEvents) > 0
+        }
+        guard hasDrops, context.eventStorage != .sqlite,
+            let stream = store.keptStream(in: self.environment)
         else { return .computed(for: self.environment.organization, replicated) }
         return .node(
             .events(of: self.environment.organization) { source throws(Status) in
                 var response = try await source.compute(replicated)
-                // The replicated sums are still right for the units that they have.
-                if let whole = try? await response.experiments.first?.result(
-                    from: source,
-                    stream,
-                    at: revision,
-                    now: now
-                ) {
-                    response.experiments[0].result = whole
+                response.experiments = await source.results.complete(response.experiments) {
+                    [source = source.detached] in
+                    try? await $0.result(from: source, stream, at: revision, now: now)
                 }
                 return response
             }

@@ -36,6 +36,30 @@ import Testing
         #expect(!self.outbox.isReporting)
     }
 
+    @Test(arguments: [true, false])
+    mutating func rawEventsWaitUntilAReceiptAsksForThem(isKept: Bool) {
+        let recorder = RawEventRecorder()
+        for (name, second) in [("evaluation", 2), ("order", 3), ("evaluation", 4), ("order", 5)]
+            as [(String, Int64)]
+        {
+            recorder.add(
+                RawEvent(
+                    name,
+                    EventTotal(count: 1),
+                    at: self.now(second),
+                    of: EvaluationContext(targetingKey: "ana")
+                )
+            )
+        }
+        self.outbox.addEvents(from: recorder)
+        #expect(self.outbox.next(now: self.now(6))?.events == [])
+        self.outbox.delivered(UsageReceipt(dropped: 0, keepsEvents: isKept))
+        self.outbox.catchUp(with: recorder)
+        let events = self.outbox.next(now: self.now(7))?.events
+        #expect(events?.map(\.count) == (isKept ? [2, 1, 1] : nil) && recorder.isOn == isKept)
+        #expect(events?.first?.time == (isKept ? self.now(2) : nil))
+    }
+
     @Test mutating func aReportSaysSinceWhen() {
         _ = self.outbox.next(now: self.now(4))
         self.outbox.add(self.drained(0..<2, dropped: 3))

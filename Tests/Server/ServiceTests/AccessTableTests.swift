@@ -21,13 +21,16 @@ struct AccessTableTests {
             .releases, .proposals, .waitForRelease, .experiments, .releasePlans, .fitReleasePlan,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
             .compareEnvironments, .changeSets, .inbox, .exportFile, .clusterHealth, .previewRelease,
+            .rawEvents, .exportEvents, .breakdown, .eventSettings, .savedMetrics,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
         let developer = viewer.union([
             .write, .scanKeys, .change, .promote, .cloneFlag, .undo, .apply,
         ])
-        let releaseManager = developer.union([.saveReleasePlan, .removeReleasePlan])
-        let administrator = releaseManager.union([.callCounts])
+        let releaseManager = developer.union([
+            .saveReleasePlan, .removeReleasePlan, .saveMetric, .removeMetric,
+        ])
+        let administrator = releaseManager.union([.callCounts, .putEventSettings, .eraseEvents])
             .union([.channels, .putChannel, .removeChannel, .testChannel])
             .union([.invite, .withdrawInvitation, .accounts])
         return [
@@ -310,6 +313,17 @@ struct AccessTableTests {
                 flags: [key.rawValue],
                 terms: ChangeTerms()
             ).encode()
+        case .rawEvents: RawEventsRequest(environment: environment).encode()
+        case .exportEvents: ExportEventsRequest(environment: environment).encode()
+        case .breakdown: BreakdownRequest(environment: environment).encode()
+        case .eventSettings: EventSettingsRequest(environment: environment).encode()
+        case .putEventSettings: PutEventSettingsRequest(environment: environment, days: 1).encode()
+        case .eraseEvents: EraseEventsRequest(organization: organization, users: ["u"]).encode()
+        case .savedMetrics: SavedMetricsRequest(organization: organization).encode()
+        case .saveMetric:
+            SaveMetricRequest(organization: organization, name: "m", definition: "click").encode()
+        case .removeMetric: RemoveMetricRequest(organization: organization, name: "m").encode()
+        case .localEvents: LocalEventsRequest(selection: EventSelection(), reading: .gaps).encode()
         case .releasePlans: ReleasePlansRequest(organization: organization).encode()
         case .fitReleasePlan:
             FitReleasePlanRequest(environment: environment, key: key, name: "quick").encode()

@@ -193,6 +193,11 @@ struct RoleTableSamples {
         "release list": Self.releases, "release show": Self.releases,
         "experiment list": Self.experiments, "experiment show": Self.experiments,
         "release preview": Self.get,
+        "events list": { [.rawEvents(RawEventsRequest(environment: $0))] },
+        "events tail": { [.rawEvents(RawEventsRequest(environment: $0, isTail: true))] },
+        "events export": { [.exportEvents(ExportEventsRequest(environment: $0))] },
+        "events breakdown": { [.breakdown(BreakdownRequest(environment: $0))] },
+        "metric list": { [.savedMetrics(SavedMetricsRequest(organization: $0.organization))] },
         "release plan list": {
             [.releasePlans(ReleasePlansRequest(organization: $0.organization))]
         },
@@ -249,6 +254,20 @@ struct RoleTableSamples {
         },
         "flag override remove": Self.write {
             .removeOverride($0, Self.live, .user, subject: "u")
+        },
+        "events keep": { [.putEventSettings(PutEventSettingsRequest(environment: $0, days: 1))] },
+        "events erase": {
+            [.eraseEvents(EraseEventsRequest(organization: $0.organization, users: ["u"]))]
+        },
+        "metric save": {
+            [
+                .saveMetric(
+                    SaveMetricRequest(organization: $0.organization, name: "m", definition: "click")
+                )
+            ]
+        },
+        "metric remove": {
+            [.removeMetric(RemoveMetricRequest(organization: $0.organization, name: "m"))]
         },
         "release plan save": {
             let plan = ReleasePlan(steps: [ReleaseStep(rollout: .all)])

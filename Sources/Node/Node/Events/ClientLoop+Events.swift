@@ -79,6 +79,10 @@ private struct ClusterEvents: EventSource {
 
     var nodes: [UInt64] { self.members.map(\.member.id.rawValue) }
     var storage: SQLDialect { self.node.events.keeper.settings.storage }
+    var results: EngineResults { self.node.events.results }
+    var detached: Self {
+        Self(node: self.node, store: self.store, members: self.members, ticket: WaitingTicket())
+    }
 
     func read(
         _ request: LocalEventsRequest,

@@ -1,6 +1,7 @@
 internal import Events
 internal import Logging
 internal import NIOPosix
+internal import Service
 internal import Synchronization
 
 /// The threads that work on raw events; no flag, push or guardrail waits for any of them.
@@ -16,6 +17,7 @@ final class EventThreads: Sendable {
     /// The breakdowns that are running.
     let breakdowns = Atomic(0)
     let caller: MemberCaller
+    let results = EngineResults()
 
     init(_ configuration: NodeConfiguration, time: ClusterTime, logger: Logger) {
         self.keeper = EventKeeper(configuration, time: time, logger: logger)

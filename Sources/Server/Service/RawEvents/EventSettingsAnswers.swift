@@ -82,9 +82,14 @@ extension EraseEventsRequest: ServedRequest {
             guard let erasure = Erasure(resource) else { return false }
             return erasure.time < streams.first { $0.id == erasure.stream }?.oldest(at: now) ?? now
         }.prefix(EventLimits.erasedUsersMax)
-        let edits =
-            spent.map { ResourceEdit(resource: $0, isRemoval: true, isUnconditional: true) }
-            + streams.map { ResourceEdit(resource: $0.erasure(of: self.users, now: now)) }
+        // One row of the history stands for all environments.
+        let summary = Value.document([
+            "users": .number(Double(self.users.count)), "until": .string(now.rfc3339),
+        ])
+        let record = Resource(kind: EventKind.erasure, name: self.organization, content: summary)
+        var edits = [ResourceEdit(resource: record, isUnconditional: true)]
+        edits += spent.map { ResourceEdit(resource: $0, isRemoval: true, isUnconditional: true) }
+        edits += streams.map { ResourceEdit(resource: $0.erasure(of: self.users, now: now)) }
         return try context.write(
             ResourceChange(edits, of: self.organization, needing: .manageTenancy),
             reason: self.reason,

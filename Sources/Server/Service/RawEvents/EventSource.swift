@@ -8,6 +8,10 @@ package protocol EventSource: Sendable {
     var nodes: [UInt64] { get }
     /// Where this node stores events.
     var storage: SQLDialect { get }
+    /// The results of experiments that this node has from the engine.
+    var results: EngineResults { get }
+    /// The same source for work that goes on after the call has ended.
+    var detached: Self { get }
 
     /// Reads from a node's disk; the code `cancelled` says that nobody waits for the answer any more.
     func read(

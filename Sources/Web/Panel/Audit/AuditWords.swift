@@ -28,7 +28,7 @@ enum AuditWords {
         ),
         (
             "event_erasure", ("Erasures of events", "Borrados de eventos"),
-            ("the erasure of events", "el borrado de eventos")
+            ("the erasure of events in", "el borrado de eventos en")
         ),
         ("proposal", ("Proposals", "Propuestas"), ("a proposal for", "una propuesta para")),
         ("alert", ("Alerts", "Alertas"), ("an alert for", "una alerta de")),

@@ -1,0 +1,32 @@
+import Experiments
+import Flags
+import Testing
+
+struct PercentileGuardrailTests {
+    @Test(arguments: [(40, GuardrailResult.Status.passed), (200, .undecided), (400, .breached)])
+    func theShareOfSlowUnitsDecides(slow: Int, status: GuardrailResult.Status) throws {
+        var phase = try ObservedPhase(guarding: "p95(latency) max=500ms")
+        phase.add(arm: 0, 4_000, of: 4_000, value: 100)
+        // Units at the threshold are within it, and those without a value do not count.
+        phase.add(arm: 1, 4_000 - slow, of: 5_000 - slow, value: 500, times: 3)
+        phase.add(arm: 1, slow, of: slow, value: 501)
+        #expect(phase.status == status && phase.result.guardrails[0].value == Double(slow) / 4_000)
+        #expect(phase.sentence.contains("At most 5 % of the units may be beyond 500 ms."))
+    }
+
+    @Test func aMinimumCountsTheUnitsBelowIt() throws {
+        var phase = try ObservedPhase(guarding: "p10(feedback) min=3")
+        phase.add(arm: 1, 700, of: 700, value: 5)
+        phase.add(arm: 1, 300, of: 300, value: 1)
+        #expect(phase.status == .breached)
+    }
+
+    @Test func anEventThatNobodyReportsDoesNotPass() throws {
+        let phase = try ObservedPhase(guarding: "p95(count(retry)) max=3").with([0, 0], of: 5_000)
+        #expect(phase.status == .unknown && phase.result.guardrails[0].unreported)
+    }
+
+    @Test func aPercentileNeedsAThreshold() {
+        #expect(throws: FlagsError.self) { try Guardrail(text: "p95(latency) margin=10%") }
+    }
+}
