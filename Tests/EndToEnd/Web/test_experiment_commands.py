@@ -5,6 +5,7 @@ import os
 import re
 import shlex
 import subprocess
+from concurrent.futures import ThreadPoolExecutor, wait
 from pathlib import Path
 
 import pytest
@@ -60,13 +61,41 @@ def shop(tmp_path):
     shop.remove()
 
 
+def examples(page):
+    """The commands of a page, without redirections, each with the output that the page shows."""
+    return re.findall(r"^\$ bandera (.*?)(?: > \S+)?\n([^$`]*)", (PAGES / page).read_text(), re.M)
+
+
 @pytest.mark.parametrize("page", ["Guides/Experiments.md", "es/Guides/Experiments.md"])
 def test_examples(shop, page):
     text = (PAGES / page).read_text()
     (shop.folder / "plan.yaml").write_text(re.search(r"```yaml\n(.*?)```", text, re.S)[1])
-    for command, output in re.findall(r"^\$ bandera (.*)\n([^$`]*)", text, re.M):
+    shop.run("events keep --days 30")
+    for command, output in examples(page):
         assert output in shop.run(command).stdout
     assert len(shop.json("experiment list --finished")["experiments"]) == 3
+
+
+@pytest.mark.parametrize("page", ["Guides/Events.md", "es/Guides/Events.md"])
+def test_examples_of_raw_events(shop, page):
+    shop.create_flag("new_search")
+    server = shop.client()
+
+    def report(units):
+        server.change("POST", f"{shop.environment}/observations", {"units": units, "wait_for_commit": True})
+
+    (keep, _), *others = examples(page)
+    shop.run(keep)
+    shop.catch_up()
+    groups = [("PREMIUM", "off", 200, 2), ("PREMIUM", "on", 200, 12), ("FREE", "off", 100, 1), ("FREE", "on", 100, 1)]
+    for plan, variant, count, errors in groups:
+        report([user(f"{plan}-{variant}-{n}", "new_search", variant, ["error"] * (n < errors), plan=plan) for n in range(count)])
+    with ThreadPoolExecutor(1) as pool:
+        for command, output in others:
+            running = pool.submit(shop.run, command)
+            while "tail" in command and not wait([running], 0.2).done:
+                report([user("ana", events=["signup"], company="globex")])
+            assert output in running.result().stdout
 
 
 def test_a_winner_from_plan_to_history(shop):
