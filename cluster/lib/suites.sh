@@ -38,6 +38,7 @@ run_suite() {
         Sanitizer) run_sanitized ;;
         Package) BANDERA_BINARY=.build/release/bandera Tests/EndToEnd/Package/run ;;
         Statistics | Distance | Containers) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
+        Engines) (claim_ports && Tests/EndToEnd/Engines/run ${pattern:+-k "$pattern"} 8>&-) ;;
         *) with_cluster "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
     esac
 }
@@ -91,16 +92,22 @@ simulate() {
         --seeds "${BANDERA_SIM_SEEDS:-$1}"
 }
 
-# Runs a command against a new cluster, which cluster/up starts.
-with_cluster() (
+# Sets BANDERA_PORT_BASE to ports that no other suite takes until the calling subshell ends.
+claim_ports() {
     # A suite uses up to 400 ports from its base. Test targets draw theirs from 12000 on.
     for BANDERA_PORT_BASE in 10000 10400 10800 11200 11600 ""; do
         [[ -n "$BANDERA_PORT_BASE" ]] || fail "too many suites run at once on this machine"
         exec 8>"${TMPDIR:-/tmp}/bandera-test-$UID-$BANDERA_PORT_BASE.lock"
         if flock -n 8; then break; fi
     done
+    export BANDERA_PORT_BASE
+}
+
+# Runs a command against a new cluster, which cluster/up starts.
+with_cluster() (
+    claim_ports
     BANDERA_HOME="$(mktemp -d)"
-    export BANDERA_HOME BANDERA_PORT_BASE BANDERA_BINARY="$root/.build/release/bandera"
+    export BANDERA_HOME BANDERA_BINARY="$root/.build/release/bandera"
     trap '"$root/cluster/up" --stop >/dev/null; rm -rf "$BANDERA_HOME"' EXIT
     output="$("$root/cluster/up" 2>&1 8>&-)" || fail "$output"
     source "$BANDERA_HOME/env"

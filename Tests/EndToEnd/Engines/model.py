@@ -1,0 +1,108 @@
+"""Seeded events, and the answers that pandas gives about them."""
+
+import os
+import time
+
+import numpy as np
+import pandas as pd
+import pytest
+
+EVENTS = int(os.environ.get("BANDERA_ENGINE_EVENTS", 1_000_000))
+FLAG = "checkout"
+DIMENSIONS = ["total", "plan", "role", "region", "company"]
+# So many rows fit into the megabyte of a report.
+BATCH = 4000
+
+
+def seeded(size, seed=1, users=None):
+    """Rows as SDKs report them. Some share a millisecond, lack a user or a plan, or contradict their user's other rows."""
+    random = np.random.default_rng(seed)
+    user = random.integers(users or size // 10, size=size)
+
+    def mostly(values, stride):
+        return np.array(values)[(user // stride + (random.random(size) < 0.02)) % len(values)]
+
+    name = random.choice(["evaluation", "click", "error", "latency", "order"], size, p=[0.5, 0.1, 0.05, 0.2, 0.15])
+    flag = np.where(name == "order", "", random.choice([FLAG, "search"], size, p=[0.8, 0.2]))
+    columns = {
+        "time": int(time.time() - 3600) * 1000 - random.integers(size // 4, size=size) * 1000,
+        "name": name,
+        "flag": flag,
+        "variant": np.where(flag == "", "", mostly(["off", "on"], 1)),
+        "user": np.where(random.random(size) < 0.01, "", np.char.add("user-", user.astype(str))),
+        "company": mostly([f"company-{number}" for number in range(120)], 3),
+        "plan": mostly(["free", "pro", "enterprise", ""], 2),
+        "role": mostly(["admin", "member", "guest"], 8),
+        "region": mostly(["MX", "BR", "CO", "CL", "AR"], 24),
+        "count": random.choice([1, 1, 1, 2, 5], size),
+        "sum": np.where(np.isin(name, ["latency", "order"]), random.integers(-5_000, 300_000, size=size), 0),
+    }
+    return pd.DataFrame(columns)
+
+
+def report(rows):
+    """The body for /reports. The metadata has the number of each row."""
+    return {"events": [row | {"metadata": {"n": number}} for number, row in zip(rows.index, rows.to_dict("records"))]}
+
+
+def as_rows(events):
+    """Listed or exported events, as they were reported."""
+    rows = pd.DataFrame(events).rename(columns={"variation": "variant"})
+    rows["time"] = pd.to_datetime(rows.time, format="ISO8601").dt.as_unit("ms").astype("int64")
+    rows["sum"] = (rows.value * 1000).round().astype("int64")
+    return rows.set_axis([metadata["n"] for metadata in rows.metadata])
+
+
+def check_rows(found, expected):
+    assert found.id.is_unique and len(found) == len(expected)
+    pd.testing.assert_frame_equal(found.sort_index()[expected.columns], expected, check_index_type=False)
+
+
+def percentile(values, level):
+    """None if there are too few values for a confidence interval."""
+    values = values.dropna()
+    return values.quantile(level) if len(values) > 1.959964**2 * level / (1 - level) else None
+
+
+def ratio(above, below):
+    return above.sum() / below.sum() if below.sum() else None
+
+
+# Each takes the totals of units: the count of an event under its name, and the sum of its values under name_sum.
+METRICS = {
+    "share(click)": lambda units: (units.click > 0).mean(),
+    "count(order)": lambda units: units.order.mean(),
+    "sum(order) cap=250": lambda units: units.order_sum.clip(upper=250).mean(),
+    "mean(latency)": lambda units: ratio(units.latency_sum, units.latency),
+    "rate(error/evaluation)": lambda units: ratio(units.error, units.evaluation),
+    "p90(latency)": lambda units: percentile(units.latency_sum / units.latency, 0.9),
+}
+
+
+def units_of(members, outcomes, by="total", has_arms=True, window=None):
+    """The segment, arm and totals of each user among `members`. `window` is in milliseconds."""
+    members = members[members.user != ""].assign(total="")
+    units = members.sort_values(["time", by]).groupby("user").agg(segment=(by, "first"), joined=("time", "first"))
+    variants = members.groupby("user").variant
+    units["arm"] = variants.first().where(variants.nunique() == 1, "(mixed)") if has_arms else ""
+    if window is not None:
+        outcomes = outcomes[(outcomes.time - outcomes.user.map(units.joined)).between(0, window)]
+    for name in ("evaluation", "click", "error", "latency", "order"):
+        totals = outcomes[outcomes.name == name].groupby("user")[["count", "sum"]].sum().reindex(units.index, fill_value=0)
+        units[name], units[f"{name}_sum"] = totals["count"], totals["sum"] / 1000
+    largest = units.segment.value_counts().sort_index().sort_values(ascending=False, kind="stable").index[:100]
+    return units.assign(segment=units.segment.where(units.segment.isin(largest), "(others)"))
+
+
+def check_breakdown(answer, units, metrics):
+    """Compares the units and the value of every metric, segment and arm."""
+    assert not any(answer["gaps"].values())
+    count = units.segment.nunique()
+    assert len(answer["results"]) == count * len(metrics) > 0
+    groups = dict(list(units.groupby(["segment", "arm"])))
+    for index, (metric, value) in enumerate(metrics.items()):
+        results = answer["results"][index * count : (index + 1) * count]
+        arms = {(result.get("segment", ""), arm["variation"]): arm for result in results for arm in result["arms"]}
+        assert {key: arm["units"] for key, arm in arms.items()} == {key: len(group) for key, group in groups.items()}, metric
+        expected = {key: value(group) for key, group in groups.items()}
+        assert {key: arm.get("value") for key, arm in arms.items()} == pytest.approx(expected, rel=1e-9), metric
