@@ -453,6 +453,69 @@ tests:
               description: "The event 'backup failed' in its log has the cause."
               runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderabackupfailing"
 
+  - name: BanderaRawEventsLost
+    interval: 1m
+    input_series:
+      - series: bandera_raw_events_lost_total{job="bandera", instance="a", cause="quota"}
+        values: "0x24 50x15"
+      - series: bandera_raw_events_lost_total{job="bandera-ok", instance="a", cause="quota"}
+        values: "50x40"
+    alert_rule_test:
+      - {alertname: BanderaRawEventsLost, eval_time: 24m, exp_alerts: []}
+      - alertname: BanderaRawEventsLost
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, instance: a, cause: quota}
+            exp_annotations:
+              summary: "a loses raw events: quota."
+              description: "Lists, exports and breakdowns are incomplete. Flags and guardrails are not affected."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaraweventslost"
+
+  - name: BanderaRawEventsFileFailing
+    interval: 1m
+    input_series:
+      - series: bandera_raw_events_file_failing{job="bandera", instance="a"}
+        values: "1x40"
+      - series: bandera_raw_events_file_failing{job="bandera-ok", instance="a"}
+        values: "0x27 1x12"
+    alert_rule_test:
+      - {alertname: BanderaRawEventsFileFailing, eval_time: 4m, exp_alerts: []}
+      - alertname: BanderaRawEventsFileFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, instance: a}
+            exp_annotations:
+              summary: "a cannot use its file of raw events."
+              description: "New raw events are lost. The event 'cannot keep raw events' in its log has the cause."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaraweventsfilefailing"
+
+  - name: BanderaEventEngineBehind
+    interval: 1m
+    input_series:
+      - series: bandera_raw_events_lag_seconds{job="bandera", instance="a"}
+        values: "0+60x40"
+      - series: bandera_raw_events_engine_failing{job="bandera", instance="b"}
+        values: "0x9 1x30"
+      - series: bandera_raw_events_lag_seconds{job="bandera-ok", instance="a"}
+        values: "299x40"
+      - series: bandera_raw_events_engine_failing{job="bandera-ok", instance="a"}
+        values: "0x40"
+    alert_rule_test:
+      - {alertname: BanderaEventEngineBehind, eval_time: 10m, exp_alerts: []}
+      - alertname: BanderaEventEngineBehind
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, instance: a}
+            exp_annotations:
+              summary: "a cannot keep the event engine up to date."
+              description: "Raw events wait on the node until its quota is full, and erasures wait too. Check the engine."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaeventenginebehind"
+          - exp_labels: {severity: warning, job: bandera, instance: b}
+            exp_annotations:
+              summary: "b cannot keep the event engine up to date."
+              description: "Raw events wait on the node until its quota is full, and erasures wait too. Check the engine."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaeventenginebehind"
+
   - name: BanderaClockOffset
     interval: 1m
     input_series:

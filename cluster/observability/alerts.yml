@@ -222,6 +222,38 @@ groups:
           description: "The event 'backup failed' in its log has the cause."
           runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderabackupfailing"
 
+      - alert: BanderaRawEventsLost
+        expr: increase(bandera_raw_events_lost_total[15m]) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} loses raw events: {{ $labels.cause }}."
+          description: "Lists, exports and breakdowns are incomplete. Flags and guardrails are not affected."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaraweventslost"
+
+      - alert: BanderaRawEventsFileFailing
+        expr: bandera_raw_events_file_failing == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its file of raw events."
+          description: "New raw events are lost. The event 'cannot keep raw events' in its log has the cause."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaraweventsfilefailing"
+
+      - alert: BanderaEventEngineBehind
+        expr: >-
+          bandera_raw_events_lag_seconds > 300
+          or bandera_raw_events_engine_failing == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot keep the event engine up to date."
+          description: "Raw events wait on the node until its quota is full, and erasures wait too. Check the engine."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaeventenginebehind"
+
       - alert: BanderaClockOffset
         expr: abs(bandera_clock_offset_seconds) >= 3
         for: 5m
