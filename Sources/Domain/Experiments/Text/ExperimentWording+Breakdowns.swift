@@ -2,17 +2,15 @@ package import Flags
 
 extension ExperimentWording {
     /// The table of metrics by segment and variation, with only the columns that say something.
-    ///
-    /// - Parameter dimension: the heading of the segments; `nil` if there are none.
     package func table(
         _ results: [MetricResult],
-        by dimension: String?,
+        by dimension: UsageDimension,
         isComparison: Bool
     ) -> (columns: [(heading: String, isNumeric: Bool)], rows: [[String]]) {
         let hasVariations = results.contains { $0.arms.contains { !$0.variation.isEmpty } }
         let columns: [(heading: String, isNumeric: Bool, isShown: Bool)] = [
             (self.say("Metric", "Métrica"), false, true),
-            (dimension ?? "", false, dimension != nil),
+            (self.name(dimension), false, dimension != .total),
             (self.say("Variation", "Variación"), false, hasVariations),
             (self.say("Units", "Unidades"), true, true),
             (self.say("Value", "Valor"), true, true),
@@ -37,6 +35,17 @@ extension ExperimentWording {
             }
         }
         return (columns.filter(\.isShown).map { ($0.heading, $0.isNumeric) }, rows)
+    }
+
+    /// The name of a dimension.
+    package func name(_ dimension: UsageDimension) -> String {
+        switch dimension {
+        case .total: self.say("All together", "Todos juntos")
+        case .company: self.say("Company", "Empresa")
+        case .plan: "Plan"
+        case .role: self.say("Role", "Rol")
+        case .region: self.say("Region", "Región")
+        }
     }
 
     /// The note under a table of comparisons.

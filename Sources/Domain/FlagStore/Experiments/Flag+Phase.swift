@@ -28,8 +28,7 @@ extension Flag {
         let changed = self.changedFields(since: before).filter(Self.assignment.contains)
         let reassigns = !changed.isEmpty
         // The variation has a hash of its own, so a larger share adds units and moves none.
-        let grows =
-            changed == [.rollout] && self.rollout > before.rollout && format >= FormatLevel.events
+        let isShareOnly = changed == [.rollout] && format >= FormatLevel.events
         if experiment.isRelease {
             if self.release == nil {
                 self.phase = nil
@@ -40,7 +39,13 @@ extension Flag {
             || [.rolledBack, .completed].contains(self.status)
         {
             self.leave(experiment, keepsHoldout: false)
-        } else if reassigns, !grows {
+        } else if isShareOnly {
+            guard self.rollout < before.rollout else { return }
+            throw Refusal(
+                code: .illegalTransition,
+                message: .shareCannotShrink(experiment.id, self.key)
+            )
+        } else if reassigns {
             throw .experimentRuns(experiment.id, self.key)
         }
     }

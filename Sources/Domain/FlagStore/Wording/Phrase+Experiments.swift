@@ -2,6 +2,12 @@ internal import Flags
 
 /// Experiments, their metrics, and guardrails.
 extension Phrase {
+    static let shareCannotShrink = Phrase(
+        en:
+            "experiment {0} decides who gets flag {1}: its share can only grow; to lower it, stop it first (experiment stop), or roll the flag back",
+        es:
+            "el experimento {0} decide quién recibe el flag {1}: su parte solo puede crecer; para bajarla, primero detenlo, o haz rollback del flag"
+    )
     static let experimentRuns = Phrase(
         en:
             "experiment {0} decides who gets flag {1}: stop it first (experiment stop), or roll the flag back",

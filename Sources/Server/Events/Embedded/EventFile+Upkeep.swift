@@ -80,14 +80,18 @@ extension EventFile {
             if self.hasEngine, try self.delete(self.firstRows(through: self.delivered)) > 0 {
                 continue
             }
-            guard
-                try self.deleteOldest(
-                    of: stream,
-                    min(Int(excess >> 9) + 16, Self.chunk),
-                    isLoss: true
-                ) > 0
-            else { return }
+            let count = try self.oldestRows(of: stream, holding: excess)
+            guard try self.deleteOldest(of: stream, count, isLoss: true) > 0 else { return }
         }
+    }
+
+    private func oldestRows(of stream: UInt64, holding bytes: Int64) throws(EventError) -> Int {
+        let sizes = try self.database.prepare(
+            "SELECT size FROM feature_usage WHERE stream = \(stream) ORDER BY time_ms LIMIT \(Self.chunk)"
+        )
+        var (count, sum) = (0, Int64(0))
+        while sum < bytes, try sizes.step() { (count, sum) = (count + 1, sum + sizes[0]) }
+        return count
     }
 
     private func firstRows(through last: Int64) -> String {

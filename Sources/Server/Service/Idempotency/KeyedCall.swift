@@ -138,6 +138,10 @@ extension MethodCall {
         case .write(let request) where !request.isDryRun: WriteResponse.self
         case .saveReleasePlan(let request) where !request.isDryRun: WriteResponse.self
         case .removeReleasePlan(let request) where !request.isDryRun: WriteResponse.self
+        case .saveMetric(let request) where !request.isDryRun: WriteResponse.self
+        case .removeMetric(let request) where !request.isDryRun: WriteResponse.self
+        case .putEventSettings(let request) where !request.isDryRun: WriteResponse.self
+        case .eraseEvents(let request) where !request.isDryRun: WriteResponse.self
         case .putChannel(let request) where !request.isDryRun: WriteResponse.self
         case .removeChannel(let request) where !request.isDryRun: WriteResponse.self
         case .invite(let request) where !request.isDryRun: InviteResponse.self

@@ -45,7 +45,8 @@ extension Cohort {
         self.init(usersOf: experiment.flag, try stream.selection(from: from, to: to, now: now))
         self.plan = plan
         self.query.members.phase = experiment.phase
-        self.query.window = plan.hasWindow ? plan.windowMilliseconds : .max
+        // The last millisecond of a conversion window counts.
+        self.query.window = plan.hasWindow ? plan.windowMilliseconds + 1 : .max
         self.query.isByCompany = try Self.isCompany(plan.unit)
         let kept = max(stream.since, stream.oldest(at: now))
         if kept > experiment.phaseStartedAt {

@@ -34,8 +34,11 @@ enum EventRendering {
         )
     }
 
-    static func warn(of gaps: EventGaps) {
-        for warning in gaps.warnings { StandardStreams.warn(Table.printable(warning.english)) }
+    static func warn(of gaps: EventGaps, _ others: [Phrase] = [], in language: Language = .english)
+    {
+        for warning in others + gaps.warnings {
+            StandardStreams.warn(Table.printable(warning.text(in: language)))
+        }
     }
 
     private static func cells(_ event: RawEvent) -> [String] {
@@ -50,7 +53,8 @@ enum EventRendering {
 
 extension ExperimentRendering {
     /// Metrics by segment and variation; with comparisons, also their findings.
-    func table(_ results: [MetricResult], by dimension: String?, comparisons: Int) -> String {
+    func table(_ results: [MetricResult], by dimension: UsageDimension, comparisons: Int) -> String
+    {
         let (headings, rows) = self.wording.table(
             results,
             by: dimension,
@@ -71,7 +75,7 @@ extension ExperimentRendering {
         let comparisons = result.secondaryGoals.count * (experiment.plan.variations.count - 1)
         return self.section(
             self.say("Secondary goals", "Objetivos secundarios"),
-            [self.table(result.secondaryGoals, by: nil, comparisons: comparisons)]
+            [self.table(result.secondaryGoals, by: .total, comparisons: comparisons)]
         )
     }
 }

@@ -53,6 +53,10 @@ extension ExperimentRendering {
         let parts: [(String, String)] = [
             (self.say("Hypothesis", "Hipótesis"), plan.hypothesis),
             (
+                self.say("Secondary goals", "Objetivos secundarios"),
+                plan.secondaryGoals.map(\.text).joined(separator: ", ")
+            ),
+            (
                 self.say("Variations, the control first", "Variaciones, el control primero"),
                 self.wording.split(plan.variations)
             ),

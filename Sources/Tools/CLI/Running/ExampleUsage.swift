@@ -18,6 +18,7 @@ struct ExampleUsage {
     ]
 
     private var users: [(context: EvaluationContext, values: [WatchEvent.Values.FlagValue])] = []
+    private var revisions: [FlagKey: Revision] = [:]
 
     /// Evaluates all flags for each user.
     init(_ client: AdministrationClient) async throws {
@@ -38,6 +39,9 @@ struct ExampleUsage {
             )
             self.users.append((context, try await client.call(request).values))
         }
+        for flag in try await client.call(ListFlagsRequest(environment: ExampleTenant.environment))
+            .flags
+        { self.revisions[flag.key] = flag.revision }
     }
 
     /// Sends one report for each minute.
@@ -61,7 +65,7 @@ struct ExampleUsage {
             for (context, values) in self.users {
                 let visit = "\(age) \(context.targetingKey)"
                 guard HyperLogLog.hash(visit) % 100 < percentActive else { continue }
-                for value in values { Self.use(value, by: context, in: visit, at: start, recorder) }
+                for value in values { self.use(value, by: context, in: visit, at: start, recorder) }
             }
             var outbox = UsageOutbox(environment: ExampleTenant.environment, start: start)
             recorder.drain { outbox.add($0) }
@@ -75,7 +79,7 @@ struct ExampleUsage {
     /// Counts one evaluation and its events.
     ///
     /// A hash replaces chance, so that every run is the same.
-    private static func use(
+    private func use(
         _ value: WatchEvent.Values.FlagValue,
         by context: EvaluationContext,
         in visit: String,
@@ -102,6 +106,7 @@ struct ExampleUsage {
         for (name, total) in [(BuiltInEvent.evaluation.rawValue, EventTotal(count: 1))] + outcomes {
             var event = RawEvent(name, total, at: time, of: context)
             (event.flag, event.variation) = (value.flag.rawValue, variation ?? "")
+            event.revision = self.revisions[value.flag] ?? .zero
             if name == BuiltInEvent.error.rawValue {
                 event.metadata = .document(["status": .number(isOn ? 504 : 500)])
             }

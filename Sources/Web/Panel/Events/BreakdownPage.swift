@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Experiments
 internal import Flags
 internal import Gateway
 internal import Markup
@@ -39,10 +40,7 @@ struct BreakdownPage: PanelPage {
     static func isLive(_ context: PanelContext) -> Bool { false }
 
     private var dimensions: [(String, String)] {
-        [
-            ("plan", "Plan"), ("region", self.say("Region", "Región")),
-            ("role", self.say("Role", "Rol")), ("company", self.say("Company", "Empresa")),
-        ]
+        UsageDimension.allCases.filter { $0 != .total }.map { ($0.rawValue, self.wording.name($0)) }
     }
 
     var contents: HTML {
@@ -57,7 +55,7 @@ struct BreakdownPage: PanelPage {
         return self.frame.html(
             """
             <form class="filters" id="breakdown">\(self.frame.input("metrics", self.say("Metrics, such as conversion, sum(order)", "Métricas, como conversion, sum(order)")))
-            \(self.filter("by", any: self.say("All together", "Todos juntos"), self.dimensions))\(scope)
+            \(self.filter("by", any: self.wording.name(UsageDimension.total), self.dimensions))\(scope)
             <button class="button go">\(self.say("Compute", "Calcular"))</button></form>\(self.figures)
             """
         )
@@ -69,10 +67,9 @@ struct BreakdownPage: PanelPage {
         case .failure(let status)?:
             return .notice(.bad, .message(status.phrase, in: self.format.language))
         case .success(let response)?:
-            let dimension = self.dimensions.first { $0.0 == self.request.by.rawValue }?.1
             let table = self.table(
                 response.results,
-                by: dimension,
+                by: self.request.by,
                 comparisons: Int(response.comparisons),
                 label: self.title
             )

@@ -95,7 +95,7 @@ extension PanelView {
     /// Metrics by segment and variation; with comparisons, also their findings.
     func table(
         _ results: [MetricResult],
-        by dimension: String?,
+        by dimension: UsageDimension,
         comparisons: Int,
         label: String
     ) -> HTML {

@@ -60,7 +60,7 @@ struct ExperimentPage: PanelPage {
         let comparisons = result.secondaryGoals.count * (self.experiment.plan.variations.count - 1)
         let table = self.table(
             result.secondaryGoals,
-            by: nil,
+            by: .total,
             comparisons: comparisons,
             label: title
         )

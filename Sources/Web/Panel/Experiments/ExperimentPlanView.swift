@@ -24,6 +24,10 @@ struct ExperimentPlanView: PanelView {
                     plan.goal.map { "\(self.wording.name($0)), \(self.wording.direction($0))" }
                 ),
                 (
+                    self.say("Secondary goals", "Objetivos secundarios"),
+                    plan.secondaryGoals.map(\.text).joined(separator: ", ")
+                ),
+                (
                     self.say("Variations, control first", "Variaciones, primero el control"),
                     self.flagWords.shares(
                         plan.variations.map {

@@ -3,6 +3,7 @@ internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Experiments
 internal import Flags
+internal import Service
 
 /// The command `bandera events breakdown`.
 struct BreakdownCommand: AsyncParsableCommand {
@@ -75,7 +76,8 @@ struct BreakdownCommand: AsyncParsableCommand {
         guard self.id == nil || self.experiment != nil else {
             throw CommandFailure.usage("--id requires --experiment")
         }
-        let rendering = ExperimentRendering(try self.language.checked())
+        let language = try self.language.checked()
+        let rendering = ExperimentRendering(language)
         let (from, to) = try self.period.moments(in: await self.period.zone(self.connection))
         try await ClusterSession.run(
             self.connection.patient,
@@ -101,14 +103,17 @@ struct BreakdownCommand: AsyncParsableCommand {
             let response = try await session.client.call(request)
             let table = rendering.table(
                 response.results,
-                by: dimension == .total ? nil : dimension.rawValue,
+                by: dimension,
                 comparisons: Int(response.comparisons)
             )
             let period =
                 self.experiment == nil ? rendering.say("From ", "Desde ") + from.rfc3339 + "\n" : ""
             session.answer(Document(text: period + table, json: response))
-            for warning in response.warnings { StandardStreams.warn(Table.printable(warning)) }
-            EventRendering.warn(of: response.gaps)
+            EventRendering.warn(
+                of: response.gaps,
+                response.warnings.map(Phrase.breakdownWarning),
+                in: language
+            )
         }
     }
 }
