@@ -23,8 +23,8 @@ struct EventSettingsAction: PanelAction {
         )
         let discard: HTML = """
             <label><input type="checkbox" name="discard"> \(self.say(
-                "Delete events if necessary: fewer days delete the older ones, and other hashing deletes all",
-                "Eliminar eventos si es necesario: menos días eliminan los más antiguos, y otro hashing los elimina todos"
+                "Discard events if necessary: fewer days delete the older ones, and other hashing deletes all",
+                "Eliminar eventos si es necesario (discard): menos días eliminan los más antiguos, y otro hashing los elimina todos"
             ))</label>
             """
         let fields: HTML = """

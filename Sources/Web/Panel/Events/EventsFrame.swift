@@ -64,7 +64,7 @@ struct EventsFrame: PanelView {
         )
         return """
             <div class="head"><h1>\(pages.first { $0.0 == current }?.1 ?? "")</h1><div class="acts">\(links)\(keep.opener)\(erase.opener)</div></div>
-            \(self.isKeeping || !needsEvents ? body : start)\(keep.dialog(self.settings))\(erase.dialog)
+            <div class="raw">\(self.isKeeping || !needsEvents ? body : start)</div>\(keep.dialog(self.settings))\(erase.dialog)
             """
     }
 

@@ -38,8 +38,8 @@ struct SavedMetricsPage: PanelPage {
 
     private func row(_ metric: SavedMetric) -> HTML {
         """
-        <li id="metric-\(metric.name)">\(icon: .chart)<div><p><b><a href="\(self.link(.events, "breakdown", query: [("metrics", "@" + metric.name)]))">@\(metric.name)</a></b>\
-        <code>\(metric.definition)</code> \(metric.description)</p></div>\
+        <li id="metric-\(metric.name)">\(icon: .chart)<p><b><a href="\(self.link(.events, "breakdown", query: [("metrics", "@" + metric.name)]))">@\(metric.name)</a></b>\
+        <code>\(metric.definition)</code> \(metric.description)</p>\
         \(self.button(self.tell("Remove", "Eliminar"), MetricRemoveAction.self, [("name", metric.name)]))</li>
         """
     }
