@@ -96,6 +96,10 @@ extension MethodCall {
         case .promote(let request): !request.terms.isDryRun
         case .saveReleasePlan(let request): !request.isDryRun
         case .removeReleasePlan(let request): !request.isDryRun
+        case .saveMetric(let request): !request.isDryRun
+        case .removeMetric(let request): !request.isDryRun
+        case .putEventSettings(let request): !request.isDryRun
+        case .eraseEvents(let request): !request.isDryRun
         case .cloneFlag(let request): !request.terms.isDryRun
         case .apply(let request): !request.terms.isDryRun
         case .undo(let request): !request.terms.isDryRun

@@ -37,6 +37,7 @@ extension Caller {
         guard self.authority.role.isHuman, format >= FormatLevel.epochs else { return nil }
         switch call {
         case .saveReleasePlan, .removeReleasePlan: return nil
+        case .saveMetric, .removeMetric, .putEventSettings, .eraseEvents, .localEvents: return nil
         case .write, .administer, .reportUsage: return nil
         case .change, .promote, .cloneFlag, .undo, .transfer: return nil
         case .apply(let request) where !request.comparesOnly: return nil

@@ -170,6 +170,8 @@ package struct APIDoor: WebDoor {
             if call.request.verb == "PUT" { write.command = write.command.replacing(in: store) }
             request = write
         case .saveReleasePlan, .removeReleasePlan: request = found.asked.request
+        case .saveMetric, .removeMetric, .putEventSettings, .eraseEvents:
+            request = found.asked.request
         case .change(var set):
             for index in set.changes.indices {
                 set.changes[index].command = set.changes[index].command.replacing(in: store)
