@@ -6,6 +6,7 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import expect
 
+from observations import user
 from panel import AWKWARD, EXAMPLE_PAGES, SECTIONS
 
 LOOKS = {
@@ -88,6 +89,7 @@ def test_language_and_theme_are_remembered(reader):
 
 FILLED_PAGES = SECTIONS + [
     "flags/uno", "flags/uno/edit", "flags/uno/history", "companies/firma", "search?q=1", "playground?flag=uno&user=sara",
+    "events/breakdown?flag=uno&by=company",
 ]
 
 
@@ -111,3 +113,7 @@ def fill(tenant, text):
     steps = [{"rollout_percentage": 5, "hold": "1h", "regions": [text]}, {"rollout_percentage": 100}]
     change("POST", f"{tenant.flags}/uno/release?reason={quote(text)}", {"steps": steps})
     change("POST", f"{tenant.flags}/dos/emergency-rollback?reason={quote(text)}")
+    change("PUT", f"{tenant.path}/saved-metrics/ventas", {"definition": "conversion", "description": text})
+    change("PUT", f"{tenant.environment}/event-settings", {})
+    unit = user(text, "uno", text, company=text, plan=text) | {"events": [{"name": "compra", "metadata": {text: text}}]}
+    tenant.client().change("POST", f"{tenant.environment}/observations", {"units": [unit], "wait_for_commit": True})

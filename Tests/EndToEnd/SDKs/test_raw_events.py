@@ -2,6 +2,7 @@
 
 import pytest
 
+from cluster import NODES
 from nodes import settings
 from programs import eventually
 
@@ -30,6 +31,9 @@ def test_a_short_lived_client_delivers_its_events(sdk, organization, client, rev
     sdk.call("track", event="order", context=context, value=12.5, metadata=metadata)
     sdk.call("track", event="refund", context=context, metadata={"note": "x" * 4096})
     sdk.call(end)
+    # Otherwise the node gathers reports for some seconds.
+    for node in NODES:
+        client.change("POST", f"http://{node}{organization.environment}/observations", {"wait_for_commit": True})
 
     common = {"user": user, "count": 1} | fields
     of_flag = common | {"flag": "search", "variation": "on", "revision": revision}

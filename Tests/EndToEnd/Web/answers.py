@@ -75,7 +75,7 @@ class API:
         problems = [f"the header {name} is not declared" for name in headers - known]
         media = response.headers.get("content-type", "").partition(";")[0]
         # Any answer can be followed as a stream, and a file can be YAML.
-        if stream or not media.endswith("json"):
+        if stream or not re.search("[/+]json$", media):
             return problems
         if media not in declared.get("content", {}):
             return [*problems, f"{media} is not declared"]

@@ -1,6 +1,7 @@
 """gRPC with stock clients, and the examples of Clients/GRPC.md."""
 
 import contextlib
+import importlib
 import json
 import os
 import queue
@@ -18,7 +19,7 @@ from google.rpc import error_details_pb2
 from cluster import HOME, HOST, NODES, WEB_TOKEN, Client, kill_node, start_dead_nodes, wait_until
 from operated import Cluster
 from proxy import Proxy
-from rpc import ROOT, STUBS, Code, WatchesStub, WatchStep, api, channel, failure, grpc, signed, stubs
+from rpc import MODULES, ROOT, STUBS, Code, WatchesStub, WatchStep, api, channel, failure, grpc, signed, stubs
 from test_groups import WEB as GROUP_WEB, Group, host
 
 # After rpc, which configures the library.
@@ -326,3 +327,14 @@ def test_a_plain_report_counts(place):
     url = f"/api/v1/environments/{place['organization']}/production/metrics?flag=reported&at_least={receipt.revision}"
     (metrics,) = Client(WEB_TOKEN).get(url).json()["metrics"]
     assert [variation["errors"] for variation in metrics["variations"]] == [1]
+
+
+def test_raw_events_are_reported_and_listed(place):
+    messages, services = MODULES["events"], importlib.import_module("bandera.client.v1.events_pb2_grpc")
+    units = [{"context": {"targeting_key": "eva"}, "events": [{"name": "order"}]}]
+    with channel(NODES[0]) as connection:
+        events = services.EventsStub(connection)
+        events.PutSettings(messages.PutEventSettingsRequest(environment=place, days=1), **OPERATOR)
+        stubs.UsageStub(connection).Report(api.UsageReport(environment=place, wait_for_commit=True, units=units), **OPERATOR)
+        page = events.List(messages.RawEventsRequest(environment=place, user="eva"), **OPERATOR)
+    assert [(event.name, event.count) for event in page.events] == [("order", 1)]

@@ -75,6 +75,10 @@ def test_every_kind_of_write_gets_its_first_answer(organization):
     assert same(client, "PATCH", f"{flags}/copy?at=2h", {"name": "Copy"})["state"] == "scheduled"
     same(client, "PUT", f"{path}/release-plans/slow", {"plan": {"steps": [{"rollout_percentage": 100}]}})
     same(client, "DELETE", f"{path}/release-plans/slow")
+    same(client, "PUT", f"{path}/saved-metrics/revenue", {"definition": "sum(order)"})
+    same(client, "DELETE", f"{path}/saved-metrics/revenue")
+    same(client, "PUT", f"{organization.environment}/event-settings", {"days": 7})
+    same(client, "POST", f"{path}/event-erasures", {"users": ["ana"]})
     organization.catch_up()
     assert len(client.get(f"{organization.environment}/proposals").json()["proposals"]) == 1
 

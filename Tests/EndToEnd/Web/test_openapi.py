@@ -41,7 +41,8 @@ class Tour:
         query = {name: value for name, value in names.items() if f"{{{name}}}" not in path}
         response = self.http.request(verb, self.url(operation, **names), params=query, json=body, timeout=90)
         assert response.ok, f"{operation}: {response.text}"
-        return response.json() if response.content else None
+        is_file = operation == "exportEvents"
+        return response.json() if response.content and not is_file else None
 
     def read(self, *operations, **names):
         for operation in operations:
@@ -125,13 +126,15 @@ def visit_usage(call):
     """Staging has a copy of the flag that was not rolled back."""
     staging = {"environment": "staging"}
     call("updateFlag", {"enabled": True, "status": "active", "rollout_percentage": 100}, **staging)
-    call("startExperiment", **staging)
+    call("putEventSettings", {"days": 7, "hash_users": True}, **staging)
+    experiment = call("startExperiment", **staging)["revision"]
     sdk = Tour(call.cluster, call.api, call("createToken", {"id": "sdk", "role": "server_sdk"} | staging)["secret"])
     sdk.read("reportUsage", "reportObservations", "publish", **staging)
     sdk("report", {"id": "first", "usage": [{"flag": "new_menu", "variant": "on", "counts": {"evaluations": 1}}]}, **staging)
     sdk("reportUsage", {"flags": [{"key": "new_menu", "counts": {"views": 1}}], "wait_for_commit": True}, **staging)
     call.read("experiments", "metrics", **staging)
     call("queryUsage", resolution="hour", **{"from": START, "to": END}, **staging)
+    call("breakdown", experiment=experiment, by="plan", **staging)
     call("stopExperiment", {}, **staging)
     call("experiments", include_finished=True, **staging)
     call.read("overview", "overviewPlatform", "rankOrganizations")
@@ -140,6 +143,17 @@ def visit_usage(call):
         hello = next(json.loads(line[5:]) for line in response.iter_lines(1) if line.startswith(b"data:"))
         sdk("acknowledge", {"stream": hello["stream"], "revision": 1}, **staging)
     sdk.http.post(events, json={"context": {"targetingKey": "ana"}}, stream=True).close()
+
+
+def visit_events(call):
+    staging = {"environment": "staging"}
+    call("saveMetric", {"definition": "sum(order_value)", "description": "Per user"}, name="revenue")
+    call("savedMetrics")
+    call.read("eventSettings", "exportEvents", **staging)
+    call("rawEvents", limit=1, **staging)
+    call("breakdown", metrics="@revenue", **staging)
+    call("removeMetric", name="revenue")
+    call("eraseEvents", {"users": ["ana"]})
 
 
 def visit_cleanup(call):
@@ -200,7 +214,7 @@ def test_every_operation_succeeds_as_the_document_says(api, tmp_path):
         wait_until(lambda: cluster.http.put(call.url("putEnvironment"), params={"at": "1h", "dry_run": ""}, json={}).ok, 60)
         for visit in (
             *(visit_organizations, visit_flags, visit_changes, visit_releases, visit_usage),
-            *(visit_cleanup, visit_channels, visit_cluster, visit_removals),
+            *(visit_events, visit_cleanup, visit_channels, visit_cluster, visit_removals),
         ):
             visit(call)
     missing = api.operations.keys() - call.api.succeeded

@@ -27,10 +27,17 @@ LEAST = {
     "Flags/Evaluate": "client_sdk",
     "Flags/Watch": "server_sdk",
     "Flags/History": "viewer",
+    "Events/List": "viewer",
+    "Events/Export": "viewer",
+    "Events/Breakdown": "viewer",
     "Flags/ScanKeys": "developer",
     "Flags/Write": "release_manager",
+    "Events/SaveMetric": "release_manager",
+    "Events/PutSettings": "organization_admin",
+    "Events/Erase": "organization_admin",
     "Channels/List": "organization_admin",
     "Cluster/Revocations": None,
+    "Events/ReadLocal": None,
 }
 # Addresses that the method itself does not declare.
 ADDRESSES = {
@@ -45,7 +52,11 @@ QUERIES = {
     "Flags/CallCounts": {"since": FIRST, "until": LAST},
     "Usage/Query": {"from": FIRST, "to": LAST, "resolution": "hour"},
 }
-BODIES = {"Channels/Put": {"kind": "email"}, "ReleasePlans/Save": {"plan": {"steps": [{"rollout_percentage": 100}]}}}
+BODIES = {
+    "Channels/Put": {"kind": "email"},
+    "Events/SaveMetric": {"definition": "conversion"},
+    "ReleasePlans/Save": {"plan": {"steps": [{"rollout_percentage": 100}]}},
+}
 # Fields that need more than the method's permission, that make a call wait, or whose samples gRPC refuses as malformed.
 CLEARED = {"explain", "as_of", "time_ms", "at_least", "context", "has_basis", "strict", "access", "client", "units"}
 REFUSALS = {Code.UNAUTHENTICATED.value[0]: 401, Code.PERMISSION_DENIED.value[0]: 403}
