@@ -1,9 +1,9 @@
 import pytest
 
-from deployment import Tenant, deployed
-from engines import ENGINES
-
 pytest.register_assert_rewrite("model")
+
+from deployment import Tenant, deployed  # noqa: E402
+from engines import ENGINES  # noqa: E402
 
 
 @pytest.fixture(scope="session", params=ENGINES)
@@ -15,4 +15,5 @@ def cluster(request):
 
 @pytest.fixture
 def tenant(cluster):
+    assert cluster.is_whole(), "an earlier test has left a node or the engine down"
     return Tenant(cluster)

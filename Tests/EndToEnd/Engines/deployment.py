@@ -10,10 +10,11 @@ from urllib.parse import urljoin
 import requests
 
 from cluster import Client, Organization, new_name, wait_until
+from model import EVENTS
 from operated import Cluster
 
 # A million events take their time on a busy machine.
-PATIENCE = 600
+PATIENCE = 60 + EVENTS // 2000
 
 
 class NodeClient(Client):
@@ -39,6 +40,9 @@ class Deployment(Cluster):
         """The sum of a metric of raw events, for each node that runs."""
         texts = [self.http.get(f"http://{node.web}/metrics").text for node in self.nodes if node.process.poll() is None]
         return [sum(map(float, re.findall(rf"^bandera_raw_events_{name}(?:{{.*}})? (\S+)$", text, re.M))) for text in texts]
+
+    def is_whole(self):
+        return all(node.process.poll() is None for node in self.nodes) and self.engine.answers()
 
     def revive(self, node):
         node.start()
@@ -88,7 +92,10 @@ class Tenant(Organization):
                     assert response.ok or response.status_code in (429, 503, 504), response.text
                     return response
 
-        return wait_until(attempt, PATIENCE)
+        wait_until(attempt, PATIENCE)
+        if path == "reports":
+            # This route cannot wait for the commit, but a node keeps the order.
+            self.send("usage", {}, node)
 
     def settle(self):
         """Waits until queries see all events that were confirmed."""

@@ -10,7 +10,7 @@ import psutil
 
 from deployment import Tenant, deployed
 from engines import ENGINES
-from model import BATCH, FLAG, report, seeded
+from model import BATCH, FLAGS, observations, report, seeded
 
 SIZES = sorted(map(int, os.environ.get("BANDERA_ENGINE_SIZES", "1000000 10000000").split()))
 
@@ -25,19 +25,6 @@ def cpu_seconds(processes):
         except psutil.NoSuchProcess:
             continue
     return total
-
-
-def observations(rows):
-    """The same rows as the body for /observations."""
-    units = []
-    for number, row in zip(rows.index, rows.to_dict("records")):
-        context = {"targetingKey": row["user"] or "nobody"} | {key: row[key] for key in ("company", "plan", "role", "region")}
-        event = {"time": row["time"], "metadata": {"n": number}} | ({"flag": row["flag"]} if row["flag"] else {})
-        if row["name"] == "evaluation":
-            units.append({"context": context, "exposures": [event]})
-        else:
-            units.append({"context": context, "events": [event | {"name": row["name"], "value": abs(row["sum"]) / 1000}]})
-    return {"units": units}
 
 
 def load(tenant, path, body, first, last):
@@ -62,7 +49,7 @@ def load(tenant, path, body, first, last):
 
 def measure(cluster):
     tenant, engine = Tenant(cluster), cluster.engine
-    for flag in (FLAG, "search"):
+    for flag in FLAGS:
         tenant.create_flag(flag)
     tenant.catch_up()
     for first, last in zip([0, *SIZES], SIZES):

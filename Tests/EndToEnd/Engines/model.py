@@ -9,33 +9,39 @@ import pytest
 
 EVENTS = int(os.environ.get("BANDERA_ENGINE_EVENTS", 1_000_000))
 FLAG = "checkout"
+FLAGS = [FLAG, "search"]
 DIMENSIONS = ["total", "plan", "role", "region", "company"]
 # So many rows fit into the megabyte of a report.
-BATCH = 4000
+BATCH = 3000
 
 
-def seeded(size, seed=1, users=None):
-    """Rows as SDKs report them. Some share a millisecond, lack a user or a plan, or contradict their user's other rows."""
+def seeded(size, seed=1, users=None, reported=0):
+    """Rows as SDKs report them. Some share a millisecond, lack a plan, or contradict their user's other rows.
+
+    Only /reports takes rows without a user or with a count, so only the first `reported` ones can be such.
+    """
     random = np.random.default_rng(seed)
     user = random.integers(users or size // 10, size=size)
+    is_odd = np.arange(size) < reported
 
     def mostly(values, stride):
         return np.array(values)[(user // stride + (random.random(size) < 0.02)) % len(values)]
 
     name = random.choice(["evaluation", "click", "error", "latency", "order"], size, p=[0.5, 0.1, 0.05, 0.2, 0.15])
-    flag = np.where(name == "order", "", random.choice([FLAG, "search"], size, p=[0.8, 0.2]))
+    flag = np.where(name == "order", "", random.choice(FLAGS, size, p=[0.8, 0.2]))
+    amount = random.integers(300_000, size=size)
     columns = {
         "time": int(time.time() - 3600) * 1000 - random.integers(size // 4, size=size) * 1000,
         "name": name,
         "flag": flag,
         "variant": np.where(flag == "", "", mostly(["off", "on"], 1)),
-        "user": np.where(random.random(size) < 0.01, "", np.char.add("user-", user.astype(str))),
+        "user": np.where(is_odd & (random.random(size) < 0.05), "", np.char.add("user-", user.astype(str))),
         "company": mostly([f"company-{number}" for number in range(120)], 3),
         "plan": mostly(["free", "pro", "enterprise", ""], 2),
         "role": mostly(["admin", "member", "guest"], 8),
         "region": mostly(["MX", "BR", "CO", "CL", "AR"], 24),
-        "count": random.choice([1, 1, 1, 2, 5], size),
-        "sum": np.where(np.isin(name, ["latency", "order"]), random.integers(-5_000, 300_000, size=size), 0),
+        "count": np.where(is_odd, random.choice([1, 2, 5], size), 1),
+        "sum": np.select([name == "latency", name == "order"], [amount, amount - 5_000]),
     }
     return pd.DataFrame(columns)
 
@@ -43,6 +49,20 @@ def seeded(size, seed=1, users=None):
 def report(rows):
     """The body for /reports. The metadata has the number of each row."""
     return {"events": [row | {"metadata": {"n": number}} for number, row in zip(rows.index, rows.to_dict("records"))]}
+
+
+def observations(rows):
+    """The same for /observations."""
+    units = []
+    for number, row in zip(rows.index, rows.to_dict("records")):
+        context = {"targetingKey": row["user"]} | {key: row[key] for key in DIMENSIONS[1:] if row[key]}
+        event = {key: row[key] for key in ("time", "flag", "variant") if row[key]} | {"metadata": {"n": number}}
+        if row["name"] == "evaluation":
+            units.append({"context": context, "exposures": [event]})
+        else:
+            value = {"value": row["sum"] / 1000} if row["name"] in ("latency", "order") else {}
+            units.append({"context": context, "events": [event | {"name": row["name"]} | value]})
+    return {"units": units}
 
 
 def as_rows(events):
@@ -59,13 +79,13 @@ def check_rows(found, expected):
 
 
 def percentile(values, level):
-    """None if there are too few values for a confidence interval."""
+    """NaN if there are too few values for a confidence interval."""
     values = values.dropna()
-    return values.quantile(level) if len(values) > 1.959964**2 * level / (1 - level) else None
+    return values.quantile(level) if len(values) > 1.959964**2 * level / (1 - level) else np.nan
 
 
 def ratio(above, below):
-    return above.sum() / below.sum() if below.sum() else None
+    return above.sum() / below.sum() if below.sum() else np.nan
 
 
 # Each takes the totals of units: the count of an event under its name, and the sum of its values under name_sum.
@@ -105,4 +125,5 @@ def check_breakdown(answer, units, metrics):
         arms = {(result.get("segment", ""), arm["variation"]): arm for result in results for arm in result["arms"]}
         assert {key: arm["units"] for key, arm in arms.items()} == {key: len(group) for key, group in groups.items()}, metric
         expected = {key: value(group) for key, group in groups.items()}
-        assert {key: arm.get("value") for key, arm in arms.items()} == pytest.approx(expected, rel=1e-9), metric
+        found = {key: arm.get("value", np.nan) for key, arm in arms.items()}
+        assert found == pytest.approx(expected, rel=1e-9, nan_ok=True), metric

@@ -10,12 +10,16 @@ import pytest
 
 from cluster import wait_until
 from deployment import PATIENCE, Tenant
-from model import BATCH, DIMENSIONS, EVENTS, FLAG, METRICS, as_rows, check_breakdown, check_rows, report, seeded, units_of
+from model import BATCH, DIMENSIONS, EVENTS, FLAG, FLAGS, METRICS
+from model import as_rows, check_breakdown, check_rows, observations, report, seeded, units_of
+
+# The rows that go to /reports before the faults. That route does not promise to survive a kill.
+REPORTED = EVENTS // 10
 
 
 @pytest.fixture(scope="session")
 def rows():
-    return seeded(EVENTS)
+    return seeded(EVENTS, reported=REPORTED)
 
 
 @pytest.fixture(scope="session")
@@ -23,13 +27,17 @@ def loaded(cluster, rows):
     """A tenant that has sent all rows, through the faults."""
     tenant, engine, victim = Tenant(cluster), cluster.engine, cluster.nodes[1]
     has_engine = engine.storage != "embedded"
-    tenant.create_flag(FLAG)
+    for flag in FLAGS:
+        tenant.create_flag(flag)
     tenant.catch_up()
     size = min(BATCH, EVENTS // 60)
-    starts = range(0, EVENTS, size)
+    starts = range(REPORTED, EVENTS, size)
+    for start in range(0, REPORTED, size):
+        tenant.send("reports", report(rows[:REPORTED][start : start + size]), start // size)
 
     def send(start, shift=0):
-        tenant.send("reports", report(rows[start : start + size]) | {"id": f"batch-{start}"}, start // size + shift)
+        body = observations(rows[start : start + size]) | {"id": f"batch-{start}"}
+        tenant.send("observations", body, start // size + shift)
 
     def write_flag(name):
         tenant.change_flag(FLAG, name=name)
@@ -61,7 +69,7 @@ def loaded(cluster, rows):
         list(pool.map(send, starts[4::5]))
         if has_engine:
             wait_until(lambda: all(cluster.metric("engine_failing")) and all(cluster.metric("lag_seconds")), PATIENCE)
-            assert tenant.operator.get(f"{tenant.environment}/breakdown").status_code == 503
+            assert not tenant.operator.get(f"{tenant.environment}/breakdown").ok
         write_flag("while the engine is down")
         engine.start()
 

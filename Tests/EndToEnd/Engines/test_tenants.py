@@ -71,7 +71,7 @@ def test_tenants_see_only_their_own_rows(cluster):
         assert other.name not in tenant.export()
         [result] = tenant.get("breakdown", by="plan", metrics="count(error)")["results"]
         assert (result["segment"], result["arms"][0]["value"]) == (tenant.name, 3)
-        token = tenant.operator.change("POST", f"{tenant.path}/tokens", {"id": "analyst", "role": "admin"})["secret"]
+        token = tenant.operator.change("POST", f"{tenant.path}/tokens", {"id": "analyst", "role": "organization_admin"})["secret"]
         for path in ("usage-events", "usage-events/export", "breakdown"):
             headers = {"Authorization": f"Bearer {token}"}
             assert tenant.operator.get(f"{tenant.environment}/{path}", headers=headers).ok
