@@ -70,7 +70,9 @@ extension ClusterTests {
                     #expect(words.count == 1, "\(role) \(first) tells what is there: \(words)")
                 }
             }
-            for method in [ClientMethod.administer, .stateHash, .startBackup, .readBackup] {
+            for method in [
+                ClientMethod.administer, .stateHash, .startBackup, .readBackup, .localEvents,
+            ] {
                 _ = try await Self.refusal("\(role) \(method)") {
                     try await EveryMethod.call(method, of: Tenants.own, "", by: caller)
                 }

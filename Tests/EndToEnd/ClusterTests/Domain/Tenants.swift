@@ -151,6 +151,26 @@ enum EveryMethod {
             _ = try await client.call(
                 UndoRequest(organization: owner, id: Revision(1), terms: ChangeTerms())
             )
+        case .rawEvents: _ = try await client.call(RawEventsRequest(environment: place))
+        case .exportEvents: _ = try await client.call(ExportEventsRequest(environment: place))
+        case .breakdown:
+            _ = try await client.call(BreakdownRequest(environment: place, flag: subject))
+        case .eventSettings: _ = try await client.call(EventSettingsRequest(environment: place))
+        case .putEventSettings:
+            _ = try await client.call(PutEventSettingsRequest(environment: place, days: 1))
+        case .eraseEvents:
+            _ = try await client.call(EraseEventsRequest(organization: owner, users: ["ana"]))
+        case .savedMetrics: _ = try await client.call(SavedMetricsRequest(organization: owner))
+        case .saveMetric:
+            _ = try await client.call(
+                SaveMetricRequest(organization: owner, name: "m", definition: "click")
+            )
+        case .removeMetric:
+            _ = try await client.call(RemoveMetricRequest(organization: owner, name: "m"))
+        case .localEvents:
+            _ = try await client.call(
+                LocalEventsRequest(selection: EventSelection(), reading: .gaps)
+            )
         case .releasePlans: _ = try await client.call(ReleasePlansRequest(organization: owner))
         case .fitReleasePlan:
             _ = try await client.call(
@@ -239,7 +259,7 @@ enum EveryMethod {
         .notifications, .testNotification,
         .whoAmI, .topology, .status, .clusterHealth, .administer, .stateHash, .revocations, .inject,
         .signInLink,
-        .startBackup, .readBackup, .transfer,
+        .startBackup, .readBackup, .transfer, .localEvents,
     ]
 }
 
