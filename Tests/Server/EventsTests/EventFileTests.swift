@@ -142,6 +142,9 @@ struct EventFileTests {
         node.apply(.tenancy(TenancyCommand(kind: .removeEnvironment(stream.environment))))
         try node.maintain()
         #expect(try node.users(of: stream).isEmpty && node.file.bytes == 0)
+        #expect(
+            try Data(contentsOf: URL(filePath: EventFile.path(in: node.folder) + "-wal")).isEmpty
+        )
     }
 
     @Test func aDeliveryIsRepeatedUntilItIsFinishedAndWaitsForHiddenRows() throws {

@@ -11,6 +11,8 @@ extension EventFile {
         var delivered: (sequence: Int64, time: Timestamp) = (0, Timestamp(milliseconds: 0))
         /// By stream, the time before which the engine has no rows.
         var expiredInEngine: [UInt64: Int64] = [:]
+        /// Whether the journal may hold rows that must be gone; after a start, nobody knows.
+        var hasTraces = true
     }
 
     /// The rows that one statement deletes, so that new events do not wait long.
@@ -23,7 +25,9 @@ extension EventFile {
         now: Timestamp
     ) throws(EventError) {
         let isExpiring = now >= self.upkeep.expiry
-        if isExpiring { self.upkeep.expiry = now.advanced(by: 60_000) }
+        if isExpiring {
+            (self.upkeep.expiry, self.upkeep.hasTraces) = (now.advanced(by: 60_000), true)
+        }
         try self.transaction { () throws(EventError) in
             try self.settleOrphans(store, now: now)
             for stream in policies.streams.values where self.accounts[stream.id] == nil {
@@ -31,6 +35,7 @@ extension EventFile {
             }
             for (id, account) in self.accounts {
                 if policies.hasEnded(id, account) {
+                    if account.bytes > 0 { self.upkeep.hasTraces = true }
                     if try self.deleteOldest(of: id, Self.chunk) == 0, !self.hasEngine {
                         self.update(id, to: nil)
                     }
@@ -44,9 +49,13 @@ extension EventFile {
             if self.hasEngine { try self.deleteDelivered(now: now) }
         }
         for id in policies.erasures.keys { try self.erase(in: id, policies) }
+        // A reader can prevent it; the next call then tries again.
+        if self.upkeep.hasTraces {
+            self.upkeep.hasTraces = try self.database.number("PRAGMA wal_checkpoint(TRUNCATE)") != 0
+        }
     }
 
-    /// Deletes the events of the users that were erased since the last call, also from the journal.
+    /// Deletes the events of the users that were erased since the last call.
     package func erase(in stream: UInt64, _ policies: EventPolicies) throws(EventError) {
         while let done = self.accounts[stream]?.erased,
             let (condition, revision) = policies.erasure(of: stream, after: done)
@@ -56,7 +65,7 @@ extension EventFile {
                 self.accounts[stream]?.erased = revision
                 self.changed.insert(stream)
             }
-            try self.database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+            self.upkeep.hasTraces = true
         }
     }
 
