@@ -87,13 +87,13 @@ def test_erasing_and_no_longer_keeping_remove_the_rows(cluster, tenant):
 
     tenant.operator.change("POST", f"{tenant.path}/event-erasures", {"users": [ana, "shared"]})
     assert [event["user"] for event in tenant.events()] == [bea] * 3
-    wait_until(lambda: not is_on_a_node(cluster, ana), 120)
+    wait_until(lambda: not is_on_a_node(cluster, ana), 30)
     wait_until(lambda: not has_engine or stored(tenant) == stored(tenant, f"user_id = '{bea}'") == 3, 120)
 
     tenant.keep(days=0, discard=True)
-    wait_until(lambda: not is_on_a_node(cluster, bea), 120)
     wait_until(lambda: not has_engine or not stored(tenant), 120)
     assert len(neighbor.events()) == 3 and (not has_engine or stored(neighbor) == 3)
+    wait_until(lambda: not is_on_a_node(cluster, bea), 30)
 
 
 def test_fewer_days_remove_the_older_rows(cluster, tenant):
