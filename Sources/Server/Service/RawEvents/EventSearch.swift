@@ -170,7 +170,9 @@ struct EventSearch {
                     var fresh = request
                     fresh.atLeast = revision
                     do throws(Status) {
-                        return (node, .success(try await source.read(fresh, at: node)))
+                        // Optimized, Swift 6.3 corrupts a task's tuple that is half built at a suspension.
+                        let page = try await source.read(fresh, at: node)
+                        return (node, .success(page))
                     } catch { return (node, .failure(error)) }
                 }
             }
