@@ -174,7 +174,12 @@ extension NodeConfiguration {
         _ ask: @escaping @Sendable (Member) async -> Answer
     ) async -> [(member: Member, answer: Answer)] {
         await withTaskGroup(of: (member: Member, answer: Answer).self) { group in
-            for member in self.others { group.addTask { (member, await ask(member)) } }
+            for member in self.others {
+                group.addTask {
+                    let answer = await ask(member)
+                    return (member, answer)
+                }
+            }
             var answers: [(member: Member, answer: Answer)] = []
             for await answer in group { answers.append(answer) }
             return answers.sorted { $0.member.id < $1.member.id }

@@ -123,7 +123,8 @@ extension AdministrationClient {
             for (index, asked) in nodes.enumerated() {
                 group.addTask {
                     do throws(BanderaError) {
-                        return (index, .success(try await body(asked.client.get())))
+                        let answer = try await body(asked.client.get())
+                        return (index, .success(answer))
                     } catch {
                         return (index, .failure(error))
                     }

@@ -25,7 +25,8 @@ enum Concurrently {
                 guard let index = waiting.popFirst() else { return }
                 group.addTask {
                     do {
-                        return (index, .success(try await body(index)))
+                        let result = try await body(index)
+                        return (index, .success(result))
                     } catch {
                         return (index, .failure(error))
                     }
