@@ -16,7 +16,8 @@ import Testing
 
     @Test func onlyReadsOfPeopleAreCounted() throws {
         let uncounted: Set<ClientMethod> = [
-            .saveReleasePlan, .removeReleasePlan,
+            .saveReleasePlan, .removeReleasePlan, .saveMetric, .removeMetric, .putEventSettings,
+            .eraseEvents, .localEvents,
             .whoAmI, .topology, .evaluate, .evaluateAll, .watch, .write, .administer, .reportUsage,
             .change, .promote, .cloneFlag, .undo, .apply, .transfer,
         ]
