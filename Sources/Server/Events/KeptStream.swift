@@ -8,6 +8,8 @@ package import Flags
 ///
 /// Rows carry the random ID of their stream, so a later environment or cluster of the same name never reads them.
 package struct KeptStream: Sendable {
+    private static let hashPrefix = "hmac:"
+
     package let id: UInt64
     package let environment: EnvironmentID
     package var days: UInt32
@@ -71,7 +73,14 @@ package struct KeptStream: Sendable {
     /// A targeting key as it is stored.
     package func stored(user: String) -> String {
         guard self.hashesUsers, !user.isEmpty else { return user }
-        return SHA256.hmac(Array(user.utf8), key: Array(self.key.utf8)).prefix(16).hexadecimal
+        let code = SHA256.hmac(Array(user.utf8), key: Array(self.key.utf8))
+        return Self.hashPrefix + code.prefix(16).hexadecimal
+    }
+
+    /// The stored form of a user that a person names: by the targeting key, or by a hash from a list.
+    package func stored(named user: String) -> String {
+        self.hashesUsers && user.hasPrefix(Self.hashPrefix)
+            ? user.storable : self.stored(user: user.storable)
     }
 
     /// The number by which a stored user is grouped, sharded and erased.
@@ -82,7 +91,7 @@ package struct KeptStream: Sendable {
     /// The resource that erases the events that these users had until `now`; it has only their hashes.
     package func erasure(of users: [String], now: Timestamp) -> Resource {
         let hashes = users.map {
-            Value.string("\(self.hash(ofStored: self.stored(user: $0.storable)))")
+            Value.string("\(self.hash(ofStored: self.stored(named: $0)))")
         }
         return Resource(
             kind: EventKind.erasure,

@@ -41,15 +41,13 @@ extension ExperimentsRequest: ServedRequest {
         guard hasDrops, context.eventStorage != .sqlite,
             let stream = store.keptStream(in: self.environment)
         else { return .computed(for: self.environment.organization, replicated) }
-        return .node(
-            .events(of: self.environment.organization) { source throws(Status) in
-                var response = try await source.compute(replicated)
-                response.experiments = await source.results.complete(response.experiments) {
-                    [source = source.detached] in
-                    try? await $0.result(from: source, stream, at: revision, now: now)
-                }
-                return response
+        return .events(of: self.environment.organization) { source throws(Status) in
+            var response = try await source.compute(replicated)
+            response.experiments = await source.results.complete(response.experiments) {
+                [source = source.detached] in
+                try? await $0.result(from: source, stream, at: revision, now: now)
             }
-        )
+            return response
+        }
     }
 }

@@ -71,11 +71,8 @@ package enum NodeWork: Sendable {
     case testTenantChannel(TenantChannel)
     /// Count what an SDK reports.
     case count(UsageReport)
-    /// Find an answer in an organization's raw events, which are on all nodes or in an engine.
-    case events(
-        of: String,
-        @Sendable (any EventSource) async throws(Status) -> any WireMessage & Sendable
-    )
+    /// Prepare further work with an organization's raw events, which are on all nodes or in an engine.
+    case events(of: String, @Sendable (any EventSource) async throws(Status) -> NodeWork)
     /// Read the raw events on this node's disk.
     case localEvents(LocalEventsRequest)
     /// Store a one-time link to the panel for the caller.

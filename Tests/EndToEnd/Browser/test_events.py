@@ -59,9 +59,10 @@ def test_events_are_filtered_downloaded_and_erased(shop, reader):
     download = ana.page.request.get(ana.main.get_by_role("link", name="Download JSON Lines").get_attribute("href"))
     assert {json.loads(line)["user"] for line in download.text().splitlines()} == {"luis", AWKWARD}
     ana.press("Erase users")
-    ana.page.get_by_label("User IDs, one per line").fill(f"{AWKWARD}\nu1\n")
+    ana.page.get_by_label("User IDs, one per line").fill(f"{AWKWARD}\nu1\nnobody\n")
     ana.check("events-erase")
     ana.press("Erase their events")
+    expect(ana.page.get_by_text("at these places among the 3: 3;")).to_be_visible()
     expect(rows).to_have_count(1)
     assert len(shop.users()) == 55
 

@@ -185,6 +185,12 @@ def test_a_holdout_is_compared_with_everybody_else(shop):
         values = [value for key, value in orders.items() if served[key] == variation]
         assert (arm["units"], arm["value"]) == (len(values), pytest.approx(mean(values)))
     assert (others["finding"], answer["comparisons"]) == ("better", 1)
+    assert "behind this holdout" in shop.json("events breakdown --holdout shop")["warnings"][0]
+    change(shop, "flag rollout held 100")
+    evaluate(shop, "shop", list(served))
+    shop.spread([unit(key, value=50) for key in served])
+    ended = shop.json("events breakdown 'sum(order)' --holdout held")
+    assert ended["results"] == answer["results"] and ["has ended" in warning for warning in ended["warnings"]] == [True]
 
 
 @pytest.mark.parametrize("slow, status, cause", [(0, "active", "passed"), (30, "rolled_back", "breach")])

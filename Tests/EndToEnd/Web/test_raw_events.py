@@ -280,6 +280,18 @@ def test_hashed_users_are_found_and_erased_but_not_stored(cluster):
     assert shop.users() == shop.users(user="ben") != []
 
 
+def test_an_erasure_takes_a_hash_and_names_the_users_that_it_does_not_find(cluster):
+    shop = Keeper(cluster, hash_users=True)
+    shop.commit(units=[unit("ana@example.com")])
+    (hashed,) = shop.users()
+    assert shop.users(user=hashed) == [hashed]
+    assert "names an erased user" in shop.run("events erase ana@example.com --reason 'asked by Ana@Example.com'", status=2).stderr
+    for options in ("--dry-run", ""):
+        assert "among the 2: 1;" in shop.run(f"events erase ana@example.com,ben {hashed} {options}").stderr
+    shop.catch_up(shop.nodes)
+    assert shop.users() == []
+
+
 def test_quotas_cost_only_the_tenant_that_exceeds_them(cluster):
     modest, busy, large = (Keeper(cluster) for _ in range(3))
     modest.commit(units=[unit("ana", time=ago(days=1))])

@@ -15,17 +15,17 @@ internal import Synchronization
 
 /// Calls that read raw events.
 extension ClientLoop {
-    /// Answers with what `find` makes of the events of all nodes.
+    /// Hands `proceed` the work that `find` prepares with the events of all nodes; sends an answer itself.
     func search(
         _ call: any ServiceCall,
         of organization: String,
-        _ find:
-            @escaping @Sendable (any EventSource) async throws(Status) -> any WireMessage & Sendable
+        _ find: @escaping @Sendable (any EventSource) async throws(Status) -> NodeWork,
+        then proceed: @escaping (NodeWork) -> Void
     ) {
         (call as? any HoldableCall)?.hold(for: .seconds(Int64(EventLimits.statementSeconds)))
         let (node, store) = (self.surroundings, self.store)
         let pending = PendingCall.nodes(call) { report in
-            self.answer(call, about: organization, among: node.events.calls) {
+            self.run(call, about: organization, among: node.events.calls, then: proceed) {
                 ticket throws(Status) in
                 try await find(
                     ClusterEvents(node: node, store: store, members: report.nodes, ticket: ticket)
@@ -38,35 +38,48 @@ extension ClientLoop {
     /// Answers another node from this node's file.
     func read(_ request: LocalEventsRequest, for call: any ServiceCall) {
         let (events, store) = (self.surroundings.events, self.store)
-        self.answer(call, about: "", among: events.localCalls) { _ throws(Status) in
-            try await events.read(request, following: store)
+        self.run(call, about: "", among: events.localCalls, then: nil) { _ throws(Status) in
+            let page = try await events.read(request, following: store)
+            return .reply(page)
         }
     }
 
-    private func answer(
+    /// Packs answers on the threads of events, so that a large one delays no other.
+    private func run(
         _ call: any ServiceCall,
         about organization: String,
         among calls: WaitingCalls,
-        _ find:
-            @escaping @Sendable (WaitingTicket) async throws(Status) -> any WireMessage & Sendable
+        then proceed: ((NodeWork) -> Void)?,
+        _ find: @escaping @Sendable (WaitingTicket) async throws(Status) -> NodeWork
     ) {
-        let answer: AwaitedAnswer<PackedAnswer>? = self.awaitAnswer(
+        let answer: AwaitedAnswer<Finding>? = self.awaitAnswer(
             to: call,
             about: organization,
             among: calls,
             otherwise: .tooManyEventQueries
-        ) { call.answer($0) }
+        ) {
+            switch $0 {
+            case .answer(let packed): call.answer(packed)
+            case .work(let work): proceed?(work)
+            }
+        }
         guard let answer else { return }
         let (packer, readers) = (call.packer, self.surroundings.events.readers)
         Task {
             do throws(Status) {
-                let found = try await find(answer.ticket)
+                let work = try await find(answer.ticket)
+                guard case .reply(let found) = work else { return answer.fulfil { .work(work) } }
                 let packed = try await readers.compute { packer.pack(found) }
-                answer.fulfil { packed }
+                answer.fulfil { .answer(packed) }
             } catch {
                 answer.fulfil { () throws(Status) in throw error }
             }
         }
+    }
+
+    private enum Finding {
+        case answer(PackedAnswer)
+        case work(NodeWork)
     }
 }
 

@@ -85,8 +85,9 @@ struct NodeStart {
         _ consensusGroup: MultiThreadedEventLoopGroup,
         _ clientGroup: MultiThreadedEventLoopGroup
     ) async throws -> Node {
-        let incarnation = UInt64.random(in: 1...UInt64.max)
-        let consensusEventLoop = consensusGroup.next()
+        let (incarnation, consensusEventLoop) = (
+            UInt64.random(in: 1...(.max)), consensusGroup.next()
+        )
         let consensus = try await self.makeConsensus(
             recovery,
             incarnation: incarnation,
@@ -108,9 +109,10 @@ struct NodeStart {
             if case .installed = event { drills?.countSnapshot() }
             consensusEventLoop.execute { consensus.value.received(event) }
         }
+        let current: @Sendable () -> Ledger = { ledger.ledger }
         let source = SnapshotSource(
             folder: recovery.folder,
-            ledger: { ledger.ledger },
+            ledger: current,
             bytesPerSecond: self.configuration.snapshotBytesPerSecond,
             logger: self.logger
         ) { event in

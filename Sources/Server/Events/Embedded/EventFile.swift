@@ -177,7 +177,7 @@ package final class EventFile {
         var user = (given: "", stored: "", hash: stream.hash(ofStored: ""))
         for row in rows.prefix(room) {
             let event = row.event
-            if !event.user.utf8.elementsEqual(user.given.utf8) {
+            if !event.user.isSame(as: user.given) {
                 let stored = stream.stored(user: event.user)
                 user = (event.user, stored, stream.hash(ofStored: stored))
             }

@@ -6,19 +6,22 @@ internal import GRDBSQLite
 final class SQLiteConnection {
     /// A prepared statement, and its current row.
     final class Statement {
-        private static let transient = unsafeBitCast(-1, to: sqlite3_destructor_type.self)
-
-        private let raw: OpaquePointer?
+        private var raw: OpaquePointer?
         private let connection: SQLiteConnection
         private var bound: Int32 = 0
+        /// The bytes of the bound texts; SQLite would allocate a copy of each.
+        private let texts = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 32 << 10)
+        private var used = 0
 
         fileprivate init(_ sql: String, _ connection: SQLiteConnection) throws(EventError) {
-            var raw: OpaquePointer?
-            try connection.check(sqlite3_prepare_v2(connection.raw, sql, -1, &raw, nil))
-            (self.raw, self.connection) = (raw, connection)
+            self.connection = connection
+            try connection.check(sqlite3_prepare_v2(connection.raw, sql, -1, &self.raw, nil))
         }
 
-        deinit { sqlite3_finalize(self.raw) }
+        deinit {
+            sqlite3_finalize(self.raw)
+            self.texts.deallocate()
+        }
 
         /// Sets the next parameter.
         func bind(_ number: some BinaryInteger) {
@@ -28,7 +31,15 @@ final class SQLiteConnection {
 
         func bind(_ text: String) {
             self.bound += 1
-            sqlite3_bind_text(self.raw, self.bound, text, Int32(text.utf8.count), Self.transient)
+            var text = text
+            text.withUTF8 { bytes in
+                // The limits of events keep a row within a half of the room.
+                precondition(self.used + bytes.count < self.texts.count, "a row has too much text")
+                let room = UnsafeMutableBufferPointer(rebasing: self.texts[self.used...])
+                self.used += room.initialize(fromContentsOf: bytes)
+                let start = UnsafeRawPointer(room.baseAddress)?.assumingMemoryBound(to: CChar.self)
+                sqlite3_bind_text(self.raw, self.bound, start, Int32(bytes.count), nil)
+            }
         }
 
         /// Moves to the next row; after the last one, the statement takes new parameters.
@@ -36,7 +47,7 @@ final class SQLiteConnection {
         func step() throws(EventError) -> Bool {
             let code = sqlite3_step(self.raw)
             if code == SQLITE_ROW { return true }
-            self.bound = 0
+            (self.bound, self.used) = (0, 0)
             try self.connection.check(sqlite3_reset(self.raw))
             return false
         }

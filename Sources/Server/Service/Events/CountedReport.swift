@@ -80,9 +80,10 @@ package struct CountedReport: Sendable {
         return self.observations.reduce(count + self.rowBytes >> 10) { $0 + $1.rows.count }
     }
 
-    /// Whether a guardrail or the sender waits for it.
+    /// Whether a guardrail, the sender or a tail of raw events waits for it.
     var isUrgent: Bool {
-        self.completion != nil || !self.observations.isEmpty || !self.losses.isEmpty
+        self.completion != nil || self.rowBytes > 0 || !self.observations.isEmpty
+            || !self.losses.isEmpty
             || self.events.contains { $0.observation != nil }
     }
 

@@ -70,7 +70,10 @@ extension EventIntake {
         let gates =
             event.name == BuiltInEvent.evaluation.rawValue
             ? flag?.flag.targeting.prerequisites : nil
-        for gate in gates ?? [] where self.holdouts.contains(gate.flag.rawValue) {
+        for gate in gates ?? []
+        where self.holdouts.contains(gate.flag.rawValue)
+            && self.view.compiledFlag(gate.flag)?.flag.rollout != .all
+        {
             let context = EvaluationContext(
                 targetingKey: event.user,
                 company: event.company,

@@ -67,7 +67,7 @@ private struct ReportReader {
         for row in observations { reader.add(observation: row) }
         reader.report.eventsDropped = try head.whole("events_dropped", default: 0)
         for row in events {
-            if let event = try? reader.event(row) {
+            if let event = reader.event(row) {
                 reader.report.events.append(event)
             } else {
                 reader.report.eventsDropped &+= 1
@@ -141,31 +141,48 @@ private struct ReportReader {
 
     // MARK: Raw events
 
-    private func event(_ value: Value) throws(FlagsError) -> RawEvent {
-        let row = try DocumentReader(opening: value, "a row")
-        func text(_ name: String) throws(FlagsError) -> String { try row.text(name, default: "") }
+    /// One pass over the members, because a report has thousands of these rows; `nil` if the row is unusable.
+    private func event(_ value: Value) -> RawEvent? {
+        guard case .object(let fields) = value else { return nil }
         var event = RawEvent(
-            id: "",
-            time: try row.momentIfAny("time") ?? self.report.start,
-            name: try row.text("name"),
-            flag: try text("flag"),
-            variation: try text("variant"),
-            revision: try row.revision("revision"),
-            phase: try row.revision("phase"),
-            user: try text("user"),
-            company: try text("company"),
-            plan: try text("plan"),
-            role: try text("role"),
-            region: try text("region"),
-            count: 0,
-            value: 0,
-            metadata: row.value("metadata")
+            "",
+            EventTotal(count: 1),
+            at: self.report.start,
+            of: EvaluationContext(targetingKey: "")
         )
-        event.total = EventTotal(
-            count: try row.whole("count", default: 1),
-            sum: try row.whole("sum", default: 0)
-        )
-        return event
+        for field in fields {
+            switch (field.name, field.value) {
+            case (_, .null): continue
+            case ("metadata", let metadata): event.metadata = metadata
+            case (let name, .string(let text)):
+                switch name {
+                case "name": event.name = text
+                case "flag": event.flag = text
+                case "variant": event.variation = text
+                case "user": event.user = text
+                case "company": event.company = text
+                case "plan": event.plan = text
+                case "role": event.role = text
+                case "region": event.region = text
+                case "time", "count", "sum", "revision", "phase": return nil
+                default: continue
+                }
+            case (let name, .number(let number)):
+                switch (name, UInt64(exactly: number)) {
+                case ("sum", _): event.value = number / Double(EventTotal.scale)
+                case ("time", let whole?):
+                    event.time = Timestamp(milliseconds: Int64(clamping: whole))
+                case ("count", let whole?): event.count = whole
+                case ("revision", let whole?): event.revision = Revision(whole)
+                case ("phase", let whole?): event.phase = Revision(whole)
+                case ("time", _), ("count", _), ("revision", _), ("phase", _), ("user", _):
+                    return nil
+                default: continue
+                }
+            default: continue
+            }
+        }
+        return event.name.isEmpty ? nil : event
     }
 
     // MARK: Observations

@@ -14,34 +14,32 @@ extension BreakdownRequest: ServedRequest {
         )
         let cohort = try self.cohort(of: stream, in: context)
         let metrics = try self.resolvedMetrics(in: context.store, of: cohort.plan)
-        return .node(
-            .events(of: self.environment.organization) { source throws(Status) in
-                try await source.reserving { () async throws(Status) -> BreakdownResponse in
-                    var search = EventSearch(source, of: stream, at: revision)
-                    var breakdown = Breakdown(comparing: cohort.plan)
-                    var (query, warnings) = (cohort.query, cohort.warnings)
-                    query.dimension = self.by
-                    for metric in metrics {
-                        query.metric = metric
-                        let groups = try await search.groups(of: query)
-                        let (larger, found) = try await source.compute { [breakdown] in
-                            var larger = breakdown
-                            larger.add(metric, groups)
-                            return (larger, cohort.warnings(about: groups, of: metric))
-                        }
-                        (breakdown, warnings) = (
-                            larger, warnings + found.filter { !warnings.contains($0) }
-                        )
+        return .events(of: self.environment.organization) { source throws(Status) in
+            try await source.reserving { () async throws(Status) -> BreakdownResponse in
+                var search = EventSearch(source, of: stream, at: revision)
+                var breakdown = Breakdown(comparing: cohort.plan)
+                var (query, warnings) = (cohort.query, cohort.warnings)
+                query.dimension = self.by
+                for metric in metrics {
+                    query.metric = metric
+                    let groups = try await search.groups(of: query)
+                    let (larger, found) = try await source.compute { [breakdown] in
+                        var larger = breakdown
+                        larger.add(metric, groups)
+                        return (larger, cohort.warnings(about: groups, of: metric))
                     }
-                    return BreakdownResponse(
-                        results: breakdown.results,
-                        comparisons: UInt32(breakdown.comparisons),
-                        warnings: warnings.map(\.english),
-                        gaps: search.gaps
+                    (breakdown, warnings) = (
+                        larger, warnings + found.filter { !warnings.contains($0) }
                     )
                 }
+                return BreakdownResponse(
+                    results: breakdown.results,
+                    comparisons: UInt32(breakdown.comparisons),
+                    warnings: warnings.map(\.english),
+                    gaps: search.gaps
+                )
             }
-        )
+        }
     }
 
     private func cohort(of stream: KeptStream, in context: ServiceContext) throws(Status) -> Cohort

@@ -14,7 +14,8 @@ struct Cohort: Sendable {
 
     /// The problems that the groups of a metric show.
     func warnings(about groups: [UnitGroup: Int], of metric: FlagMetric) -> [Phrase] {
-        guard !groups.isEmpty else { return [.noCohortEvents] }
+        let isHoldout = self.query.members.names == [EventIntake.holdoutEvent]
+        guard !groups.isEmpty else { return [isHoldout ? .noHoldoutEvents : .noCohortEvents] }
         let isSilent = groups.keys.allSatisfy { $0.first == EventTotal() }
         var warnings: [Phrase] = isSilent ? [.noMetricEvents(metric.event)] : []
         guard let plan = self.plan else { return warnings }
@@ -22,7 +23,9 @@ struct Cohort: Sendable {
             $0[$1.key.variation, default: 0] += $1.value
         }
         if let mixed = sizes[UnitGroup.mixed] { warnings.append(.mixedUnits(mixed)) }
-        if plan.hasBrokenSplit(sizes) { warnings.append(.brokenCohortSplit) }
+        if plan.variations[0].weight > 0, plan.hasBrokenSplit(sizes) {
+            warnings.append(.brokenCohortSplit)
+        }
         return warnings
     }
 }
@@ -58,7 +61,12 @@ extension Cohort {
 
     /// The units that have evaluated a flag behind a holdout; the held-out ones are the control group.
     init(holdout flag: Flag, _ selection: EventSelection) throws(Status) {
+        var selection = selection
+        // Afterwards the held-out units have the features too.
+        let hasEnded = flag.rollout == .all && flag.updatedAt < selection.to
+        if hasEnded { selection.to = flag.updatedAt }
         self.init(usersOf: flag.key, selection)
+        if hasEnded { self.warnings.append(.holdoutEnded(flag.updatedAt.rfc3339)) }
         (self.query.members.names, self.query.candidates.flags) = ([EventIntake.holdoutEvent], [])
         (self.query.window, self.query.isByCompany) = (.max, try Self.isCompany(flag.bucketBy))
         let inside = flag.rollout.thousandths

@@ -62,42 +62,6 @@ extension PutEventSettingsRequest: ServedRequest {
     }
 }
 
-extension EraseEventsRequest: ServedRequest {
-    package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<WriteResponse> {
-        guard (1...EventLimits.erasedUsersMax).contains(self.users.count), !self.users.contains("")
-        else {
-            throw .invalid(.erasedUsersOutOfRange(EventLimits.erasedUsersMax))
-        }
-        // The history keeps the reason for good.
-        guard !self.users.contains(where: { $0.count > 3 && self.reason.contains($0) }) else {
-            throw .invalid(.reasonNamesErasedUser)
-        }
-        let (store, now) = (context.store, context.now)
-        let streams = store.environments(of: self.organization).compactMap {
-            store.keptStream(in: $0.id)
-        }
-        // An erasure is needed for as long as a node that was down can return with such events.
-        let spent = store.resources(EventKind.erasure, of: self.organization).lazy.filter {
-            resource in
-            guard let erasure = Erasure(resource) else { return false }
-            return erasure.time < streams.first { $0.id == erasure.stream }?.oldest(at: now) ?? now
-        }.prefix(EventLimits.erasedUsersMax)
-        // One row of the history stands for all environments.
-        let summary = Value.document([
-            "users": .number(Double(self.users.count)), "until": .string(now.rfc3339),
-        ])
-        let record = Resource(kind: EventKind.erasure, name: self.organization, content: summary)
-        var edits = [ResourceEdit(resource: record, isUnconditional: true)]
-        edits += spent.map { ResourceEdit(resource: $0, isRemoval: true, isUnconditional: true) }
-        edits += streams.map { ResourceEdit(resource: $0.erasure(of: self.users, now: now)) }
-        return try context.write(
-            ResourceChange(edits, of: self.organization, needing: .manageTenancy),
-            reason: self.reason,
-            isDryRun: self.isDryRun
-        )
-    }
-}
-
 extension ResourceChange {
     /// Edits that the history records.
     init(_ edits: [ResourceEdit], of organization: String, needing action: AccessAction) {

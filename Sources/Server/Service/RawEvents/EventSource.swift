@@ -33,3 +33,18 @@ package protocol EventSource: Sendable {
     /// Runs work that takes much memory; throws if too much of it is running.
     func reserving<Found>(_ work: () async throws(Status) -> Found) async throws(Status) -> Found
 }
+
+extension AnswerSource where Answer: WireMessage {
+    /// An answer from an organization's raw events.
+    static func events(
+        of organization: String,
+        _ find: @escaping @Sendable (any EventSource) async throws(Status) -> Answer
+    ) -> Self {
+        .node(
+            .events(of: organization) { source throws(Status) in
+                let answer = try await find(source)
+                return .reply(answer)
+            }
+        )
+    }
+}

@@ -14,27 +14,25 @@ extension RawEventsRequest: ServedRequest {
         )
         let read = try self.read(self.isTail ? .arrivals : .newest, of: stream, in: context)
         let known = self.isTail ? try self.positions() : [:]
-        return .node(
-            .events(of: self.environment.organization) { source throws(Status) in
-                var search = EventSearch(source, of: stream, at: revision)
-                guard self.isTail else {
-                    let (events, hasMore) = try await search.page(read)
-                    let next = hasMore ? events.last?.position.description : nil
-                    return RawEventsResponse(
-                        events: events,
-                        next: next ?? "",
-                        gaps: search.gaps,
-                        hasMore: hasMore
-                    )
-                }
-                var positions = known
-                let events = try await search.arrivals(read, after: &positions)
-                let next = positions.sorted { $0.key < $1.key }.map { "\($0)-\($1)" }.joined(
-                    separator: "."
+        return .events(of: self.environment.organization) { source throws(Status) in
+            var search = EventSearch(source, of: stream, at: revision)
+            guard self.isTail else {
+                let (events, hasMore) = try await search.page(read)
+                let next = hasMore ? events.last?.position.description : nil
+                return RawEventsResponse(
+                    events: events,
+                    next: next ?? "",
+                    gaps: search.gaps,
+                    hasMore: hasMore
                 )
-                return RawEventsResponse(events: events, next: next, gaps: search.gaps)
             }
-        )
+            var positions = known
+            let events = try await search.arrivals(read, after: &positions)
+            let next = positions.sorted { $0.key < $1.key }.map { "\($0)-\($1)" }.joined(
+                separator: "."
+            )
+            return RawEventsResponse(events: events, next: next, gaps: search.gaps)
+        }
     }
 
     /// The position of a tail at each node.
@@ -65,7 +63,7 @@ extension RawEventsRequest: ServedRequest {
         selection.flags = [self.flag.storable].filter { !$0.isEmpty }
         selection.names = [self.name.storable].filter { !$0.isEmpty }
         (selection.user, selection.company) = (
-            stream.stored(user: self.user.storable), self.company.storable
+            stream.stored(named: self.user), self.company.storable
         )
         let limit = self.limit == 0 ? UInt32(EventLimits.pageRowsDefault) : self.limit
         return LocalEventsRequest(
@@ -111,25 +109,23 @@ extension ExportEventsRequest: ServedRequest {
             after: self.after,
             limit: UInt32(EventLimits.pageRowsMax)
         ).read(.oldest, of: stream, in: context)
-        return .node(
-            .events(of: self.environment.organization) { source throws(Status) in
-                var search = EventSearch(source, of: stream, at: revision)
-                let (events, hasMore) = try await search.page(read)
-                // A file has no place for a warning.
-                if let silent = search.gaps.silentNodes.first, !self.allowsGaps {
-                    throw Status(
-                        code: .failedPrecondition,
-                        message: .incompleteExport(silent.node, silent.problem)
-                    )
-                }
-                let next = hasMore ? events.last?.position.description : nil
-                return ExportEventsResponse(
-                    content: try await source.compute { self.text(of: events) },
-                    next: next ?? "",
-                    gaps: search.gaps
+        return .events(of: self.environment.organization) { source throws(Status) in
+            var search = EventSearch(source, of: stream, at: revision)
+            let (events, hasMore) = try await search.page(read)
+            // A file has no place for a warning.
+            if let silent = search.gaps.silentNodes.first, !self.allowsGaps {
+                throw Status(
+                    code: .failedPrecondition,
+                    message: .incompleteExport(silent.node, silent.problem)
                 )
             }
-        )
+            let next = hasMore ? events.last?.position.description : nil
+            return ExportEventsResponse(
+                content: try await source.compute { self.text(of: events) },
+                next: next ?? "",
+                gaps: search.gaps
+            )
+        }
     }
 
     private func text(of events: [RawEvent]) -> String {

@@ -120,6 +120,22 @@ extension Phrase {
         en: "name 1 to {0} users, none of them empty",
         es: "indica de 1 a {0} usuarios, ninguno vacío"
     )
+    static let erasedUsersWithoutEvents = Phrase(
+        en:
+            "no events were found for the users at these places among the {1}: {0}; an ID must match exactly, and each is an argument or element of its own",
+        es:
+            "no se encontraron eventos de los usuarios en estas posiciones entre los {1}: {0}; el ID debe coincidir exactamente, y cada uno es un argumento o elemento aparte"
+    )
+    static let holdoutEnded = Phrase(
+        en: "the holdout has ended, so the comparison stops at its last change, {0}",
+        es: "el holdout terminó, así que la comparación llega hasta su último cambio, {0}"
+    )
+    static let noHoldoutEvents = Phrase(
+        en:
+            "no evaluation in this period was behind this holdout: it is the flag that an experiment names with --holdout",
+        es:
+            "ninguna evaluación de este período estuvo detrás de este holdout: es el flag que un experimento nombra con --holdout"
+    )
     static let reasonNamesErasedUser = Phrase(
         en:
             "the reason names an erased user, and the history would keep it: use a ticket number instead",
@@ -143,11 +159,12 @@ extension Phrase {
         es: "una organización puede guardar hasta {0} métricas: elimina una primero"
     )
 
-    /// A warning of a breakdown, read back into its entry.
-    package static func breakdownWarning(_ english: String) -> Phrase {
+    /// A warning of a breakdown or an erasure, read back into its entry.
+    package static func eventWarning(_ english: String) -> Phrase {
         let entries: [Phrase] = [
             .noCohortEvents, .noMetricEvents, .mixedUnits, .brokenCohortSplit, .eventsBeginLater,
-            .breakdownHasClients, .openWindows,
+            .breakdownHasClients, .openWindows, .holdoutEnded, .noHoldoutEvents,
+            .erasedUsersWithoutEvents,
         ]
         return entries.lazy.compactMap { entry in
             entry.arguments(in: english[...]).map {

@@ -99,6 +99,9 @@ struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
             packed.tag = EntityTag.text(of: packed.body)
         }
         packed.refusal = (answer as? ReleaseWaitResponse)?.failure
+        if let warnings = (answer as? WriteResponse)?.warnings, !warnings.isEmpty {
+            packed.addMember("warnings") { $0.value(.texts(warnings)) }
+        }
         if let id = (answer as? ChangeResponse)?.id, id != .zero,
             let set = self.request as? any ChangeSetMessage
         {

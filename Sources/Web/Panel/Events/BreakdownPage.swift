@@ -73,7 +73,7 @@ struct BreakdownPage: PanelPage {
                 comparisons: Int(response.comparisons),
                 label: self.title
             )
-            let warnings = response.warnings.map(Phrase.breakdownWarning)
+            let warnings = response.warnings.map(Phrase.eventWarning)
             return
                 "\(self.frame.notices(response.gaps, warnings))\(if: !response.results.isEmpty, table)"
         }

@@ -89,10 +89,23 @@ struct EventEraseAction: PanelAction {
     func change(_ form: PanelForm) throws -> PanelChange {
         let users = form["users"].split(whereSeparator: \.isNewline).map { String($0).trimmed }
             .filter { !$0.isEmpty }
-        var change = self.calling(
-            EraseEventsRequest(organization: self.environment.organization, users: users),
-            self.say("Events erased", "Eventos borrados")
+        let request = EraseEventsRequest(organization: self.environment.organization, users: users)
+        var change = PanelChange(
+            title: self.say("Events erased", "Eventos borrados"),
+            verb: self.title,
+            writes: []
         )
+        change.followUp = { _ in
+            let response = try await self.context.ask(request)
+            let done = self.say(
+                "These users have no events now.",
+                "Estos usuarios ya no tienen eventos."
+            )
+            let notices = response.warnings.map {
+                HTML.notice(.warn, .message(.eventWarning($0), in: self.format.language))
+            }
+            return (response.revision, "<p>\(done)</p>\(notices)")
+        }
         change.isSensitive = true
         return change
     }

@@ -60,12 +60,10 @@ struct EventsPage: PanelPage {
         func filter(_ name: String, _ value: String) -> HTML {
             "<td>\(if: !value.isEmpty, "<a href=\"\(self.link(changing: [name: value, "after": ""]))\">\(value)</a>")</td>"
         }
-        let user: HTML =
-            self.frame.settings.hashesUsers ? "<td>\(event.user)</td>" : filter("user", event.user)
         let seconds = String(event.time.rfc3339.dropFirst(16).prefix(3))
         return """
             <tr id="event-\(event.id)"><td class="num">\(self.format.time(event.time))\(seconds)</td>\(filter("name", event.name))\(filter("flag", event.flag))\
-            <td>\(event.variation)</td>\(user)\(filter("company", event.company))<td>\(event.plan)</td>\
+            <td>\(event.variation)</td>\(filter("user", event.user))\(filter("company", event.company))<td>\(event.plan)</td>\
             <td class="num">\(self.format.whole(event.count))</td><td class="num">\(if: event.value != 0, "\(self.format.decimal(event.value, digits: 3))")</td>\
             <td>\(if: event.metadata != .object([]), "<code>\(event.metadata?.json ?? "")</code>")</td></tr>
             """

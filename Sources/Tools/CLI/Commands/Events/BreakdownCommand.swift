@@ -111,7 +111,7 @@ struct BreakdownCommand: AsyncParsableCommand {
             session.answer(Document(text: period + table, json: response))
             EventRendering.warn(
                 of: response.gaps,
-                response.warnings.map(Phrase.breakdownWarning),
+                response.warnings.map(Phrase.eventWarning),
                 in: language
             )
         }

@@ -96,13 +96,15 @@ struct EventsEraseCommand: AsyncParsableCommand {
                 reason: self.why.reason,
                 isDryRun: self.why.trial.isDryRun
             )
-            let answer = request.document(of: try await session.client.call(request))
+            let response = try await session.client.call(request)
+            response.warnings.forEach(StandardStreams.warn)
+            let answer = request.document(of: response)
             let users = self.users.count == 1 ? "1 user" : "\(self.users.count) users"
             let verb = request.isDryRun ? "Would erase" : "Erased"
             session.answer(
                 Document(
                     text:
-                        "\(verb) the events of \(users) in all environments of \(request.organization).",
+                        "\(verb) any events of \(users) in all environments of \(request.organization).",
                     json: answer
                 )
             )

@@ -1,0 +1,130 @@
+package import BanderaClientProtocol
+package import BanderaWire
+internal import Events
+internal import FlagStore
+internal import Flags
+
+extension EraseEventsRequest: ServedRequest {
+    package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<WriteResponse> {
+        guard (1...EventLimits.erasedUsersMax).contains(self.users.count), !self.users.contains("")
+        else {
+            throw .invalid(.erasedUsersOutOfRange(EventLimits.erasedUsersMax))
+        }
+        // The history keeps the reason for good.
+        guard
+            !self.users.contains(where: {
+                $0.count > 3 && self.reason.lowercased().contains($0.lowercased())
+            })
+        else {
+            throw .invalid(.reasonNamesErasedUser)
+        }
+        let (store, now) = (context.store, context.now)
+        let streams = store.environments(of: self.organization).compactMap {
+            store.keptStream(in: $0.id)
+        }
+        // An erasure is needed for as long as a node that was down can return with such events.
+        let spent = store.resources(EventKind.erasure, of: self.organization).lazy.filter {
+            resource in
+            guard let erasure = Erasure(resource) else { return false }
+            return erasure.time < streams.first { $0.id == erasure.stream }?.oldest(at: now) ?? now
+        }.prefix(EventLimits.erasedUsersMax)
+        // One row of the history stands for all environments.
+        let summary = Value.document([
+            "users": .number(Double(self.users.count)), "until": .string(now.rfc3339),
+        ])
+        let record = Resource(kind: EventKind.erasure, name: self.organization, content: summary)
+        var edits = [ResourceEdit(resource: record, isUnconditional: true)]
+        edits += spent.map { ResourceEdit(resource: $0, isRemoval: true, isUnconditional: true) }
+        edits += streams.map { ResourceEdit(resource: $0.erasure(of: self.users, now: now)) }
+        let write = try context.write(
+            ResourceChange(edits, of: self.organization, needing: .manageTenancy),
+            reason: self.reason,
+            isDryRun: self.isDryRun
+        )
+        return .events(of: self.organization, before: write) { source in
+            await self.warnings(in: streams, source.detached, at: store.applied, now: now)
+        }
+    }
+
+    /// Names the users without events by their places, because an answer can be stored.
+    ///
+    /// An erasure must not wait for a slow search, so this gives up after a moment.
+    private func warnings(
+        in streams: [KeptStream],
+        _ source: any EventSource,
+        at revision: Revision,
+        now: Timestamp
+    ) async -> [Phrase] {
+        let (findings, sink) = AsyncStream.makeStream(of: Int.self)
+        let search = Task {
+            for (index, user) in self.users.enumerated() where !Task.isCancelled {
+                if await !Self.mayHaveEvents(user, in: streams, source, at: revision, now: now) {
+                    sink.yield(index + 1)
+                }
+            }
+            sink.finish()
+        }
+        let timer = Task {
+            try? await Task.sleep(for: .seconds(3))
+            sink.finish()
+        }
+        defer { for task in [search, timer] { task.cancel() } }
+        let places = await findings.reduce(into: [String]()) { $0.append("\($1)") }
+        return places.isEmpty
+            ? [] : [.erasedUsersWithoutEvents(places.joined(separator: ", "), self.users.count)]
+    }
+
+    private static func mayHaveEvents(
+        _ user: String,
+        in streams: [KeptStream],
+        _ source: any EventSource,
+        at revision: Revision,
+        now: Timestamp
+    ) async -> Bool {
+        let open = Timestamp(milliseconds: 0)
+        for stream in streams {
+            guard var selection = try? stream.selection(from: open, to: open, now: now) else {
+                return true
+            }
+            selection.user = stream.stored(named: user)
+            var search = EventSearch(source, of: stream, at: revision)
+            let page = try? await search.page(
+                LocalEventsRequest(selection: selection, reading: .newest, limit: 1)
+            )
+            guard page?.events.isEmpty == true, search.gaps.silentNodes.isEmpty,
+                search.gaps.undelivered == 0
+            else { return true }
+        }
+        return false
+    }
+}
+
+extension AnswerSource<WriteResponse> {
+    /// A write whose answer gets the warnings that `find` has about an organization's events.
+    fileprivate static func events(
+        of organization: String,
+        before write: Self,
+        _ find: @escaping @Sendable (any EventSource) async -> [Phrase]
+    ) -> Self {
+        let work: NodeWork
+        switch write {
+        case .state(let preview): work = .reply(preview)
+        case .node(let own): work = own
+        default: return write
+        }
+        return .node(
+            .events(of: organization) { source in
+                let warnings = await find(source).map(\.english)
+                switch work {
+                case .write(let request, let packed, var answer):
+                    answer.warnings += warnings
+                    return .write(request, packed: packed, answer: answer)
+                case .reply(var preview as WriteResponse):
+                    preview.warnings += warnings
+                    return .reply(preview)
+                default: return work
+                }
+            }
+        )
+    }
+}
