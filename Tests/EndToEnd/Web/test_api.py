@@ -134,7 +134,8 @@ def test_operation(case, generated_organization):
     if case.method in ("PUT", "PATCH") and case.meta.generation.mode.is_positive:
         # Names in the body must match the address.
         for name in ("id", "key", "name", "organization", "environment", "repository"):
-            case.body.pop(name, None)
+            if isinstance(case.body, dict):
+                case.body.pop(name, None)
     excluded = CHECKS.get_by_names(UNSUITABLE_CHECKS)
     case.call_and_validate(headers=AUTHORIZATION, excluded_checks=excluded)
 

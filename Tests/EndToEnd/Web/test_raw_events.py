@@ -280,12 +280,21 @@ def test_hashed_users_are_found_and_erased_but_not_stored(cluster):
     assert shop.users() == shop.users(user="ben") != []
 
 
+def test_an_export_has_parts_that_the_command_line_can_take(shop):
+    # Escapes make the text six times as long as the stored rows.
+    keys = [f"u{n}" + "\x01" * 500 for n in range(900)]
+    for start in range(0, len(keys), 100):
+        shop.commit(units=[unit(key) for key in keys[start : start + 100]])
+    lines = shop.run("events export").stdout.splitlines()
+    assert sorted(json.loads(line)["user"] for line in lines) == sorted(keys)
+
+
 def test_an_erasure_takes_a_hash_and_names_the_users_that_it_does_not_find(cluster):
     shop = Keeper(cluster, hash_users=True)
     shop.commit(units=[unit("ana@example.com")])
     (hashed,) = shop.users()
     assert shop.users(user=hashed) == [hashed]
-    assert "names an erased user" in shop.run("events erase ana@example.com --reason 'asked by Ana@Example.com'", status=2).stderr
+    assert "names an erased user" in shop.run("events erase ana@example.com --reason 'asked by Ana@Example.com'", status=1).stderr
     for options in ("--dry-run", ""):
         assert "among the 2: 1;" in shop.run(f"events erase ana@example.com,ben {hashed} {options}").stderr
     shop.catch_up(shop.nodes)
@@ -314,6 +323,7 @@ def test_a_silent_node_is_named_and_erases_when_it_returns(cluster):
     assert holders(cluster, name) == [1, 2, 3]
     third.kill()
     wait_until(lambda: erase(shop, name).ok, 60)
+    assert "until it returns" in shop.run("events erase ben --dry-run").stderr
     assert shop.commit(0, **batch)["duplicate"]
     assert shop.users() == ["u0", "u1"]
     for address in ("usage-events", "breakdown"):

@@ -153,9 +153,12 @@ private struct ClusterEvents: EventSource {
                 "cannot query the event engine",
                 metadata: ["error": "\(error.message)"]
             )
+            let (id, isBroken) = (
+                self.node.local.id.rawValue, keeper.metrics.withLock { $0.engineProblem != nil }
+            )
             throw Status(
                 code: .failedPrecondition,
-                message: .engineFailed,
+                message: isBroken ? .engineUnusable(id) : .engineFailed(id),
                 detail: ErrorDetail(reason: "ENGINE_FAILED")
             )
         }

@@ -31,8 +31,14 @@ extension Phrase {
     )
     static let engineFailed = Phrase(
         en:
-            "the event engine did not answer the query: try again or choose a shorter period; the node's log has the cause",
+            "the event engine did not answer the query: try again or choose a shorter period; the log of node {0} has the cause",
         es:
-            "el motor de eventos no respondió la consulta: reintenta o elige un período más corto; el log del nodo tiene la causa"
+            "el motor de eventos no respondió la consulta: reintenta o elige un período más corto; el log del nodo {0} tiene la causa"
+    )
+    static let engineUnusable = Phrase(
+        en:
+            "node {0} cannot use the event engine, which is down or configured wrongly; new events wait on the nodes: an operator finds the cause in the log of that node",
+        es:
+            "el nodo {0} no puede usar el motor de eventos, que está caído o mal configurado; los eventos nuevos esperan en los nodos: un operador encuentra la causa en el log de ese nodo"
     )
 }

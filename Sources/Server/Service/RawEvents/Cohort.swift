@@ -11,6 +11,8 @@ struct Cohort: Sendable {
     /// The arms to compare; `nil` if the units are not randomized.
     var plan: ExperimentPlan?
     var warnings: [Phrase] = []
+    /// The end of a holdout.
+    var endedAt: Timestamp?
 
     /// The problems that the groups of a metric show.
     func warnings(about groups: [UnitGroup: Int], of metric: FlagMetric) -> [Phrase] {
@@ -18,6 +20,7 @@ struct Cohort: Sendable {
         guard !groups.isEmpty else { return [isHoldout ? .noHoldoutEvents : .noCohortEvents] }
         let isSilent = groups.keys.allSatisfy { $0.first == EventTotal() }
         var warnings: [Phrase] = isSilent ? [.noMetricEvents(metric.event)] : []
+        if let end = self.endedAt { warnings.append(.holdoutEnded(end.rfc3339)) }
         guard let plan = self.plan else { return warnings }
         let sizes = groups.reduce(into: [String: Int]()) {
             $0[$1.key.variation, default: 0] += $1.value
@@ -66,7 +69,7 @@ extension Cohort {
         let hasEnded = flag.rollout == .all && flag.updatedAt < selection.to
         if hasEnded { selection.to = flag.updatedAt }
         self.init(usersOf: flag.key, selection)
-        if hasEnded { self.warnings.append(.holdoutEnded(flag.updatedAt.rfc3339)) }
+        if hasEnded { self.endedAt = flag.updatedAt }
         (self.query.members.names, self.query.candidates.flags) = ([EventIntake.holdoutEvent], [])
         (self.query.window, self.query.isByCompany) = (.max, try Self.isCompany(flag.bucketBy))
         let inside = flag.rollout.thousandths

@@ -55,12 +55,10 @@ extension EraseEventsRequest: ServedRequest {
         at revision: Revision,
         now: Timestamp
     ) async -> [Phrase] {
-        let (findings, sink) = AsyncStream.makeStream(of: Int.self)
+        let (findings, sink) = AsyncStream.makeStream(of: Finding.self)
         let search = Task {
-            for (index, user) in self.users.enumerated() where !Task.isCancelled {
-                if await !Self.mayHaveEvents(user, in: streams, source, at: revision, now: now) {
-                    sink.yield(index + 1)
-                }
+            for user in self.users where !Task.isCancelled {
+                sink.yield(await Self.find(user, in: streams, source, at: revision, now: now))
             }
             sink.finish()
         }
@@ -69,33 +67,41 @@ extension EraseEventsRequest: ServedRequest {
             sink.finish()
         }
         defer { for task in [search, timer] { task.cancel() } }
-        let places = await findings.reduce(into: [String]()) { $0.append("\($1)") }
-        return places.isEmpty
-            ? [] : [.erasedUsersWithoutEvents(places.joined(separator: ", "), self.users.count)]
+        let found = await findings.reduce(into: [Finding]()) { $0.append($1) }
+        let places = found.indices.filter { found[$0] == .absent }.map { "\($0 + 1)" }.joined(
+            separator: ", "
+        )
+        return (places.isEmpty ? [] : [.erasedUsersWithoutEvents(places, self.users.count)])
+            + (found.contains(.unreachable) ? [.erasurePending] : [])
     }
 
-    private static func mayHaveEvents(
+    private enum Finding {
+        case possible, absent
+        /// A node or the engine does not answer.
+        case unreachable
+    }
+
+    private static func find(
         _ user: String,
         in streams: [KeptStream],
         _ source: any EventSource,
         at revision: Revision,
         now: Timestamp
-    ) async -> Bool {
+    ) async -> Finding {
         let open = Timestamp(milliseconds: 0)
         for stream in streams {
             guard var selection = try? stream.selection(from: open, to: open, now: now) else {
-                return true
+                return .possible
             }
             selection.user = stream.stored(named: user)
             var search = EventSearch(source, of: stream, at: revision)
             let page = try? await search.page(
                 LocalEventsRequest(selection: selection, reading: .newest, limit: 1)
             )
-            guard page?.events.isEmpty == true, search.gaps.silentNodes.isEmpty,
-                search.gaps.undelivered == 0
-            else { return true }
+            guard let page, search.gaps.silentNodes.isEmpty else { return .unreachable }
+            guard page.events.isEmpty, search.gaps.undelivered == 0 else { return .possible }
         }
-        return false
+        return .absent
     }
 }
 

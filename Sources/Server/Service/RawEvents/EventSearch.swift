@@ -184,7 +184,9 @@ struct EventSearch {
             case .success(let page) where page.storage == source.storage.rawValue:
                 (pages[node], self.counts[node]) = (page, (page.lost, page.undelivered))
             case .success(let page):
-                self.silent[node] = "its storage is \(page.storage), not \(source.storage.rawValue)"
+                self.silent[node] =
+                    "its storage is \(page.storage), not \(source.storage.rawValue); "
+                    + "an operator must give all nodes the same setting events.engine"
             case .failure(let status) where status.code == .cancelled: throw status
             case .failure(let status): self.silent[node] = status.message
             }

@@ -119,29 +119,39 @@ extension ExportEventsRequest: ServedRequest {
                     message: .incompleteExport(silent.node, silent.problem)
                 )
             }
-            let next = hasMore ? events.last?.position.description : nil
-            return ExportEventsResponse(
-                content: try await source.compute { self.text(of: events) },
-                next: next ?? "",
-                gaps: search.gaps
-            )
+            let (content, count) = try await source.compute { self.text(of: events) }
+            let next =
+                hasMore || count < events.count
+                ? events.prefix(count).last?.position.description : nil
+            return ExportEventsResponse(content: content, next: next ?? "", gaps: search.gaps)
         }
     }
 
-    private func text(of events: [RawEvent]) -> String {
-        guard self.isCSV else { return events.map { $0.json + "\n" }.joined() }
-        let numbers = Set(Self.columns.indices.filter { Self.columns[$0] == "value" })
-        return events.reduce(into: self.after.isEmpty ? SheetWriter.text([Self.columns]) : "") {
-            text,
-            event in
-            let cells = [
-                event.id, event.time.rfc3339, event.name, event.flag, event.variation,
-                "\(event.revision)", "\(event.phase)",
-                event.user, event.company, event.plan, event.role, event.region, "\(event.count)",
-                Value.number(event.value).json, event.metadata?.json ?? "{}",
-            ]
-            text += SheetWriter.line(cells, numbers: numbers)
+    /// The text of as many events as a part holds, and their number.
+    private func text(of events: [RawEvent]) -> (content: String, count: Int) {
+        let head = self.isCSV && self.after.isEmpty ? SheetWriter.text([Self.columns]) : ""
+        let (isCSV, numbers) = (
+            self.isCSV, Set(Self.columns.indices.filter { Self.columns[$0] == "value" })
+        )
+        let lines = events.lazy.map {
+            isCSV ? SheetWriter.line(Self.cells($0), numbers: numbers) : $0.json + "\n"
         }
+        let part = AnswerPage(
+            lines,
+            countMax: .max,
+            bytesMax: EventLimits.pageBytesMax - head.utf8.count,
+            size: \.utf8.count
+        )
+        return (head + part.elements.joined(), part.elements.count)
+    }
+
+    private static func cells(_ event: RawEvent) -> [String] {
+        [
+            event.id, event.time.rfc3339, event.name, event.flag, event.variation,
+            "\(event.revision)", "\(event.phase)",
+            event.user, event.company, event.plan, event.role, event.region, "\(event.count)",
+            Value.number(event.value).json, event.metadata?.json ?? "{}",
+        ]
     }
 }
 

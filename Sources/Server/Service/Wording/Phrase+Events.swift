@@ -136,6 +136,12 @@ extension Phrase {
         es:
             "ninguna evaluación de este período estuvo detrás de este holdout: es el flag que un experimento nombra con --holdout"
     )
+    static let erasurePending = Phrase(
+        en:
+            "a node or the event engine does not answer: it keeps its copies until it returns, and then deletes them",
+        es:
+            "un nodo o el motor de eventos no responde: conserva sus copias hasta que vuelva, y entonces las elimina"
+    )
     static let reasonNamesErasedUser = Phrase(
         en:
             "the reason names an erased user, and the history would keep it: use a ticket number instead",
@@ -164,7 +170,7 @@ extension Phrase {
         let entries: [Phrase] = [
             .noCohortEvents, .noMetricEvents, .mixedUnits, .brokenCohortSplit, .eventsBeginLater,
             .breakdownHasClients, .openWindows, .holdoutEnded, .noHoldoutEvents,
-            .erasedUsersWithoutEvents,
+            .erasedUsersWithoutEvents, .erasurePending,
         ]
         return entries.lazy.compactMap { entry in
             entry.arguments(in: english[...]).map {
