@@ -85,15 +85,14 @@ struct NodeStart {
         _ consensusGroup: MultiThreadedEventLoopGroup,
         _ clientGroup: MultiThreadedEventLoopGroup
     ) async throws -> Node {
-        let (incarnation, consensusEventLoop) = (
-            UInt64.random(in: 1...(.max)), consensusGroup.next()
-        )
+        let incarnation = UInt64.random(in: 1...UInt64.max)
+        let consensusEventLoop = consensusGroup.next()
         let consensus = try await self.makeConsensus(
             recovery,
             incarnation: incarnation,
             on: consensusEventLoop
         )
-        let drills = self.drills
+        let (drills, folder) = (self.drills, recovery.folder)
         drills?.logCompacted(through: recovery.storage.base.index)
         let log = LogThread(storage: recovery.storage, durations: self.metrics.logAppends) {
             event in
@@ -102,7 +101,7 @@ struct NodeStart {
         }
         let ledger = LedgerThread(
             ledger: recovery.ledger,
-            folder: recovery.folder,
+            folder: folder,
             applied: recovery.store.applied,
             durations: self.metrics.recordTransactions
         ) { event in
@@ -111,18 +110,15 @@ struct NodeStart {
         }
         let current: @Sendable () -> Ledger = { ledger.ledger }
         let source = SnapshotSource(
-            folder: recovery.folder,
+            folder: folder,
             ledger: current,
             bytesPerSecond: self.configuration.snapshotBytesPerSecond,
             logger: self.logger
         ) { event in
             consensusEventLoop.execute { consensus.value.received(event) }
         }
-        let sink = SnapshotSink(
-            folder: recovery.folder,
-            partial: recovery.incoming,
-            logger: self.logger
-        ) { event in
+        let sink = SnapshotSink(folder: folder, partial: recovery.incoming, logger: self.logger) {
+            event in
             consensusEventLoop.execute { consensus.value.received(event) }
         }
         let threads = NodeThreads(
@@ -134,7 +130,7 @@ struct NodeStart {
             events: EventThreads(self.configuration, time: self.time, logger: self.logger),
             source: source,
             sink: sink,
-            backups: BackupCopier(self.configuration, folder: recovery.folder, ledger: ledger)
+            backups: BackupCopier(self.configuration, folder: folder, ledger: ledger)
         )
         do {
             return try await self.serve(
