@@ -289,6 +289,13 @@ def test_an_export_has_parts_that_the_command_line_can_take(shop):
     assert sorted(json.loads(line)["user"] for line in lines) == sorted(keys)
 
 
+def test_a_full_page_of_another_node_arrives(shop):
+    for start in range(0, 800, 100):
+        shop.commit(1, units=[unit(f"u{start + n}", metadata={"note": "x" * 3000}) for n in range(100)])
+    assert shop.read(limit=1000)["gaps"]["silent_nodes"] == []
+    assert len(shop.run("events export").stdout.splitlines()) == 800
+
+
 def test_an_erasure_takes_a_hash_and_names_the_users_that_it_does_not_find(cluster):
     shop = Keeper(cluster, hash_users=True)
     shop.commit(units=[unit("ana@example.com")])

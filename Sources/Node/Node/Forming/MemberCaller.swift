@@ -100,6 +100,8 @@ package struct MemberCaller: Sendable {
             throw NodeError(.configuration, "\"\(address)\" is not an address")
         }
         var limits = TransportLimits()
+        // A page of raw events exceeds the default frame.
+        limits.wire = .sdk
         limits.connectTimeout = NodeLimits.peerConnectTimeout
         limits.handshakeTimeout = Self.timeout
         return try await TransportConnection.connect(
