@@ -51,13 +51,18 @@ class Operation:
         return self.verb not in ("GET", "DELETE")
 
 
+def assumed(one: Property) -> str:
+    """What HTTP assumes for a property that cannot be absent in its message."""
+    return "" if one.type.endswith("?") else DEFAULTS.get(one.name, "")
+
+
 def rest(contract: Contract, operation: Operation) -> list[Property]:
     """What the path does not say of a message."""
     left = [one for one in contract.properties(operation.message) if json_name(one) not in operation.variables]
     # Of several lists in one answer a path is about one.
     shared = ("limit", "search") if operation.name == "listCompanies" else ()
     left = [one for one in left if json_name(one).startswith((operation.part, *shared))]
-    left = [replace(one, default=DEFAULTS.get(one.name, one.default)) for one in left]
+    left = [replace(one, default=assumed(one) or one.default) for one in left]
     return left + (window(contract) if operation.name in WINDOWED else [])
 
 
@@ -158,7 +163,7 @@ def read(one: Property) -> str:
     """How a property is read from a request."""
     if one.field is not None and one.field.options.get("negated"):
         return f'try !reader.bool("{json_name(one)}", default: false)'
-    if one.name in DEFAULTS:
+    if assumed(one):
         return f'try reader.whole("{json_name(one)}", default: {DEFAULTS[one.name]})'
     if one.type == "Timestamp" and one.default:
         return f'try reader.momentIfAny("{json_name(one)}") ?? {one.default}'

@@ -26,6 +26,9 @@ extension Vitals {
                 message.watches = activity.watches
                 message.slowest_push_us = activity.slowestPushMicroseconds
                 message.certificate_end_ms = activity.certificateEnd
+                message.event_storage = arena.bytes(activity.events?.storage ?? "")
+                message.is_event_file_failing = activity.events?.isFileFailing == true ? 1 : 0
+                message.is_event_engine_failing = activity.events?.isEngineFailing == true ? 1 : 0
             }
             if let clients = self.olderClients {
                 message.has_older_clients = 1
@@ -90,6 +93,7 @@ extension Vitals {
                 slowestPushMicroseconds: message.slowest_push_us
             )
             self.activity?.certificateEnd = message.certificate_end_ms
+            self.activity?.events = try Events(message)
         }
         guard message.has_older_clients != 0 else { return }
         self.olderClients = try readMessages(
@@ -109,6 +113,21 @@ extension Vitals.OlderClients {
             level: message.level,
             count: message.count,
             sdk: try message.sdk.string(byteCountMax: bytesMax, "sdk")
+        )
+    }
+}
+
+extension Vitals.Events {
+    fileprivate init?(_ message: Bandera__Peer__V1__Vitals) throws(WireError) {
+        let storage = try message.event_storage.string(
+            byteCountMax: PeerProtocolLimits.nameBytesMax,
+            "event_storage"
+        )
+        guard !storage.isEmpty else { return nil }
+        self.init(
+            storage: storage,
+            isFileFailing: message.is_event_file_failing != 0,
+            isEngineFailing: message.is_event_engine_failing != 0
         )
     }
 }

@@ -106,11 +106,25 @@ package struct Vitals: Hashable, Sendable {
         package let slowestPushMicroseconds: UInt64
         /// The end of its certificate, in milliseconds since 1970; 0 if that is unknown.
         package var certificateEnd: Int64 = 0
+        package var events: Events?
 
         package init(outageStart: Int64, watches: UInt64, slowestPushMicroseconds: UInt64) {
             self.outageStart = outageStart
             self.watches = watches
             self.slowestPushMicroseconds = slowestPushMicroseconds
+        }
+    }
+
+    /// The state of a node's raw events.
+    package struct Events: Hashable, Sendable {
+        package let storage: String
+        package let isFileFailing: Bool
+        package let isEngineFailing: Bool
+
+        package init(storage: String, isFileFailing: Bool, isEngineFailing: Bool) {
+            self.storage = storage
+            self.isFileFailing = isFileFailing
+            self.isEngineFailing = isEngineFailing
         }
     }
 

@@ -69,7 +69,7 @@ extension SavedMetricsRequest {
     }
 }
 
-extension PutEventSettingsRequest {
+extension PutEventSettingsRequest: ResourceWrite {
     package func document(of answer: WriteResponse) -> WriteAnswer {
         WriteAnswer(
             "put",
@@ -81,19 +81,19 @@ extension PutEventSettingsRequest {
     }
 }
 
-extension EraseEventsRequest {
+extension EraseEventsRequest: ResourceWrite {
     package func document(of answer: WriteResponse) -> WriteAnswer {
         WriteAnswer("erase", "events", self.organization, isDryRun: self.isDryRun, answer)
     }
 }
 
-extension SaveMetricRequest {
+extension SaveMetricRequest: ResourceWrite {
     package func document(of answer: WriteResponse) -> WriteAnswer {
         WriteAnswer("save", EventKind.metric, self.name, isDryRun: self.isDryRun, answer)
     }
 }
 
-extension RemoveMetricRequest {
+extension RemoveMetricRequest: ResourceWrite {
     package func document(of answer: WriteResponse) -> WriteAnswer {
         WriteAnswer("remove", EventKind.metric, self.name, isDryRun: self.isDryRun, answer)
     }

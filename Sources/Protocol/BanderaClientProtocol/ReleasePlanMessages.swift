@@ -12,13 +12,13 @@ extension ReleasePlansRequest {
     }
 }
 
-extension SaveReleasePlanRequest {
+extension SaveReleasePlanRequest: ResourceWrite {
     package func document(of answer: WriteResponse) -> WriteAnswer {
         WriteAnswer("save", NamedReleasePlan.kind, self.name, isDryRun: self.isDryRun, answer)
     }
 }
 
-extension RemoveReleasePlanRequest {
+extension RemoveReleasePlanRequest: ResourceWrite {
     package func document(of answer: WriteResponse) -> WriteAnswer {
         WriteAnswer("remove", NamedReleasePlan.kind, self.name, isDryRun: self.isDryRun, answer)
     }

@@ -2,6 +2,8 @@
 package enum EventLimits {
     /// The longest retention.
     package static let daysMax: UInt32 = 3_660
+    /// The retention of an environment that names none.
+    package static let daysDefault: UInt32 = 30
     /// The rows and bytes of a page.
     package static let pageRowsMax = 10_000
     package static let pageBytesMax = 2 << 20
@@ -33,9 +35,14 @@ package enum EventLimits {
 }
 
 /// A failure of the disk or of an engine.
-package struct EventError: Error {
+package struct EventError: Error, Equatable {
     /// For operators: it can name paths and hosts.
     package let message: String
 
     package init(_ message: String) { self.message = message }
+
+    /// The file is corrupt, so trying again is useless.
+    package static let damaged = Self(
+        "events.sqlite is damaged: stop the node, delete events.sqlite*, and start it"
+    )
 }

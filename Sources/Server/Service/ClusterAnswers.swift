@@ -27,7 +27,7 @@ extension StatusResponse {
                 } else {
                     (status.clientAddress, status.peerAddress) = ("", "")
                     (status.snapshotBytes, status.snapshotReceivedBytes) = (0, 0)
-                    status.backups = nil
+                    (status.backups, status.events) = (nil, nil)
                 }
                 return status
             },
@@ -115,6 +115,13 @@ extension NodesReport {
                 isFailing: vitals.backups?.isFailing ?? false
             )
             guard view.isReachable else { return status }
+            status.events = vitals.activity?.events.map {
+                NodeEvents(
+                    storage: $0.storage,
+                    isFileFailing: $0.isFileFailing,
+                    isEngineFailing: $0.isEngineFailing
+                )
+            }
             status.timing = NodeTiming(
                 heartbeatMilliseconds: network.heartbeatMilliseconds,
                 electionMilliseconds: network.electionMilliseconds,

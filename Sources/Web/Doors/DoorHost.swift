@@ -94,16 +94,10 @@ extension MethodCall {
         case .write(let write): !write.isDryRun
         case .change(let request): !request.terms.isDryRun
         case .promote(let request): !request.terms.isDryRun
-        case .saveReleasePlan(let request): !request.isDryRun
-        case .removeReleasePlan(let request): !request.isDryRun
-        case .saveMetric(let request): !request.isDryRun
-        case .removeMetric(let request): !request.isDryRun
-        case .putEventSettings(let request): !request.isDryRun
-        case .eraseEvents(let request): !request.isDryRun
         case .cloneFlag(let request): !request.terms.isDryRun
         case .apply(let request): !request.terms.isDryRun
         case .undo(let request): !request.terms.isDryRun
-        default: false
+        default: (self.request as? any ResourceWrite)?.isDryRun == false
         }
     }
 }

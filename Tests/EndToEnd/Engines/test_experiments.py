@@ -13,6 +13,7 @@ from model import EVENTS, FLAG, METRICS, check_breakdown, units_of
 from observations import user
 
 WINDOW = 2000
+SIDES = {"off": "holdout", "on": "treatment"}
 ORDERS = {"sum(order)": lambda units: units.order_sum.mean()} | {name: METRICS[name] for name in METRICS if "order" in name}
 
 
@@ -74,7 +75,7 @@ def test_an_experiment_and_its_holdout(tenant):
         check_breakdown(answer, units_of(inside, rows, by, window=WINDOW), ORDERS)
         assert answer["comparisons"] == len(answer["results"])
         answer = tenant.get("breakdown", holdout="held", **query)
-        check_breakdown(answer, units_of(exposures.assign(variant=side), rows, by, window=float("inf")), ORDERS)
+        check_breakdown(answer, units_of(exposures.assign(variant=side.map(SIDES)), rows, by, window=float("inf")), ORDERS)
 
     [result] = tenant.get("breakdown", experiment=experiment["id"])["results"]
     assert result["arms"][1]["adjusted"]

@@ -38,6 +38,10 @@ class Node:
         self.process.kill()
         self.process.wait()
 
+    def stop(self):
+        self.process.terminate()
+        self.process.wait()
+
     def logged(self, message, **fields):
         """The log events with this message and these fields."""
         events = map(json.loads, (self.folder / "log").read_text().split("\n")[:-1])

@@ -181,6 +181,7 @@ def test_a_holdout_is_compared_with_everybody_else(shop):
     shop.spread([unit(key, value=value) for key, value in orders.items()] + [unit("stranger", value=999)])
     answer = shop.json("events breakdown 'sum(order)' --holdout held")
     ((held, others),) = (result["arms"] for result in answer["results"])
+    assert (held["variation"], others["variation"]) == ("holdout", "treatment")
     for arm, variation in ((held, "off"), (others, "on")):
         values = [value for key, value in orders.items() if served[key] == variation]
         assert (arm["units"], arm["value"]) == (len(values), pytest.approx(mean(values)))

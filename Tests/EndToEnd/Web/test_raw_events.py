@@ -170,6 +170,8 @@ def test_settings_that_delete_events_need_a_confirmation(shop):
     assert "--discard" in shop.run("events keep --days 7", status=1).stderr
     shop.run("events keep --days 7 --discard --dry-run")
     shop.keep(days=60)
+    shop.keep(hash_users=False)
+    assert shop.read("event-settings")["days"] == 60
     assert shop.users() == ["new", "old"]
     shop.keep(days=7, discard=True)
     assert shop.json("events keep") == {"days": 7, "hash_users": False, "storage": "embedded"}
@@ -177,6 +179,7 @@ def test_settings_that_delete_events_need_a_confirmation(shop):
     shop.keep(days=0, discard=True)
     assert not shop.commit(units=[unit("unkept")]).get("keep_events")
     assert "events keep" in shop.run("events list", status=1).stderr
+    assert "--user is empty" in shop.run("events export --user ''", status=2).stderr
     shop.keep(days=30)
     assert shop.users() == []
 
@@ -347,3 +350,27 @@ def test_a_silent_node_is_named_and_erases_when_it_returns(cluster):
     wait_until(lambda: shop.users() == ["retried", "u0", "u1", "u2"], 30)
     wait_until(lambda: holders(cluster, name) == [], 30)
     assert name not in shop.operator.get(f"{shop.path}/history").text
+
+
+def test_a_damaged_file_is_reported_until_it_is_deleted(cluster):
+    shop, third = Keeper(cluster), cluster.nodes[2]
+    shop.commit(2, units=[unit(f"u{n}", metadata={"note": "x" * 400}) for n in range(250)])
+    third.stop()
+    file = third.folder / "data" / "events.sqlite"
+    data = file.read_bytes()
+    page = data.index(b"u100", len(data) // 2) // 4096 * 4096
+    file.write_bytes(data[:page] + b"\xff" * 4096 + data[page + 4096 :])
+    third.start()
+    wait_until(lambda: "is damaged" in str(shop.read(limit=1000)["gaps"]))
+    assert "does not answer" in shop.run("events erase u1").stderr
+
+    def findings():
+        checks = cluster.http.get(f"{cluster.api}/cluster/health").json()["checks"]
+        return [check["message"] for check in checks if check["name"] == "events"]
+
+    assert "node 3" in wait_until(findings)[0]
+    third.stop()
+    for path in file.parent.glob("events.sqlite*"):
+        path.unlink()
+    third.start()
+    wait_until(lambda: shop.read()["gaps"]["silent_nodes"] == [] and not findings())

@@ -87,6 +87,15 @@ struct EventFileTests {
         )
     }
 
+    @Test func aLoweredQuotaAppliesWithoutNewEvents() throws {
+        let node = try EventNode()
+        try node.add((0..<2_000).map { node.click(by: "u\($0)") }, to: try node.keep())
+        node.quotas.bytes = 50_000
+        try node.restart()
+        try node.maintain()
+        #expect((40_000...50_000).contains(node.file.bytes))
+    }
+
     @Test func theDailyLimitAndAFullDiskCountTheirLosses() throws {
         var quotas = EventQuotas()
         quotas.organizationEventsPerDay = 2

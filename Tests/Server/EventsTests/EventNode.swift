@@ -12,7 +12,7 @@ final class EventNode {
     private(set) var store = FlagStore()
     private(set) var policies = EventPolicies()
     private(set) var file: EventFile!
-    private let quotas: EventQuotas
+    var quotas: EventQuotas
     private let hasEngine: Bool
 
     init(quotas: EventQuotas = EventQuotas(), hasEngine: Bool = false) throws {

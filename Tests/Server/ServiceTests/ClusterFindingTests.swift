@@ -18,6 +18,7 @@ struct ClusterFindingTests {
         broken: [(UInt64, UInt64)] = [],
         electionMilliseconds: UInt64 = 700,
         backups: [UInt64: Vitals.Backups?] = [:],
+        events: [UInt64: Vitals.Events] = [:],
         isEarlierRelease: Bool = false
     ) throws -> StatusResponse {
         let cut = broken.map { Connectivity.Link(NodeID($0), NodeID($1)) }
@@ -35,6 +36,8 @@ struct ClusterFindingTests {
                 isTimingFixed: true,
                 links: links
             )
+            var activity = Vitals.Activity(outageStart: 0, watches: 0, slowestPushMicroseconds: 0)
+            activity.events = events[id]
             return NodeView(
                 member: Member(
                     id: NodeID(id),
@@ -53,7 +56,8 @@ struct ClusterFindingTests {
                     commit: .zero,
                     applied: .zero,
                     network: isEarlierRelease ? nil : network,
-                    backups: backups[id] ?? nil
+                    backups: backups[id] ?? nil,
+                    activity: activity
                 ),
                 isReachable: true,
                 lastHeardMilliseconds: 0,
@@ -117,6 +121,27 @@ struct ClusterFindingTests {
         let findings = try self.status(electionMilliseconds: 150).findings
         #expect(findings.map(\.check) == [.timing])
         #expect(findings.first?.text(in: .spanish).contains("el nodo 3 (AR), 150 ms") == true)
+    }
+
+    @Test func rawEventsThatAreNotStoredAreFound() throws {
+        let well = Vitals.Events(
+            storage: "postgresql",
+            isFileFailing: false,
+            isEngineFailing: false
+        )
+        #expect(try self.status(events: [1: well, 2: well]).findings.isEmpty)
+        let status = try self.status(events: [
+            1: Vitals.Events(storage: "postgresql", isFileFailing: true, isEngineFailing: true),
+            2: Vitals.Events(storage: "postgresql", isFileFailing: false, isEngineFailing: true),
+            3: Vitals.Events(storage: "embedded", isFileFailing: false, isEngineFailing: false),
+        ])
+        #expect(
+            status.findings.map(\.problem.english) == [
+                "Raw events are lost on node 1 (MX), which cannot use its file events.sqlite.",
+                "Raw events wait on node 2 (CO), which cannot deliver them to postgresql.",
+                "Queries of raw events are incomplete: node 1 (MX) uses postgresql, but node 3 (AR) uses embedded.",
+            ]
+        )
     }
 
     @Test func theNewestBackupOfAnyNodeCounts() throws {

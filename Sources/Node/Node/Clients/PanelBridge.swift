@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Doors
+internal import Events
 internal import FlagStore
 internal import Flags
 internal import Gateway
@@ -88,11 +89,15 @@ struct PanelBridge: PanelBackend {
         _ request: [UInt8],
         as credentials: Credentials
     ) async throws(Status) -> [UInt8] {
-        try await TaskCall.perform(
+        let readsEvents = [.rawEvents, .exportEvents, .breakdown].contains(method)
+        let extraTime = TimeAmount.seconds(readsEvents ? Int64(EventLimits.statementSeconds) : 0)
+        if readsEvents { await self.onLoop { _, web in web.hold(for: extraTime) } }
+        return try await TaskCall.perform(
             method,
             request,
             as: credentials,
             isRepeated: true,
+            extraTime: extraTime,
             on: self.host
         )
     }

@@ -49,6 +49,7 @@ extension ConsensusLoop {
             slowestPushMicroseconds: self.activity.slowestPushNanoseconds / 1_000
         )
         self.replica.activity?.certificateEnd = self.activity.certificateEnd
+        self.replica.activity?.events = surroundings.events.vitals
     }
 
     private func measureUptime(

@@ -35,6 +35,7 @@ final class ConsensusLoop {
         let metrics: NodeMetrics
         let clientLevels: ClientLevels
         let uptimeFile: UptimeFile
+        let events: EventKeeper
         /// Submits a write in the cluster's name.
         let write: @Sendable (WriteRequest) -> Void
         /// Those that the cluster revoked are refused on all connections.

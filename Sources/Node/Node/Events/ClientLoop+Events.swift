@@ -121,6 +121,7 @@ private struct ClusterEvents: EventSource {
         {
             return page
         }
+        if end.status.message == Status.damagedEvents.message { throw .damagedEvents }
         // Tenants read the cause, so it names no address.
         self.node.logger.warning(
             "cannot read the raw events of a node",
@@ -199,7 +200,14 @@ extension EventThreads {
             page.storage = self.keeper.settings.storage.rawValue
             return page
         } catch {
-            throw Status(code: .unavailable, message: error.message)
+            guard error == .damaged else {
+                throw Status(code: .unavailable, message: error.message)
+            }
+            // A reader can find the damage before the writer does.
+            _ = try? await self.keeper.withFile(following: store) { _, _ throws(EventError) in
+                throw .damaged
+            }
+            throw .damagedEvents
         }
     }
 }
@@ -214,6 +222,11 @@ extension NIOThreadPool {
 }
 
 extension Status {
+    fileprivate static let damagedEvents = Status(
+        code: .unavailable,
+        message: "its file of events is damaged, and an operator must replace it"
+    )
+
     fileprivate static let tooManyEventQueries = Status(
         code: .unavailable,
         message: .tooManyEventQueries,

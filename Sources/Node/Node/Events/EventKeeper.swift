@@ -3,6 +3,7 @@ internal import Events
 internal import FlagStore
 internal import Flags
 internal import Logging
+internal import PeerProtocol
 internal import Synchronization
 
 /// Writes a node's raw events on a thread of their own.
@@ -20,6 +21,8 @@ final class EventKeeper: Sendable {
         /// `nil` until an environment keeps events, and after a failure.
         var file: EventFile?
         var policies = EventPolicies()
+        /// Until a restart, since nobody could read or erase what is added.
+        var isDamaged = false
     }
 
     let settings: EventSettings
@@ -37,6 +40,17 @@ final class EventKeeper: Sendable {
         )
         let worker = SerialWorker<Job> { [weak self] in self?.work($0) }
         self.worker.withLock { $0 = worker }
+    }
+
+    /// The state that the node tells the others.
+    var vitals: Vitals.Events {
+        self.metrics.withLock {
+            Vitals.Events(
+                storage: self.settings.storage.rawValue,
+                isFileFailing: $0.diskProblem != nil,
+                isEngineFailing: $0.engineProblem != nil
+            )
+        }
     }
 
     /// Whether more events may wait for the disk.
@@ -111,6 +125,7 @@ final class EventKeeper: Sendable {
         self.disk.withLock { disk in
             if let store { disk.policies.update(from: store) }
             do throws(EventError) {
+                guard !disk.isDamaged else { throw .damaged }
                 if disk.file == nil,
                     store == nil || !disk.policies.streams.isEmpty
                         || EventFile.exists(in: self.folder)
@@ -121,6 +136,9 @@ final class EventKeeper: Sendable {
                         hasEngine: self.settings.engine != nil,
                         now: self.time.now
                     )
+                    if disk.file?.isNew == true {
+                        self.logger.notice("began an empty file of raw events")
+                    }
                 }
                 guard let file = disk.file else { return .success(nil) }
                 let found = try use(file, disk.policies)
@@ -133,7 +151,7 @@ final class EventKeeper: Sendable {
                 }
                 return .success(found)
             } catch {
-                disk.file = nil
+                (disk.file, disk.isDamaged) = (nil, error == .damaged)
                 if self.metrics.withLock({ exchange(&$0.diskProblem, with: error.message) })
                     != error.message
                 {

@@ -187,6 +187,7 @@ struct NodeStart {
                     metrics: self.metrics,
                     clientLevels: surroundings.clientLevels,
                     uptimeFile: uptimeFile,
+                    events: threads.events.keeper,
                     write: { write in
                         first.eventLoop.execute {
                             first.value.submitOwn(write, .background { _ in })

@@ -2634,6 +2634,10 @@ package struct NodeStatus: Hashable, Sendable {
     ///
     /// Only for operators, and absent if the node is unreachable or runs an earlier release.
     package var load: NodeLoad?
+    /// The raw events.
+    ///
+    /// Only for operators, and absent if the node is unreachable or runs an earlier release.
+    package var events: NodeEvents?
 
     package init(
         id: UInt64,
@@ -2654,7 +2658,8 @@ package struct NodeStatus: Hashable, Sendable {
         snapshotReceivedBytes: UInt64 = 0,
         timing: NodeTiming? = nil,
         backups: NodeBackups? = nil,
-        load: NodeLoad? = nil
+        load: NodeLoad? = nil,
+        events: NodeEvents? = nil
     ) {
         self.id = id
         self.name = name
@@ -2675,6 +2680,7 @@ package struct NodeStatus: Hashable, Sendable {
         self.timing = timing
         self.backups = backups
         self.load = load
+        self.events = events
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2689,7 +2695,7 @@ package struct NodeStatus: Hashable, Sendable {
             && lhs.clockAheadMilliseconds == rhs.clockAheadMilliseconds
             && lhs.snapshotBytes == rhs.snapshotBytes
             && lhs.snapshotReceivedBytes == rhs.snapshotReceivedBytes && lhs.timing == rhs.timing
-            && lhs.backups == rhs.backups && lhs.load == rhs.load
+            && lhs.backups == rhs.backups && lhs.load == rhs.load && lhs.events == rhs.events
     }
 }
 
@@ -2718,6 +2724,7 @@ extension NodeStatus: WireStruct {
         message.timing = self.timing?.build(in: arena)
         message.backups = self.backups?.build(in: arena)
         message.load = self.load?.build(in: arena)
+        message.events = self.events?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__NodeStatus>) throws(WireError) {
@@ -2741,7 +2748,51 @@ extension NodeStatus: WireStruct {
             snapshotReceivedBytes: raw.snapshot_received_bytes,
             timing: try readMessageIfAny(raw.timing),
             backups: try readMessageIfAny(raw.backups),
-            load: try readMessageIfAny(raw.load)
+            load: try readMessageIfAny(raw.load),
+            events: try readMessageIfAny(raw.events)
+        )
+    }
+}
+
+/// The state of a node's raw events.
+package struct NodeEvents: Hashable, Sendable {
+    /// Where it stores them: `embedded`, `clickhouse` or `postgresql`.
+    package var storage: String
+    /// Whether it cannot use its file `events.sqlite`.
+    package var isFileFailing: Bool
+    /// Whether its last call of the engine failed.
+    package var isEngineFailing: Bool
+
+    package init(storage: String, isFileFailing: Bool, isEngineFailing: Bool) {
+        self.storage = storage
+        self.isFileFailing = isFileFailing
+        self.isEngineFailing = isEngineFailing
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.storage.isSame(as: rhs.storage) && lhs.isFileFailing == rhs.isFileFailing
+            && lhs.isEngineFailing == rhs.isEngineFailing
+    }
+}
+
+extension NodeEvents: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__NodeEvents>?) {
+        bandera__v1__node_events__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__NodeEvents, in arena: Arena) {
+        message.storage = arena.bytes(self.storage)
+        message.file_failing = self.isFileFailing ? 1 : 0
+        message.engine_failing = self.isEngineFailing ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__NodeEvents>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            storage: try raw.storage.identifier("storage"),
+            isFileFailing: raw.file_failing != 0,
+            isEngineFailing: raw.engine_failing != 0
         )
     }
 }

@@ -783,8 +783,8 @@ package struct PutEventSettingsRequest: Hashable, Sendable {
     package var environment: EnvironmentID
     /// For how many days events are kept, up to 3,660.
     ///
-    /// 0 = they are not kept. In HTTP, absent = 30.
-    package var days: UInt32
+    /// 0 = they are not kept. Absent = unchanged, or 30 if none are kept yet.
+    package var days: UInt32?
     /// Whether user IDs are stored as keyed hashes.
     ///
     /// Absent = unchanged.
@@ -799,7 +799,7 @@ package struct PutEventSettingsRequest: Hashable, Sendable {
 
     package init(
         environment: EnvironmentID,
-        days: UInt32,
+        days: UInt32? = nil,
         hashesUsers: Bool? = nil,
         discards: Bool = false,
         reason: String = "",
@@ -828,7 +828,10 @@ extension PutEventSettingsRequest: WireStruct {
 
     func fill(_ message: inout Bandera__V1__PutEventSettingsRequest, in arena: Arena) {
         message.environment = self.environment.build(in: arena)
-        message.days = self.days
+        if let days = self.days {
+            message.retention_case = BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__RETENTION_DAYS
+            message.days = days
+        }
         if let hashesUsers = self.hashesUsers {
             message.hashing_case = BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__HASHING_HASH_USERS
             message.hash_users = hashesUsers ? 1 : 0
@@ -842,7 +845,8 @@ extension PutEventSettingsRequest: WireStruct {
         let raw = message.pointee
         self.init(
             environment: try readMessage(raw.environment, "environment"),
-            days: raw.days,
+            days: raw.retention_case == BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__RETENTION_DAYS
+                ? raw.days : nil,
             hashesUsers: raw.hashing_case
                 == BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__HASHING_HASH_USERS
                 ? raw.hash_users != 0 : nil,

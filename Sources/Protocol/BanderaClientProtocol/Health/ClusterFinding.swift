@@ -1,10 +1,10 @@
 package import Flags
 
-/// A problem of links, timing, backups or a group, in the words that every door shows.
+/// A problem of links, timing, backups, a group or raw events, in the words that every door shows.
 package struct ClusterFinding: Hashable, Sendable {
     /// The check of `bandera cluster health` that reports it.
     package enum Check: String, Hashable, Sendable {
-        case links, timing, backups, group
+        case links, timing, backups, group, events
     }
 
     package let check: Check
@@ -23,7 +23,7 @@ extension StatusResponse {
     /// The problems that the health of single nodes does not show.
     package var findings: [ClusterFinding] {
         self.links.filter(\.isBroken).map(self.finding(of:)) + self.timingFindings
-            + self.backupFindings + self.absentNodes.map(\.finding)
+            + self.backupFindings + self.absentNodes.map(\.finding) + self.eventFindings
     }
 
     /// The state of the scheduled backups in a sentence; `nil` if the nodes do not say.
@@ -72,6 +72,40 @@ extension StatusResponse {
                 advice: .removeTiming
             )
         }
+    }
+
+    private var eventFindings: [ClusterFinding] {
+        let nodes = self.nodes.compactMap { node in
+            node.events.map { (name: self.name(of: node.id), events: $0) }
+        }
+        var findings = nodes.filter(\.events.isFileFailing).map {
+            ClusterFinding(
+                check: .events,
+                problem: .eventFileFails($0.name),
+                advice: .readEventFileLog
+            )
+        }
+        findings += nodes.filter { $0.events.isEngineFailing && !$0.events.isFileFailing }.map {
+            ClusterFinding(
+                check: .events,
+                problem: .eventEngineFails($0.name, $0.events.storage),
+                advice: .readEventEngineLog
+            )
+        }
+        if let one = nodes.first,
+            let other = nodes.first(where: { $0.events.storage != one.events.storage })
+        {
+            let problem = Phrase.eventStoragesDiffer(
+                one.name,
+                one.events.storage,
+                other.name,
+                other.events.storage
+            )
+            findings.append(
+                ClusterFinding(check: .events, problem: problem, advice: .alignEventStorages)
+            )
+        }
+        return findings
     }
 
     /// A cluster without any schedule has none: its backups may be made in another way.

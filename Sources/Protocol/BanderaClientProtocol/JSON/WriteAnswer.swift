@@ -1,5 +1,10 @@
 package import Flags
 
+/// A request that changes a resource, and is answered like a write.
+package protocol ResourceWrite: MethodRequest {
+    var isDryRun: Bool { get }
+}
+
 /// A change that was made, or what a dry run would change.
 package struct WriteAnswer: JSONAnswer {
     /// In the infinitive, such as `create`.

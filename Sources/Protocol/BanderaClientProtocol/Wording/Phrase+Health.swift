@@ -60,6 +60,30 @@ extension Phrase {
         en: "The event 'backup failed' in its log has the cause.",
         es: "El evento 'backup failed' de su log indica la causa."
     )
+    static let eventFileFails = Phrase(
+        en: "Raw events are lost on {0}, which cannot use its file events.sqlite.",
+        es: "Se pierden eventos sin agregar en {0}, que no puede usar su archivo events.sqlite."
+    )
+    static let readEventFileLog = Phrase(
+        en: "The event 'cannot keep raw events' in its log has the cause.",
+        es: "El evento 'cannot keep raw events' de su log indica la causa."
+    )
+    static let eventEngineFails = Phrase(
+        en: "Raw events wait on {0}, which cannot deliver them to {1}.",
+        es: "Los eventos sin agregar esperan en {0}, que no puede entregarlos a {1}."
+    )
+    static let readEventEngineLog = Phrase(
+        en: "The event 'cannot deliver raw events' in its log has the cause.",
+        es: "El evento 'cannot deliver raw events' de su log indica la causa."
+    )
+    static let eventStoragesDiffer = Phrase(
+        en: "Queries of raw events are incomplete: {0} uses {1}, but {2} uses {3}.",
+        es: "Las consultas de eventos sin agregar están incompletas: {0} usa {1}, pero {2} usa {3}."
+    )
+    static let alignEventStorages = Phrase(
+        en: "Give all nodes the same setting events.engine.",
+        es: "Pon el mismo ajuste events.engine en todos los nodos."
+    )
     static let leaderLacksBackups = Phrase(
         en: "The leader, {0}, has no schedule, so no backups are made.",
         es: "El líder, {0}, no tiene respaldos programados, así que no se crea ninguno."

@@ -47,6 +47,8 @@ extension EventFile {
                 }
             }
             if self.hasEngine { try self.deleteDelivered(now: now) }
+            // A restart can have lowered a quota.
+            try self.evict()
         }
         for id in policies.erasures.keys { try self.erase(in: id, policies) }
         // A reader can prevent it; the next call then tries again.
@@ -69,7 +71,7 @@ extension EventFile {
         }
     }
 
-    /// Deletes the oldest events of the largest organization until all fit.
+    /// Deletes the oldest events of the largest organization's largest environment until all fit.
     func evict() throws(EventError) {
         while self.bytes > min(self.quotas.bytes, self.quotas.organizationBytes) {
             let organizations = Dictionary(

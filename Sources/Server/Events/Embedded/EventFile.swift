@@ -25,6 +25,8 @@ package final class EventFile {
 
     /// The events that were lost since the file was opened; the caller may take them.
     package var losses: [EventLoss: UInt64] = [:]
+    /// Whether it did not exist, or was empty.
+    package let isNew: Bool
     let database: SQLiteConnection
     let quotas: EventQuotas
     let hasEngine: Bool
@@ -71,6 +73,7 @@ package final class EventFile {
         }
         if version == 0 { try database.execute(Self.schema(origin: Int64.random(in: 1..<1 << 40))) }
         (self.database, self.quotas, self.hasEngine) = (database, quotas, hasEngine)
+        self.isNew = version == 0
         self.last = try database.number("SELECT last FROM progress")
         self.delivered = try database.number("SELECT delivered FROM progress")
         let rows = try database.prepare("SELECT * FROM streams")

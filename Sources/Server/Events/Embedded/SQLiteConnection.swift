@@ -94,6 +94,7 @@ final class SQLiteConnection {
 
     private func check(_ code: Int32) throws(EventError) {
         guard code != SQLITE_OK else { return }
+        if code == SQLITE_CORRUPT || code == SQLITE_NOTADB { throw .damaged }
         throw EventError("events.sqlite: " + String(cString: sqlite3_errmsg(self.raw)))
     }
 }

@@ -36,14 +36,12 @@ extension Caller {
     package func read(by call: MethodCall, at format: UInt32) -> CallCount? {
         guard self.authority.role.isHuman, format >= FormatLevel.epochs else { return nil }
         switch call {
-        case .saveReleasePlan, .removeReleasePlan: return nil
-        case .saveMetric, .removeMetric, .putEventSettings, .eraseEvents, .localEvents: return nil
-        case .write, .administer, .reportUsage: return nil
+        case .write, .administer, .reportUsage, .localEvents: return nil
         case .change, .promote, .cloneFlag, .undo, .transfer: return nil
         case .apply(let request) where !request.comparesOnly: return nil
         // Programs call these all the time, and they show nothing that is stored.
         case .whoAmI, .topology, .evaluate, .evaluateAll, .watch: return nil
-        default: break
+        default: if call.request is any ResourceWrite { return nil }
         }
         return self.counted(
             type(of: call.request).method.rawValue,

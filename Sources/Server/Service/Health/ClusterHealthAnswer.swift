@@ -131,6 +131,7 @@ extension StatusResponse {
             check(.timing, state: self.nodes.first { $0.id == self.answeredBy }?.timing?.text),
             check(.backups, state: self.backupState?.english, isOnlyIfOK: false),
             check(.group, state: self.absentNodes.isEmpty ? nil : ""),
+            check(.events, state: findings.contains { $0.check == .events } ? "" : nil),
         ].compactMap(\.self)
     }
 

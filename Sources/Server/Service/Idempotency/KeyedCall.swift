@@ -136,12 +136,7 @@ extension MethodCall {
     fileprivate var keptAnswer: (any KeptAnswer.Type)? {
         switch self {
         case .write(let request) where !request.isDryRun: WriteResponse.self
-        case .saveReleasePlan(let request) where !request.isDryRun: WriteResponse.self
-        case .removeReleasePlan(let request) where !request.isDryRun: WriteResponse.self
-        case .saveMetric(let request) where !request.isDryRun: WriteResponse.self
-        case .removeMetric(let request) where !request.isDryRun: WriteResponse.self
-        case .putEventSettings(let request) where !request.isDryRun: WriteResponse.self
-        case .eraseEvents(let request) where !request.isDryRun: WriteResponse.self
+        case _ where (self.request as? any ResourceWrite)?.isDryRun == false: WriteResponse.self
         case .putChannel(let request) where !request.isDryRun: WriteResponse.self
         case .removeChannel(let request) where !request.isDryRun: WriteResponse.self
         case .invite(let request) where !request.isDryRun: InviteResponse.self

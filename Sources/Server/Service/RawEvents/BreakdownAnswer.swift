@@ -33,7 +33,7 @@ extension BreakdownRequest: ServedRequest {
                     )
                 }
                 return BreakdownResponse(
-                    results: breakdown.results,
+                    results: breakdown.results.map(cohort.labeled),
                     comparisons: UInt32(breakdown.comparisons),
                     warnings: warnings.map(\.english),
                     gaps: search.gaps

@@ -14,10 +14,21 @@ struct Cohort: Sendable {
     /// The end of a holdout.
     var endedAt: Timestamp?
 
+    private var isHoldout: Bool { self.query.members.names == [EventIntake.holdoutEvent] }
+
+    /// Names the sides of a holdout, since its flag's `off` and `on` do not say who is held out.
+    func labeled(_ result: MetricResult) -> MetricResult {
+        guard self.isHoldout else { return result }
+        var result = result
+        for (index, name) in zip(result.arms.indices, ["holdout", "treatment"]) {
+            result.arms[index].variation = name
+        }
+        return result
+    }
+
     /// The problems that the groups of a metric show.
     func warnings(about groups: [UnitGroup: Int], of metric: FlagMetric) -> [Phrase] {
-        let isHoldout = self.query.members.names == [EventIntake.holdoutEvent]
-        guard !groups.isEmpty else { return [isHoldout ? .noHoldoutEvents : .noCohortEvents] }
+        guard !groups.isEmpty else { return [self.isHoldout ? .noHoldoutEvents : .noCohortEvents] }
         let isSilent = groups.keys.allSatisfy { $0.first == EventTotal() }
         var warnings: [Phrase] = isSilent ? [.noMetricEvents(metric.event)] : []
         if let end = self.endedAt { warnings.append(.holdoutEnded(end.rfc3339)) }

@@ -27,33 +27,34 @@ extension PutEventSettingsRequest: ServedRequest {
         guard context.store.hasEnvironment(self.environment) else {
             throw .noEnvironment(self.environment)
         }
-        guard self.days <= EventLimits.daysMax else {
+        let present = context.store.keptStream(in: self.environment)
+        let days = self.days ?? present?.days ?? EventLimits.daysDefault
+        guard days <= EventLimits.daysMax else {
             throw .invalid(.tooManyEventDays(EventLimits.daysMax))
         }
-        let present = context.store.keptStream(in: self.environment)
         let hashes = self.hashesUsers ?? present?.hashesUsers ?? false
         var stream = KeptStream(
             in: self.environment,
-            days: self.days,
+            days: days,
             hashesUsers: hashes,
             now: context.now
         )
         if let present {
             // A user with two kinds of ID would count twice.
-            let deletesAll = self.days == 0 || hashes != present.hashesUsers
-            guard self.discards || !deletesAll && self.days >= present.days else {
+            let deletesAll = days == 0 || hashes != present.hashesUsers
+            guard self.discards || !deletesAll && days >= present.days else {
                 let loss =
                     deletesAll
                     ? Phrase.deletesAllEvents(self.environment)
-                    : .deletesOlderEvents(self.environment, self.days)
+                    : .deletesOlderEvents(self.environment, days)
                 throw Status(code: .failedPrecondition, message: .confirmDiscard(loss))
             }
             if !deletesAll { stream = present }
         }
-        stream.days = self.days
+        stream.days = days
         var resource = stream.resource
         resource.revision = present?.revision ?? .zero
-        let edit = ResourceEdit(resource: resource, isRemoval: self.days == 0)
+        let edit = ResourceEdit(resource: resource, isRemoval: days == 0)
         return try context.write(
             ResourceChange([edit], of: self.environment.organization, needing: .manageTenancy),
             reason: self.reason,

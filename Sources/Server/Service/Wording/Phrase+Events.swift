@@ -27,9 +27,9 @@ extension Phrase {
     )
     static let incompleteExport = Phrase(
         en:
-            "node {0} did not answer ({1}), so the export would be incomplete: try again later, or accept that with --partial (partial=true)",
+            "node {0} did not answer ({1}), so the export would be incomplete: try again when it answers, or accept that with --partial (partial=true)",
         es:
-            "el nodo {0} no respondió ({1}), así que la exportación quedaría incompleta: reintenta más tarde o acéptalo con --partial (partial=true)"
+            "el nodo {0} no respondió ({1}), así que la exportación quedaría incompleta: reintenta cuando responda o acéptalo con --partial (partial=true)"
     )
     static let tooManyJoinedUnits = Phrase(
         en:
@@ -113,8 +113,10 @@ extension Phrase {
         es: "esto elimina los eventos de {0} de más de {1} días"
     )
     static let confirmDiscard = Phrase(
-        en: "{0} and cannot be undone: confirm it with --discard (discard: true)",
-        es: "{0} y no se puede deshacer: confírmalo con --discard (discard: true)"
+        en:
+            "{0} and cannot be undone: confirm it with the option discard (--discard on the command line)",
+        es:
+            "{0} y no se puede deshacer: confírmalo con la opción discard (--discard en la línea de comandos)"
     )
     static let erasedUsersOutOfRange = Phrase(
         en: "name 1 to {0} users, none of them empty",

@@ -169,9 +169,6 @@ package struct APIDoor: WebDoor {
         case .write(var write):
             if call.request.verb == "PUT" { write.command = write.command.replacing(in: store) }
             request = write
-        case .saveReleasePlan, .removeReleasePlan: request = found.asked.request
-        case .saveMetric, .removeMetric, .putEventSettings, .eraseEvents:
-            request = found.asked.request
         case .change(var set):
             for index in set.changes.indices {
                 set.changes[index].command = set.changes[index].command.replacing(in: store)
@@ -179,6 +176,7 @@ package struct APIDoor: WebDoor {
             request = set
         case .promote, .cloneFlag, .undo, .apply: request = found.asked.request
         case .putChannel, .removeChannel: request = found.asked.request
+        case _ where found.asked.request is any ResourceWrite: request = found.asked.request
         default: return (found.asked, [])
         }
         // Read back as it goes into the log: whatever a node could not read there is refused here.

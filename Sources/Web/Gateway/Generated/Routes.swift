@@ -1201,7 +1201,7 @@ extension APIRoute {
         .read(
             PutEventSettingsRequest(
                 environment: try reader.environment("environment"),
-                days: try reader.whole("days", default: 30),
+                days: try reader.wholeIfAny("days"),
                 hashesUsers: try reader.boolIfAny("hash_users"),
                 discards: try reader.bool("discard", default: false),
                 reason: try reader.text("reason", default: ""),

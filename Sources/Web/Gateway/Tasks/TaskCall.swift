@@ -16,11 +16,17 @@ package final class TaskCall: ServiceCall {
     package var userState: AnyObject?
     /// Never sent: a page of the panel has a notice, and the door of assistants refuses the request.
     package var isStale = false
-    private let deadline = NIODeadline.now() + GatewayLimits.taskCallTimeout
+    private let deadline: NIODeadline
     private var continuation: Continuation?
     private var timeout: Scheduled<Void>?
 
-    package init(_ credentials: Credentials, on host: any DoorHost, _ continuation: Continuation) {
+    package init(
+        _ credentials: Credentials,
+        on host: any DoorHost,
+        extraTime: TimeAmount = .zero,
+        _ continuation: Continuation
+    ) {
+        self.deadline = .now() + GatewayLimits.taskCallTimeout + extraTime
         self.credentials = credentials
         self.continuation = continuation
         self.timeout = host.eventLoop.assumeIsolated().scheduleTask(deadline: self.deadline) {
@@ -35,6 +41,7 @@ package final class TaskCall: ServiceCall {
         _ request: [UInt8],
         as credentials: Credentials,
         isRepeated: Bool,
+        extraTime: TimeAmount = .zero,
         on bound: NIOLoopBound<any DoorHost>
     ) async throws(Status) -> [UInt8] {
         guard !Task.isCancelled else { throw Status(code: .cancelled) }
@@ -43,7 +50,7 @@ package final class TaskCall: ServiceCall {
             bound.eventLoop.execute {
                 let host = bound.value
                 host.collect()
-                let call = TaskCall(credentials, on: host, continuation)
+                let call = TaskCall(credentials, on: host, extraTime: extraTime, continuation)
                 call.isRepeated = isRepeated
                 host.dispatch(call, method: method.rawValue) { _ throws(Status) in (asked, request)
                 }

@@ -10,7 +10,7 @@ struct ClusterHealthCommand: AsyncParsableCommand {
         commandName: "health",
         abstract: "Check the cluster's leader, nodes, links, disks, certificates and backups.",
         discussion: """
-            Also checks clocks, timing and notification channels. A cluster without scheduled \
+            Also checks clocks, timing, notification channels and the storage of raw events. A cluster without scheduled \
             backups passes, and the check says so.
 
             For this command, -o also accepts text (the same as table), nagios and prometheus.

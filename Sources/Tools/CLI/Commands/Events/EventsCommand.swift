@@ -175,10 +175,10 @@ struct EventsCommand: AsyncParsableCommand {
 /// The options that select raw events.
 struct EventFilterOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Only events of this flag.", valueName: "key"))
-    var flag = ""
+    var flag: String?
 
     @Option(help: "Only events with this name, such as evaluation or error.")
-    var name = ""
+    var name: String?
 
     @Option(
         help: ArgumentHelp(
@@ -186,27 +186,38 @@ struct EventFilterOptions: ParsableArguments {
             valueName: "key"
         )
     )
-    var user = ""
+    var user: String?
 
     @Option(help: ArgumentHelp("Only events of this company.", valueName: "id"))
-    var company = ""
+    var company: String?
+
+    /// An unset variable of a shell must not select the events of everybody.
+    func validate() throws {
+        let filters = [
+            "flag": self.flag, "name": self.name, "user": self.user, "company": self.company,
+        ]
+        if let empty = filters.filter({ $0.value == "" }).keys.min() {
+            throw ValidationError("--\(empty) is empty: give a value, or leave the option out")
+        }
+    }
 
     /// The request; warns of a flag that does not exist, whose events may still be kept.
     func request(in session: ClusterSession) async throws -> RawEventsRequest {
         let environment = try session.settings.requiredEnvironment()
-        do {
-            if !self.flag.isEmpty {
-                _ = try await session.client.getFlag(FlagKey(self.flag), in: environment)
+        if let flag = self.flag {
+            do throws(BanderaError) {
+                _ = try await session.client.getFlag(FlagKey(flag), in: environment)
+            } catch {
+                guard error.code == .notFound else { throw error }
+                StandardStreams.warn(Table.printable(error.message))
             }
-        } catch  where error.code == .notFound {
-            StandardStreams.warn(Table.printable(error.message))
         }
         return RawEventsRequest(
             environment: environment,
-            flag: self.flag,
-            name: self.name,
-            user: self.user,
-            company: self.company
+            flag: self.flag ?? "",
+            name: self.name ?? "",
+            user: self.user ?? "",
+            company: self.company ?? ""
         )
     }
 }

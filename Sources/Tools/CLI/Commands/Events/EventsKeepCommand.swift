@@ -36,21 +36,15 @@ struct EventsKeepCommand: AsyncParsableCommand {
             doing: Texts.cannot("set", "the keeping of events")
         ) { session in
             let environment = try session.settings.requiredEnvironment()
-            let present = try await session.client.call(
-                EventSettingsRequest(environment: environment)
-            )
             guard self.days != nil || self.hashesUsers != nil else {
-                return session.answer(EventRendering.document(present, of: environment))
-            }
-            guard self.days != nil || present.days > 0 else {
-                throw CommandFailure.usage(
-                    "\(environment) keeps no events yet",
-                    next: "add --days, such as --days 30"
+                let present = try await session.client.call(
+                    EventSettingsRequest(environment: environment)
                 )
+                return session.answer(EventRendering.document(present, of: environment))
             }
             let request = PutEventSettingsRequest(
                 environment: environment,
-                days: self.days ?? present.days,
+                days: self.days,
                 hashesUsers: self.hashesUsers,
                 discards: self.discard,
                 reason: self.why.reason,

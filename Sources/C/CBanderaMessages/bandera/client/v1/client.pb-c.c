@@ -3157,6 +3157,51 @@ void   bandera__v1__node_status__free_unpacked
   assert(message->base.descriptor == &bandera__v1__node_status__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__node_events__init
+                     (Bandera__V1__NodeEvents         *message)
+{
+  static const Bandera__V1__NodeEvents init_value = BANDERA__V1__NODE_EVENTS__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__node_events__get_packed_size
+                     (const Bandera__V1__NodeEvents *message)
+{
+  assert(message->base.descriptor == &bandera__v1__node_events__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__node_events__pack
+                     (const Bandera__V1__NodeEvents *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__node_events__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__node_events__pack_to_buffer
+                     (const Bandera__V1__NodeEvents *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__node_events__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__NodeEvents *
+       bandera__v1__node_events__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__NodeEvents *)
+     protobuf_c_message_unpack (&bandera__v1__node_events__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__node_events__free_unpacked
+                     (Bandera__V1__NodeEvents *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__node_events__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__node_timing__init
                      (Bandera__V1__NodeTiming         *message)
 {
@@ -12339,7 +12384,7 @@ const ProtobufCMessageDescriptor bandera__v1__status_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[19] =
+static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[20] =
 {
   {
     "id",
@@ -12569,6 +12614,18 @@ static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "events",
+    133,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeStatus, events),
+    &bandera__v1__node_events__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   7,   /* field[7] = applied */
@@ -12577,6 +12634,7 @@ static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   13,   /* field[13] = clock_ahead_ms */
   6,   /* field[6] = commit */
   12,   /* field[12] = condition */
+  19,   /* field[19] = events */
   8,   /* field[8] = health */
   0,   /* field[0] = id */
   11,   /* field[11] = last_heard_ms */
@@ -12595,7 +12653,7 @@ static const ProtobufCIntRange bandera__v1__node_status__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 130, 16 },
-  { 0, 19 }
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
 {
@@ -12605,11 +12663,75 @@ const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
   "Bandera__V1__NodeStatus",
   "bandera.v1",
   sizeof(Bandera__V1__NodeStatus),
-  19,
+  20,
   bandera__v1__node_status__field_descriptors,
   bandera__v1__node_status__field_indices_by_name,
   2,  bandera__v1__node_status__number_ranges,
   (ProtobufCMessageInit) bandera__v1__node_status__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__node_events__field_descriptors[3] =
+{
+  {
+    "storage",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeEvents, storage),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "file_failing",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeEvents, file_failing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "engine_failing",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeEvents, engine_failing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__node_events__field_indices_by_name[] = {
+  2,   /* field[2] = engine_failing */
+  1,   /* field[1] = file_failing */
+  0,   /* field[0] = storage */
+};
+static const ProtobufCIntRange bandera__v1__node_events__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__node_events__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.NodeEvents",
+  "NodeEvents",
+  "Bandera__V1__NodeEvents",
+  "bandera.v1",
+  sizeof(Bandera__V1__NodeEvents),
+  3,
+  bandera__v1__node_events__field_descriptors,
+  bandera__v1__node_events__field_indices_by_name,
+  1,  bandera__v1__node_events__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__node_events__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__node_timing__field_descriptors[4] =

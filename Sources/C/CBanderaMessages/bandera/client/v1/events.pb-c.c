@@ -1852,11 +1852,11 @@ static const ProtobufCFieldDescriptor bandera__v1__put_event_settings_request__f
     2,
     PROTOBUF_C_LABEL_NONE,
     PROTOBUF_C_TYPE_UINT32,
-    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PutEventSettingsRequest, retention_case),
     offsetof(Bandera__V1__PutEventSettingsRequest, days),
     NULL,
     NULL,
-    0,             /* flags */
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {

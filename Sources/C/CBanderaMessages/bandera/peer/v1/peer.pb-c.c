@@ -2962,7 +2962,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[25] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[28] =
 {
   {
     "role",
@@ -3264,6 +3264,42 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "event_storage",
+    175,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, event_storage),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "is_event_file_failing",
+    176,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, is_event_file_failing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "is_event_engine_failing",
+    177,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, is_event_engine_failing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
@@ -3274,10 +3310,13 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   6,   /* field[6] = condition */
   7,   /* field[7] = durable */
   11,   /* field[11] = election_ms */
+  25,   /* field[25] = event_storage */
   23,   /* field[23] = has_activity */
   19,   /* field[19] = has_older_clients */
   10,   /* field[10] = heartbeat_ms */
   17,   /* field[17] = is_backup_failing */
+  27,   /* field[27] = is_event_engine_failing */
+  26,   /* field[26] = is_event_file_failing */
   13,   /* field[13] = is_timing_fixed */
   2,   /* field[2] = leader */
   12,   /* field[12] = links */
@@ -3299,7 +3338,7 @@ static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[5 + 1] =
   { 130, 15 },
   { 160, 18 },
   { 170, 20 },
-  { 0, 25 }
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3309,7 +3348,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  25,
+  28,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
   5,  bandera__peer__v1__vitals__number_ranges,

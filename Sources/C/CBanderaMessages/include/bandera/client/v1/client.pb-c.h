@@ -90,6 +90,7 @@ typedef struct Bandera__V1__WatchValues Bandera__V1__WatchValues;
 typedef struct Bandera__V1__FlagValue Bandera__V1__FlagValue;
 typedef struct Bandera__V1__StatusRequest Bandera__V1__StatusRequest;
 typedef struct Bandera__V1__NodeStatus Bandera__V1__NodeStatus;
+typedef struct Bandera__V1__NodeEvents Bandera__V1__NodeEvents;
 typedef struct Bandera__V1__NodeTiming Bandera__V1__NodeTiming;
 typedef struct Bandera__V1__NodeLink Bandera__V1__NodeLink;
 typedef struct Bandera__V1__NodeBackups Bandera__V1__NodeBackups;
@@ -2294,10 +2295,38 @@ struct  Bandera__V1__NodeStatus
    * The subscribers. Only for operators, and absent if the node is unreachable or runs an earlier release.
    */
   Bandera__V1__NodeLoad *load;
+  /*
+   * The raw events. Only for operators, and absent if the node is unreachable or runs an earlier release.
+   */
+  Bandera__V1__NodeEvents *events;
 };
 #define BANDERA__V1__NODE_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_status__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0, 0, 0, NULL, NULL, NULL }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0, 0, 0, NULL, NULL, NULL, NULL }
+
+
+/*
+ * The state of a node's raw events.
+ */
+struct  Bandera__V1__NodeEvents
+{
+  ProtobufCMessage base;
+  /*
+   * Where it stores them: `embedded`, `clickhouse` or `postgresql`.
+   */
+  ProtobufCBinaryData storage;
+  /*
+   * Whether it cannot use its file `events.sqlite`.
+   */
+  protobuf_c_boolean file_failing;
+  /*
+   * Whether its last call of the engine failed.
+   */
+  protobuf_c_boolean engine_failing;
+};
+#define BANDERA__V1__NODE_EVENTS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_events__descriptor) \
+    , {0,NULL}, 0, 0 }
 
 
 /*
@@ -6261,6 +6290,25 @@ Bandera__V1__NodeStatus *
 void   bandera__v1__node_status__free_unpacked
                      (Bandera__V1__NodeStatus *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__NodeEvents methods */
+void   bandera__v1__node_events__init
+                     (Bandera__V1__NodeEvents         *message);
+size_t bandera__v1__node_events__get_packed_size
+                     (const Bandera__V1__NodeEvents   *message);
+size_t bandera__v1__node_events__pack
+                     (const Bandera__V1__NodeEvents   *message,
+                      uint8_t             *out);
+size_t bandera__v1__node_events__pack_to_buffer
+                     (const Bandera__V1__NodeEvents   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__NodeEvents *
+       bandera__v1__node_events__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__node_events__free_unpacked
+                     (Bandera__V1__NodeEvents *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__NodeTiming methods */
 void   bandera__v1__node_timing__init
                      (Bandera__V1__NodeTiming         *message);
@@ -8126,6 +8174,9 @@ typedef void (*Bandera__V1__StatusRequest_Closure)
 typedef void (*Bandera__V1__NodeStatus_Closure)
                  (const Bandera__V1__NodeStatus *message,
                   void *closure_data);
+typedef void (*Bandera__V1__NodeEvents_Closure)
+                 (const Bandera__V1__NodeEvents *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__NodeTiming_Closure)
                  (const Bandera__V1__NodeTiming *message,
                   void *closure_data);
@@ -8895,6 +8946,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__watch_values__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__flag_value__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__status_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__node_events__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_timing__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_link__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_backups__descriptor;

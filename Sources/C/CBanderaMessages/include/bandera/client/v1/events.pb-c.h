@@ -411,6 +411,12 @@ struct  Bandera__V1__EventSettingsResponse
 
 
 typedef enum {
+  BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__RETENTION__NOT_SET = 0,
+  BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__RETENTION_DAYS = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__RETENTION__CASE)
+} Bandera__V1__PutEventSettingsRequest__RetentionCase;
+
+typedef enum {
   BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__HASHING__NOT_SET = 0,
   BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__HASHING_HASH_USERS = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__HASHING__CASE)
@@ -427,10 +433,6 @@ struct  Bandera__V1__PutEventSettingsRequest
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * For how many days events are kept, up to 3,660. 0 = they are not kept. In HTTP, absent = 30.
-   */
-  uint32_t days;
-  /*
    * Confirms a change that deletes events: fewer days, or another `hash_users`, which deletes all.
    */
   protobuf_c_boolean discard;
@@ -442,6 +444,13 @@ struct  Bandera__V1__PutEventSettingsRequest
    * Only check the change.
    */
   protobuf_c_boolean dry_run;
+  Bandera__V1__PutEventSettingsRequest__RetentionCase retention_case;
+  union {
+    /*
+     * For how many days events are kept, up to 3,660. 0 = they are not kept. Absent = unchanged, or 30 if none are kept yet.
+     */
+    uint32_t days;
+  };
   Bandera__V1__PutEventSettingsRequest__HashingCase hashing_case;
   union {
     /*
@@ -452,7 +461,7 @@ struct  Bandera__V1__PutEventSettingsRequest
 };
 #define BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__put_event_settings_request__descriptor) \
-    , NULL, 0, 0, {0,NULL}, 0, BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__HASHING__NOT_SET, {0} }
+    , NULL, 0, {0,NULL}, 0, BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__RETENTION__NOT_SET, {0}, BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__HASHING__NOT_SET, {0} }
 
 
 /*

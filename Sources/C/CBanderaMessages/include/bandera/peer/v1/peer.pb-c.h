@@ -600,10 +600,19 @@ struct  Bandera__Peer__V1__Vitals
    * Whether this message has the four fields above.
    */
   protobuf_c_boolean has_activity;
+  /*
+   * Where it stores raw events: `embedded`, `clickhouse` or `postgresql`. Empty = not said.
+   */
+  ProtobufCBinaryData event_storage;
+  /*
+   * Whether it cannot use its file of raw events, and whether it cannot deliver them to the engine.
+   */
+  protobuf_c_boolean is_event_file_failing;
+  protobuf_c_boolean is_event_engine_failing;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0 }
 
 
 /*
