@@ -358,7 +358,7 @@ def test_a_damaged_file_is_reported_until_it_is_deleted(cluster):
     third.stop()
     file = third.folder / "data" / "events.sqlite"
     data = file.read_bytes()
-    page = data.index(b"u100", len(data) // 2) // 4096 * 4096
+    page = data.rindex(b"x" * 400) // 4096 * 4096
     file.write_bytes(data[:page] + b"\xff" * 4096 + data[page + 4096 :])
     third.start()
     wait_until(lambda: "is damaged" in str(shop.read(limit=1000)["gaps"]))
