@@ -112,6 +112,10 @@ class Postgres(Embedded):
         command = [self.programs / "psql", "-XAtq", "-h", HOST, "-p", self.port, "-U", user, "-d", "events", "-c", statements]
         return subprocess.run(command, check=True, capture_output=True, text=True, timeout=600).stdout.splitlines()
 
+    def run(self, program, *arguments):
+        """Runs pg_dump or pg_restore on the database."""
+        subprocess.run([self.programs / program, "-h", HOST, "-p", self.port, "-U", "postgres", "-d", "events", *arguments], check=True)
+
     def counts(self, condition):
         """The rows that each server holds."""
         return [int(self.sql(f"SELECT count(*) FROM feature_usage WHERE {condition}")[0])]

@@ -24,6 +24,10 @@ TEXTS = [
     " padded ",
 ]
 FIELDS = ["name", "flag", "user", "company", "plan", "role", "region"]
+LOST = (
+    "the event engine has lost events: this node delivers those of the last minutes again; "
+    "restore older ones from a backup of the engine"
+)
 only_postgres = pytest.mark.parametrize("cluster", ["postgresql"], indirect=True)
 
 
@@ -126,6 +130,19 @@ def test_clickhouse_counts_a_repeated_delivery_once(cluster, tenant):
         assert (tenant.events(), tenant.get("breakdown", metrics="count(error)")) == before
     finally:
         cluster.engine.sql("SYSTEM START MERGES")
+
+
+@only_postgres
+@pytest.mark.parametrize("recent", [[], ["recent"]])
+def test_a_restored_database_gets_recent_events_and_erasures_again(cluster, tenant, tmp_path, recent):
+    send_errors(tenant, "erased")
+    cluster.engine.run("pg_dump", "-Fc", "-Z0", "-f", tmp_path / "dump")
+    tenant.operator.change("POST", f"{tenant.path}/event-erasures", {"users": ["erased"]})
+    wait_until(lambda: not stored(tenant), 60)
+    send_errors(tenant, *recent)
+    cluster.engine.run("pg_restore", "--clean", "--if-exists", "--single-transaction", tmp_path / "dump")
+    wait_until(lambda: stored(tenant) == stored(tenant, "user_id = 'recent'") == 3 * len(recent), 300)
+    assert not recent or all(node.logged(LOST) for node in cluster.nodes)
 
 
 @only_postgres

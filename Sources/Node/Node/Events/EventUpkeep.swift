@@ -13,10 +13,17 @@ struct EventUpkeep {
     private static let interval = Duration.seconds(1)
     private static let retryIntervalMax = Duration.seconds(15)
     private static let copyInterval = Duration.seconds(10)
+    private static let checkInterval = Duration.seconds(10)
 
     private let host: NotificationHost
     private var isPrepared = false
     private var nextCopy = ContinuousClock.now
+    private var nextCheck = ContinuousClock.now
+    /// The row that the next check looks for.
+    private var witness: DeliveredRow?
+    /// Whether the last check, or the preparation before it, has failed.
+    private var wasAway = false
+    private var tableIdentity: String?
     /// By stream, the last row of the history that the engine has.
     private var copied: [UInt64: UInt64] = [:]
 
@@ -47,6 +54,7 @@ struct EventUpkeep {
             } catch {
                 // Somebody may have replaced the database.
                 (problem, self.isPrepared, self.copied) = (error.message, false, [:])
+                self.nextCheck = .now
                 pause = min(max(pause * 2, Self.interval), Self.retryIntervalMax)
             }
             guard !Task.isCancelled else { return }
@@ -63,10 +71,7 @@ struct EventUpkeep {
         let (keeper, thread, now, start) = (
             self.threads.keeper, self.threads.delivery, self.host.now, ContinuousClock.now
         )
-        if !self.isPrepared {
-            try await thread.attempt { () throws(EventError) in try engine.prepare() }
-        }
-        self.isPrepared = true
+        if start >= self.nextCheck { try await self.check(engine, store) }
         let duties =
             try await keeper.withFile(following: store) { file, policies throws(EventError) in
                 [try file.nextInsert(), file.nextDeletion(policies, now: now)].compactMap(\.self)
@@ -88,6 +93,47 @@ struct EventUpkeep {
             }
         }
         return duties.contains { $0.leavesRows || !$0.isInsert }
+    }
+
+    /// Prepares the engine, and repairs what it can if the engine's database was replaced or restored.
+    private mutating func check(
+        _ engine: any EventEngine,
+        _ store: FlagStore
+    ) async throws(EventError) {
+        let (keeper, now, known, isPrepared) = (
+            self.threads.keeper, self.host.now, self.witness, self.isPrepared
+        )
+        let rows = try await keeper.withFile(following: store) {
+            file,
+            policies throws(EventError) in
+            [
+                known?.isKept(by: policies, now: now) == true ? known : nil,
+                try file.lastDeliveredRow(),
+            ]
+        }
+        let (sought, newest) = (rows?[0], rows?[1])
+        let wasAway = exchange(&self.wasAway, with: true)
+        let (hasLost, identity) = try await self.threads.delivery.attempt { () throws(EventError) in
+            if !isPrepared { try engine.prepare() }
+            return (try engine.lacks(sought), try (engine as? Postgres)?.tableIdentity())
+        }
+        let isReplaced = exchange(&self.tableIdentity, with: identity) != identity
+        if hasLost || wasAway || isReplaced {
+            try await keeper.withFile(following: store) { file, _ throws(EventError) in
+                if hasLost { try file.repeatDeliveries(now: now) }
+                file.repeatErasures()
+            }
+        }
+        if hasLost {
+            self.copied = [:]
+            self.host.node.logger.error(
+                "the event engine has lost events: this node delivers those of the last minutes again; restore older ones from a backup of the engine"
+            )
+        }
+        (self.isPrepared, self.wasAway) = (true, false)
+        (self.witness, self.nextCheck) = (
+            hasLost ? nil : newest ?? sought, .now + Self.checkInterval
+        )
     }
 
     /// Every change of a flag has a row in the history, so the history tells when to copy.

@@ -71,7 +71,10 @@ extension EventFile {
             case .erase(_, let stream, let revision):
                 self.accounts[stream]?.erasedInEngine = revision
                 self.changed.insert(stream)
-            case .expire(let stream, let start): self.upkeep.expiredInEngine[stream] = start
+            case .expire(let stream, let start):
+                self.upkeep.expiredInEngine[stream] = start
+                // A backup may have been restored unnoticed.
+                self.accounts[stream]?.erasedInEngine = 0
             case .remove(let stream): self.update(stream, to: nil)
             }
         }

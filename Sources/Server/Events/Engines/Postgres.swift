@@ -31,6 +31,13 @@ package struct Postgres: EventEngine {
         )
     }
 
+    /// A text that changes when the table of events is created anew, as by a restore.
+    package func tableIdentity() throws(EventError) -> String {
+        var identity = ""
+        try self.select("SELECT 'feature_usage'::regclass::oid") { identity = $0.joined() }
+        return identity
+    }
+
     package func insert(_ rows: [UInt8]) throws(EventError) {
         let columns = SQLDialect.deliveredColumns
         try self.connect().execute(
