@@ -163,11 +163,11 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Node",
             """
-            Backups BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport
-            BanderaUsage BanderaValues BanderaWire CSendRing Doors Drills Events Experiments
-            FlagStore Flags Gateway Ledger Logging MCP NIOCore NIOPosix Notifications OpenID Panel
-            PeerProtocol Raft RaftStorage Replica Service ServiceLifecycle TimeZones WebAssets
-            WebClient
+            Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS
+            BanderaTransport BanderaUsage BanderaValues BanderaWire CSendRing Doors Drills Events
+            Experiments FlagStore Flags Gateway Ledger Logging MCP NIOCore NIOPosix Notifications
+            OpenID Panel PeerProtocol Raft RaftStorage Replica Service ServiceLifecycle TimeZones
+            WebAssets WebClient
             """
         )
     ],

@@ -96,6 +96,15 @@ recover:
   # Stops all pods, and makes the pod with this ordinal the only voter. Set -1 to start them again.
   ordinal: -1
 
+# Relays serve OFREP, gRPC and the HTTP SDKs at port 8016, and take that load off the nodes.
+relays:
+  replicas: 0
+  # Such as {environment: acme/production, secretName: production-token}. The key "token" has a server_sdk token.
+  environments: []
+  resources:
+    requests: {cpu: 100m, memory: 128Mi}
+    limits: {memory: 1Gi}
+
 serviceAccount:
   annotations: {}
 

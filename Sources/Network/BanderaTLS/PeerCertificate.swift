@@ -34,6 +34,7 @@ extension PeerIdentity.Name {
     package var path: String {
         switch self {
         case .node(let id): "node/\(id)"
+        case .relay(let name): "relay/\(name)"
         case .operator(let name): "operator/\(name)"
         case .sdk(let organization, let environment): "sdk/\(organization)/\(environment)"
         }

@@ -1,11 +1,12 @@
 /// Who a certificate says its holder is: the one SPIFFE ID in its subject alternative names.
 ///
-/// The forms are `spiffe://<cluster>/node/<id>`, `/operator/<name>` and
+/// The forms are `spiffe://<cluster>/node/<id>`, `/relay/<name>`, `/operator/<name>` and
 /// `/sdk/<organization>/<environment>`; anything else is refused.
 package struct PeerIdentity: Hashable, Sendable {
     /// The role and name within the cluster.
     package enum Name: Hashable, Sendable {
         case node(UInt64)
+        case relay(String)
         case `operator`(String)
         case sdk(organization: String, environment: String)
     }
@@ -16,6 +17,11 @@ package struct PeerIdentity: Hashable, Sendable {
 
     package var isNode: Bool {
         if case .node = self.name { return true }
+        return false
+    }
+
+    package var isRelay: Bool {
+        if case .relay = self.name { return true }
         return false
     }
 
@@ -54,7 +60,8 @@ package struct PeerIdentity: Hashable, Sendable {
         guard let name = Self.name(of: words) else {
             throw Self.refused(
                 uri,
-                "its path must be /node/<id>, /operator/<name> or /sdk/<organization>/<environment>"
+                "its path must be /node/<id>, /relay/<name>, /operator/<name> or "
+                    + "/sdk/<organization>/<environment>"
             )
         }
         self.cluster = String(decoding: domain, as: UTF8.self)
@@ -65,12 +72,7 @@ package struct PeerIdentity: Hashable, Sendable {
     package var uri: String { Self.uri(cluster: self.cluster, name: self.name) }
 
     private static func uri(cluster: String, name: Name) -> String {
-        switch name {
-        case .node(let id): return "spiffe://\(cluster)/node/\(id)"
-        case .operator(let name): return "spiffe://\(cluster)/operator/\(name)"
-        case .sdk(let organization, let environment):
-            return "spiffe://\(cluster)/sdk/\(organization)/\(environment)"
-        }
+        "spiffe://\(cluster)/\(name.path)"
     }
 
     private static func name(of words: [String]) -> Name? {
@@ -79,6 +81,8 @@ package struct PeerIdentity: Hashable, Sendable {
             // One spelling per node: no sign, no leading zero, and 0 is nobody's id.
             guard let id = UInt64(words[1]), id > 0, String(id) == words[1] else { return nil }
             return .node(id)
+        case ("relay", 2):
+            return .relay(words[1])
         case ("operator", 2):
             return .operator(words[1])
         case ("sdk", 3):

@@ -6,7 +6,9 @@ package struct TrustedAuthorities: Hashable, Sendable {
     package let expiresAt: Int64
     private let marks: Set<UInt64>
 
-    static func read(_ authority: TLSConfiguration.PEM) throws(TLSError) -> TrustedAuthorities {
+    package static func read(
+        _ authority: TLSConfiguration.PEM
+    ) throws(TLSError) -> TrustedAuthorities {
         let certificates = try PEMReader.certificates(authority, what: "authority")
         var last = Int64.min
         var marks: Set<UInt64> = []

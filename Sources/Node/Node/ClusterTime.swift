@@ -25,6 +25,11 @@ final class ClusterTime: Sendable {
     /// What the node's own wall clock shows.
     var wallTime: Timestamp { Timestamp(milliseconds: self.clock.wallMilliseconds()) }
 
+    /// Takes over the time that a node has told a relay.
+    func follow(_ now: Timestamp) {
+        self.zero.store(now.milliseconds - Int64(self.clock.tick.rawValue), ordering: .relaxed)
+    }
+
     /// Takes over what the replica found out.
     func follow(_ clock: ClusterClock) {
         self.zero.store(clock.zero.milliseconds, ordering: .relaxed)

@@ -67,6 +67,8 @@ enum NodeLimits {
     static let behindRetryMilliseconds: UInt32 = 1_000
     /// How often a watch without changes is told how far the log has got.
     static let bookmarkInterval = TimeAmount.seconds(10)
+    /// How often the changes among a node's relays are replicated.
+    static let relayInterval = TimeAmount.seconds(1)
     /// How often subscribers are notified without a write.
     static let subscriberInterval = TimeAmount.seconds(2)
     /// Calls that wait for releases on one loop, in all and of one organization, and how often they are checked.

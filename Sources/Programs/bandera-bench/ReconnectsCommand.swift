@@ -26,6 +26,11 @@ struct ReconnectsCommand: AsyncParsableCommand {
     @Option(help: "For how many seconds the ceiling is measured.")
     var ceilingSeconds = 3
 
+    @ArgumentParser.Flag(
+        help: "Give each subscriber a standby connection, as the SDK's standbyAfter does."
+    )
+    var standby = false
+
     func validate() throws {
         try self.require("--subscribers", self.subscribers, in: 1...BenchLimits.subscribersMax)
         try self.require("--ceiling-seconds", self.ceilingSeconds, in: 1...60)
@@ -35,7 +40,7 @@ struct ReconnectsCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try BenchProcess.requireFiles(connections: self.subscribers)
+        try BenchProcess.requireFiles(connections: self.subscribers * (self.standby ? 2 : 1))
         let report = try await self.options.withCluster { cluster in
             try await self.measure(cluster)
         }
@@ -62,6 +67,7 @@ struct ReconnectsCommand: AsyncParsableCommand {
         )
         BenchProcess.progress("connecting \(self.subscribers) subscribers")
         let first = try await load.start()
+        if self.standby { try await load.standBy(self.subscribers) }
         BenchProcess.progress("killing node \(victim)")
         try cluster.killNow(victim)
         let again = try await load.reconnected(within: .seconds(BenchLimits.fillSecondsMax))
@@ -73,6 +79,7 @@ struct ReconnectsCommand: AsyncParsableCommand {
         var report = Report()
         report.add("bench", "reconnects")
         report.add("subscribers", self.subscribers)
+        report.add("standbys", self.standby ? self.subscribers : 0)
         report.add("first_connected_s", first)
         report.add("reconnected_s", again)
         report.add("handshakes_per_second", Double(self.subscribers) / again, digits: 0)

@@ -104,4 +104,6 @@ package enum ClientLimits {
     package static let unitsPendingMax = 200_000
     /// Successive contexts of a client without rules whose events wait to be reported.
     package static let activitiesPendingMax = 64
+    /// How long the first connection waits for the last-known-good file.
+    static let fileWaitMilliseconds: Int64 = 1_000
 }

@@ -179,6 +179,7 @@ func (c *Config) transport() (*transport.Client, error) {
 	return transport.NewClient(transport.Options{
 		SDK:         "go/" + Version,
 		Environment: c.Environment,
+		Region:      c.Region,
 		Token:       token,
 		Authorities: authorities,
 	}), nil

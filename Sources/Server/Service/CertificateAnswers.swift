@@ -57,7 +57,7 @@ extension RevocationsRequest: ServedRequest {
 }
 
 extension RevokedCertificates {
-    fileprivate init(_ revocation: CertificateRevocation) {
+    init(_ revocation: CertificateRevocation) {
         self.init(
             revokedAt: revocation.revokedAt,
             revokedBy: revocation.revokedBy,

@@ -1,3 +1,4 @@
+package import BanderaClientProtocol
 package import FlagStore
 package import Flags
 package import PeerProtocol
@@ -34,7 +35,7 @@ package final class ClientLevels: Sendable {
             var sums: [Group: (count: UInt32, sdk: String)] = [:]
             for (group, count) in self.own {
                 let sum = sums[group.unnamed] ?? (0, "")
-                sums[group.unnamed] = (sum.count + count, max(sum.sdk, group.sdk))
+                sums[group.unnamed] = (sum.count &+ count, max(sum.sdk, group.sdk))
             }
             return sums.map {
                 Vitals.OlderClients(
@@ -47,6 +48,8 @@ package final class ClientLevels: Sendable {
         }
     }
 
+    private static let relayedNameMax = 64
+
     private let state = Mutex(State())
 
     package init() {}
@@ -54,7 +57,7 @@ package final class ClientLevels: Sendable {
     /// Counts a client that has connected to this node.
     package func add(_ group: Group) {
         self.state.withLock { state in
-            state.own[group, default: 0] += 1
+            state.own[group, default: 0] &+= 1
             state.announcedAt = nil
         }
     }
@@ -64,6 +67,27 @@ package final class ClientLevels: Sendable {
             state.own[group] = state.own[group].flatMap { $0 > 1 ? $0 - 1 : nil }
             state.announcedAt = nil
         }
+    }
+
+    /// Replaces the clients that a relay has reported.
+    func replace(_ old: [RelayClients], by new: [RelayClients], in environment: EnvironmentID) {
+        self.state.withLock { state in
+            for (clients, sign) in old.map({ ($0, -1) }) + new.map({ ($0, 1) }) {
+                let sdk = String(clients.sdk.prefix(Self.relayedNameMax))
+                guard let group = Group(environment: environment, level: clients.level, sdk: sdk)
+                else { continue }
+                let sum = Int(state.own[group] ?? 0) + sign * Int(clients.count)
+                state.own[group] = sum > 0 ? UInt32(clamping: sum) : nil
+            }
+            state.announcedAt = nil
+        }
+    }
+
+    /// The clients of an environment, as a relay reports them.
+    package func clients(of environment: EnvironmentID) -> [RelayClients] {
+        self.state.withLock { $0.ownClients }.filter { $0.environment == environment.description }
+            .map { RelayClients(level: $0.level, sdk: $0.sdk, count: $0.count) }
+            .sorted { $0.level < $1.level }
     }
 
     /// This node's clients if the other nodes are to be told now.

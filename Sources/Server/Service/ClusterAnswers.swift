@@ -55,19 +55,21 @@ extension TopologyRequest: ServedRequest {
         // flags, is told where the other nodes are.
         guard !context.isBehind || context.isWatching else { throw .nodeBehind(retryAfter: 0) }
         let own = context.local.id.rawValue
+        let relays = self.relays(in: context)
         return .nodes { report in
             TopologyResponse(
-                nodes: report.nodes.map { view in
-                    TopologyNode(
-                        id: view.member.id.rawValue,
-                        name: view.member.name,
-                        region: view.member.region,
-                        zone: view.member.zone,
-                        health: report.health(view, seenFrom: context.local),
-                        clientAddress: view.member.clientAddress,
-                        webURL: view.vitals?.webURL ?? ""
-                    )
-                },
+                nodes: relays
+                    + report.nodes.map { view in
+                        TopologyNode(
+                            id: view.member.id.rawValue,
+                            name: view.member.name,
+                            region: view.member.region,
+                            zone: view.member.zone,
+                            health: report.health(view, seenFrom: context.local),
+                            clientAddress: view.member.clientAddress,
+                            webURL: view.vitals?.webURL ?? ""
+                        )
+                    },
                 roundTrips: report.nodes.compactMap { view in
                     guard let microseconds = view.roundTripMicroseconds, microseconds > 0 else {
                         return nil

@@ -28,8 +28,13 @@ extension ReadBackupRequest: ServedRequest {
 
 extension UsageReport: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<UsageReceipt> {
+        try self.check(from: context.caller)
+        return .node(.count(self))
+    }
+
+    func check(from caller: Caller) throws(Status) {
         let isOfOneUser = self.observations.isEmpty && self.units.count <= 1 && self.json == nil
-        guard isOfOneUser || context.caller.authority.role != .clientSDK else {
+        guard isOfOneUser || caller.authority.role != .clientSDK else {
             throw Status(
                 code: .permissionDenied,
                 message: "a client_sdk token reports one user at a time: use a server_sdk token"
@@ -38,7 +43,6 @@ extension UsageReport: ServedRequest {
         for (index, unit) in self.units.enumerated() {
             for event in unit.events + unit.counts { try event.checkMetadata(ofUnit: index) }
         }
-        return .node(.count(self))
     }
 }
 

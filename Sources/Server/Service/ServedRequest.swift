@@ -71,6 +71,10 @@ package enum NodeWork: Sendable {
     case testTenantChannel(TenantChannel)
     /// Count what an SDK reports.
     case count(UsageReport)
+    /// Count what a relay passes on.
+    case countRelayed(RelayedUsage)
+    /// Take a relay's announcement, and tell it whom to accept.
+    case syncRelay(RelaySyncRequest)
     /// Prepare further work with an organization's raw events, which are on all nodes or in an engine.
     case events(of: String, @Sendable (any EventSource) async throws(Status) -> NodeWork)
     /// Read the raw events on this node's disk.

@@ -20,7 +20,8 @@ struct Bandera: AsyncParsableCommand {
             """,
         version: ProgramVersion.text,
         subcommands: [
-            NodeCommand.self, DemoCommand.self, CertificatesCommand.self, ClusterCommand.self,
+            NodeCommand.self, RelayCommand.self, DemoCommand.self, CertificatesCommand.self,
+            ClusterCommand.self,
             NotificationCommand.self,
             DrillCommand.self, ProbeCommand.self,
             FlagCommand.self, EvaluateCommand.self, SegmentCommand.self, ReleaseCommand.self,

@@ -51,6 +51,18 @@ def test_the_api_server_accepts_every_object_as_restricted(control, production, 
         control.kubectl("apply", "--dry-run=server", "-f", "-", input=yaml.dump(kinds["StatefulSet"]))
 
 
+def test_relays_are_restricted_and_have_valid_settings(control, production, tmp_path):
+    page = PAGE.with_name("Relays.md").read_text()
+    (tmp_path / "relays.yaml").write_text(re.search(r"```yaml\n(.*?)```", page, re.DOTALL)[1])
+    (relays,) = [item for item in render(production, f"--values={tmp_path}/relays.yaml") if item["kind"] == "Deployment"]
+    control.kubectl("apply", "--server-side", "--dry-run=server", "--validate=strict", "-f", "-", input=yaml.dump(relays))
+    (container,) = relays["spec"]["template"]["spec"]["containers"]
+    program = ROOT / ".build/release/bandera"
+    run(program, "certificates", "init", "--cluster", "bandera", "--directory", tmp_path / "pki")
+    variables = {item["name"]: item["value"] for item in container["env"]} | {"BANDERA_CA": f"{tmp_path}/pki/ca.pem"}
+    subprocess.run([program, *container["args"], "--check"], env=variables, check=True)
+
+
 @pytest.mark.parametrize(
     "setting, complaint",
     [
@@ -62,6 +74,7 @@ def test_the_api_server_accepts_every_object_as_restricted(control, production, 
         ("backup.claimName=both", "one destination"),
         ("restore.enabled=true,backup.s3.url=", "place of the backups"),
         ("recover.ordinal=3", "names no pod"),
+        ("relays.replicas=1", "relays.environments"),
     ],
 )
 def test_wrong_values_are_rejected(production, setting, complaint):

@@ -181,7 +181,7 @@ def visit_cluster(call):
     """Node 2 never runs. Changes that are already made succeed, too."""
     addresses = {"peer_address": f"{HOST}:{PORT_BASE + 162}", "client_address": f"{HOST}:{PORT_BASE + 62}"}
     call("addNode", {"id": 2, "name": "second", "region": "MX", "zone": "a", "priority": 1} | addresses)
-    call.read("status", "topology", "clusterHealth")
+    call.read("status", "topology", "clusterHealth", "relays")
     call("removeNode", id=2)
     call("replaceNode", {"to": 1}, **{"from": 2})
     call("promoteNode", id=1)

@@ -46,6 +46,23 @@ import Testing
         self.plan.connected(endpoint.address, roundTrip: roundTrip, now: Moment(now))
     }
 
+    @Test mutating func aRelayIsForgottenWhenTheTopologyNoLongerNamesIt() {
+        let relay = Endpoint(host: "relay", port: 1, region: "CO", node: 9)
+        self.connect(Self.colombia, 0)
+        self.plan.learned([.init(endpoint: relay, isHealthy: true, isRelay: true)])
+        #expect(self.plan.successor(Moment(1)) == relay)
+        self.plan.learned([.init(endpoint: Self.mexico, isHealthy: true)])
+        #expect(self.plan.addresses == [Self.mexico, Self.colombia, Self.argentina].map(\.address))
+    }
+
+    @Test mutating func theSuccessorIsDialledWhenTheConnectionBreaks() throws {
+        #expect(self.plan.successor(Moment(0)) == nil)
+        self.connect(Self.colombia, 0)
+        let successor = try #require(self.plan.successor(Moment(1)))
+        self.close(Self.colombia, 1)
+        #expect(self.next(1) == .dial(successor))
+    }
+
     /// Connects to `endpoint`, which must be what the plan wants.
     private mutating func connect(_ endpoint: Endpoint, _ now: Int64) {
         #expect(self.next(now) == .dial(endpoint))

@@ -22,6 +22,7 @@ struct AccessTableTests {
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
             .compareEnvironments, .changeSets, .inbox, .exportFile, .clusterHealth, .previewRelease,
             .rawEvents, .exportEvents, .breakdown, .eventSettings, .savedMetrics,
+            .relays, .syncRelay, .forwardUsage,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
         let developer = viewer.union([
@@ -38,7 +39,7 @@ struct AccessTableTests {
             .serverSDK: everybody.union(
                 [
                     .getFlag, .listFlags, .staleFlags, .segments, .rules, .watch, .reportUsage,
-                    .compareEnvironments, .exportFile,
+                    .compareEnvironments, .exportFile, .syncRelay, .forwardUsage,
                 ]
             ),
             .viewer: viewer,
@@ -293,6 +294,10 @@ struct AccessTableTests {
         case .status: StatusRequest().encode()
         case .clusterHealth: ClusterHealthRequest().encode()
         case .topology: TopologyRequest().encode()
+        case .relays: RelaysRequest(organization: organization).encode()
+        case .syncRelay: RelaySyncRequest(environment: environment).encode()
+        case .forwardUsage:
+            RelayedUsage(environment: environment, sender: "token/acme/app").encode()
         case .administer: AdministerRequest(command: .transfer(to: nil)).encode()
         case .startBackup: StartBackupRequest().encode()
         case .readBackup: ReadBackupRequest(id: 1, offset: 0).encode()

@@ -361,6 +361,7 @@ struct RoleTableSamples {
         "cluster backup": { _ in
             [.startBackup(StartBackupRequest()), .readBackup(ReadBackupRequest(id: 1, offset: 0))]
         },
+        "cluster relays": { [.relays(RelaysRequest(organization: $0.organization))] },
         "cluster verify": { _ in [.stateHash(.hold)] },
         "certificates revoke": Self.write { _ in
             .cluster(.revoke(.holder("operator/eva"), CertificateRevocationTerms()))

@@ -23,7 +23,8 @@ import Testing
     private static let local: Set<String> = [
         "cluster create", "cluster join", "cluster invite",
         "cluster restore", "cluster verify-backup", "cluster list-backups", "probe",
-        "node", "demo", "version", "certificates init", "certificates issue", "cluster recover",
+        "node", "relay", "demo", "version", "certificates init", "certificates issue",
+        "cluster recover",
         "certificates renew", "certificates show", "drill list", "drill report",
         "cluster init",
         "explain", "man-pages", "validate", "experiment plan",

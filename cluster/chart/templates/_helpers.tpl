@@ -17,6 +17,11 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: node
 {{- end }}
 
+{{- define "bandera.relayLabels" -}}
+{{ include "bandera.labels" . }}
+app.kubernetes.io/component: relay
+{{- end }}
+
 {{/* The host name of a pod, with {ordinal}. */}}
 {{- define "bandera.host" -}}
 {{- $name := include "bandera.name" . -}}
@@ -59,6 +64,9 @@ app.kubernetes.io/component: node
 {{- end -}}
 {{- if and .ingress.enabled (not (and .ingress.host .ingress.trustedProxies)) -}}
 {{- fail "the ingress needs ingress.host, and the network of the ingress controller in ingress.trustedProxies" -}}
+{{- end -}}
+{{- if and .relays.replicas (not .relays.environments) -}}
+{{- fail "relays need relays.environments, each with the Secret of a server_sdk token" -}}
 {{- end -}}
 {{- if ge (int .recover.ordinal) (int .replicas) -}}
 {{- fail "recover.ordinal names no pod: ordinals begin at 0, and are less than replicas" -}}

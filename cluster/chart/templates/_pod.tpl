@@ -1,5 +1,5 @@
-{{/* The part of the pod that nodes and jobs share. It ends inside the list of volumes. */}}
-{{- define "bandera.pod" -}}
+{{/* The part that all pods share. */}}
+{{- define "bandera.podSettings" -}}
 serviceAccountName: {{ include "bandera.name" . }}
 automountServiceAccountToken: false
 enableServiceLinks: false
@@ -15,6 +15,11 @@ imagePullSecrets:
 {{ $key }}: {{ toJson $value }}
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* The part of the pod that nodes and jobs share. It ends inside the list of volumes. */}}
+{{- define "bandera.pod" -}}
+{{ include "bandera.podSettings" . }}
 volumes:
   - name: tls
     secret: {secretName: {{ include "bandera.tlsSecret" . | quote }}, defaultMode: 288}

@@ -11,6 +11,7 @@
 #include "bandera/client/v1/invitations.pb-c.h"
 #include "bandera/client/v1/notifications.pb-c.h"
 #include "bandera/client/v1/platform.pb-c.h"
+#include "bandera/client/v1/relays.pb-c.h"
 #include "bandera/client/v1/releaseplans.pb-c.h"
 #include "bandera/flags/v1/changesets.pb-c.h"
 #include "bandera/flags/v1/deliveries.pb-c.h"

@@ -1,3 +1,4 @@
+package import BanderaClientProtocol
 package import Flags
 
 /// How one urgent change reached the watches of one client loop.
@@ -22,14 +23,25 @@ struct UrgentDeliveries: Sendable {
         let asked: Timestamp
         /// When nobody waits for acknowledgements any more.
         let until: Timestamp
-        var watchers: UInt32
-        var acknowledged: UInt32 = 0
+        var watchers: Int
+        var acknowledged = 0
         var milliseconds: UInt32
         var missing: Set<WatcherSlot>
+        /// What the missing watches of relays count for in `watchers` and `acknowledged`.
+        var tallies: [WatcherSlot: RelayTally] = [:]
+
+        /// Counts a relay's subscribers in place of its watch, or of its earlier tally.
+        mutating func count(_ tally: RelayTally, for slot: WatcherSlot) {
+            let old = self.tallies.updateValue(tally, forKey: slot)
+            self.watchers += Int(tally.subscribers) - Int(old?.subscribers ?? 1)
+            self.acknowledged += Int(tally.acknowledged) - Int(old?.acknowledged ?? 0)
+        }
     }
 
     private var open: [Open] = []
     private var finished: [UrgentDelivery] = []
+    /// The subscribers behind the watches of relays, as they last said.
+    private(set) var relays: [WatcherSlot: UInt32] = [:]
 
     var isEmpty: Bool { self.open.isEmpty && self.finished.isEmpty }
 
@@ -46,16 +58,19 @@ struct UrgentDeliveries: Sendable {
         if self.open.count >= ReplicaLimits.urgentDeliveriesMax { self.close(0) }
         let wait = Int64(Alert.Delivery.waitMilliseconds)
         let asked = asked ?? now
-        self.open.append(
-            Open(
-                revision: revision,
-                asked: asked,
-                until: Timestamp(milliseconds: now.milliseconds &+ wait),
-                watchers: UInt32(clamping: slots.count),
-                milliseconds: UInt32(clamping: now.milliseconds &- asked.milliseconds),
-                missing: Set(slots)
-            )
+        var open = Open(
+            revision: revision,
+            asked: asked,
+            until: Timestamp(milliseconds: now.milliseconds &+ wait),
+            watchers: slots.count,
+            milliseconds: UInt32(clamping: now.milliseconds &- asked.milliseconds),
+            missing: Set(slots)
         )
+        for (slot, subscribers) in self.relays where open.missing.contains(slot) {
+            // A relay without subscribers may have got some since, so it is awaited as one.
+            open.count(RelayTally(subscribers: max(1, subscribers), acknowledged: 0), for: slot)
+        }
+        self.open.append(open)
     }
 
     /// The change also concerns this watch.
@@ -66,19 +81,56 @@ struct UrgentDeliveries: Sendable {
         self.open[index].watchers += 1
     }
 
-    mutating func acknowledged(_ slot: WatcherSlot, revision: Revision, now: Timestamp) {
+    /// - Parameter tally: `nil` unless the watch is a relay's.
+    mutating func acknowledged(
+        _ slot: WatcherSlot,
+        revision: Revision,
+        tally: RelayTally?,
+        now: Timestamp
+    ) {
+        var tally = tally
+        if let said = tally {
+            tally?.acknowledged = min(said.acknowledged, said.subscribers)
+            self.relays[slot] = said.subscribers
+        }
         guard !self.open.isEmpty else { return }
         for index in self.open.indices where self.open[index].revision <= revision {
-            guard self.open[index].missing.remove(slot) != nil else { continue }
+            guard self.open[index].missing.contains(slot) else { continue }
+            if let tally {
+                // Later, the relay has given up too, and no longer tells of this change.
+                guard now < self.open[index].until else { continue }
+                self.open[index].count(tally, for: slot)
+                if tally.isPending { continue }
+            } else {
+                self.open[index].acknowledged += 1
+            }
+            self.open[index].missing.remove(slot)
             let elapsed = now.milliseconds &- self.open[index].asked.milliseconds
-            self.open[index].acknowledged += 1
             self.open[index].milliseconds = UInt32(clamping: elapsed)
         }
     }
 
     /// The watch has gone: its acknowledgement will not come, and a new one may get its slot.
     mutating func left(_ slot: WatcherSlot) {
-        for index in self.open.indices { self.open[index].missing.remove(slot) }
+        self.relays[slot] = nil
+        for index in self.open.indices {
+            self.open[index].missing.remove(slot)
+            self.open[index].tallies[slot] = nil
+        }
+    }
+
+    /// How far each open delivery is, oldest first.
+    var progress: [WatchAcknowledgement] {
+        self.open.map { open in
+            WatchAcknowledgement(
+                revision: open.revision,
+                tally: RelayTally(
+                    subscribers: UInt32(clamping: open.watchers),
+                    acknowledged: UInt32(clamping: open.acknowledged),
+                    isPending: !open.missing.isEmpty
+                )
+            )
+        }
     }
 
     /// Those of which all is known by now, or will be known.
@@ -100,8 +152,8 @@ struct UrgentDeliveries: Sendable {
         self.finished.append(
             UrgentDelivery(
                 revision: open.revision,
-                watchers: open.watchers,
-                acknowledged: open.acknowledged,
+                watchers: UInt32(clamping: open.watchers),
+                acknowledged: UInt32(clamping: open.acknowledged),
                 milliseconds: open.milliseconds
             )
         )
@@ -111,6 +163,20 @@ struct UrgentDeliveries: Sendable {
 extension WatchHub {
     /// Whether acknowledgements of urgent changes are awaited, or known and not taken.
     package var hasDeliveries: Bool { !self.deliveries.isEmpty }
+
+    /// How far the urgent changes are that have not been taken, as a relay tells its upstream.
+    package var deliveryProgress: [WatchAcknowledgement] { self.deliveries.progress }
+
+    /// The number of watches, in which that of a relay counts as the subscribers behind it.
+    package var subscriberCount: UInt32 {
+        let relayed = self.deliveries.relays.values.reduce(0) { $0 + Int($1) - 1 }
+        return UInt32(clamping: self.count + relayed)
+    }
+
+    /// Awaits the acknowledgements of a revision that may hide an urgent change.
+    package mutating func awaitDelivery(of revision: Revision, in environment: EnvironmentID) {
+        self.deliveries.began(revision, self.slots[environment] ?? [], asked: nil, now: self.now)
+    }
 
     /// How urgent changes reached the watches here: those of which all is known, or that were
     /// waited for long enough.

@@ -22,6 +22,13 @@ extension WatchHub {
         self.enqueue(slot)
     }
 
+    /// Tells a watch again how far the log has got, when it lacks nothing.
+    package mutating func greet(_ slot: WatcherSlot) {
+        guard self.watcher(slot) != nil else { return }
+        self.watchers[slot.rawValue]?.isUngreeted = true
+        self.fallBehind(slot)
+    }
+
     mutating func beginSnapshot(_ slot: WatcherSlot) {
         guard let watcher = self.watcher(slot) else { return }
         self.endCursor(slot)

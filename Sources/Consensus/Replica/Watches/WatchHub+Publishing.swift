@@ -1,5 +1,5 @@
 internal import BanderaClientProtocol
-internal import FlagStore
+package import FlagStore
 internal import Flags
 
 /// What the replica publishes.
@@ -38,6 +38,13 @@ extension WatchHub {
         for (environment, own) in groups.sorted(by: { $0.key < $1.key }) {
             self.fanOut(own, of: environment, before)
         }
+    }
+
+    /// Takes over a state that may be of another history, and sends every watch a snapshot.
+    package mutating func replace(by store: FlagStore) {
+        self.store = store
+        self.startAgain()
+        for index in self.watchers.indices { self.restart(WatcherSlot(index)) }
     }
 
     /// Forgets all changes: between the last state and this one there may have been any number.

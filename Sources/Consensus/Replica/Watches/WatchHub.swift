@@ -1,4 +1,4 @@
-internal import BanderaClientProtocol
+package import BanderaClientProtocol
 package import FlagStore
 package import Flags
 
@@ -124,12 +124,16 @@ package struct WatchHub<Frame> {
     }
 
     /// The watcher says that it has applied everything up to `revision`.
-    package mutating func acknowledge(_ slot: WatcherSlot, revision: Revision) {
+    package mutating func acknowledge(
+        _ slot: WatcherSlot,
+        revision: Revision,
+        tally: RelayTally? = nil
+    ) {
         guard let watcher = self.watcher(slot) else { return }
         // A claim beyond what was sent is a faulty client's: it must not count as progress.
         let believable = min(revision, watcher.sent)
         self.watchers[slot.rawValue]?.acknowledged = max(watcher.acknowledged, believable)
-        self.deliveries.acknowledged(slot, revision: believable, now: self.now)
+        self.deliveries.acknowledged(slot, revision: believable, tally: tally, now: self.now)
     }
 
     /// Whether the watcher has flags to go on with: it came with a basis, or has processed a snapshot.
@@ -183,7 +187,7 @@ extension WatchHub {
     }
 
     /// When an environment changed last, as far as is known.
-    func changed(_ environment: EnvironmentID) -> Revision {
+    package func changed(_ environment: EnvironmentID) -> Revision {
         self.lastChanged[environment] ?? self.startedAt
     }
 

@@ -10,6 +10,7 @@ struct TokenTable: Sendable {
 
     private var tokens: TreeDictionary<String, TreeDictionary<String, AccessToken>> = [:]
     private var names: TreeDictionary<String, Name> = [:]
+    private(set) var changes: UInt64 = 0
 
     init() {}
 
@@ -26,11 +27,13 @@ struct TokenTable: Sendable {
 
     /// Adds or replaces; the hash of a token never changes.
     mutating func set(_ token: AccessToken) {
+        self.changes += 1
         self.tokens[token.organization, default: [:]][token.id] = token
         self.names[token.sha256] = Name(organization: token.organization, id: token.id)
     }
 
     mutating func remove(_ token: AccessToken) {
+        self.changes += 1
         self.tokens[token.organization]?[token.id] = nil
         self.names[token.sha256] = nil
     }

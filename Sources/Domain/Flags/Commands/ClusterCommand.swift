@@ -93,7 +93,7 @@ package enum CertificateSelection: Hashable, Sendable {
             let isComplete = words.allSatisfy { !$0.isEmpty }
             let isKnown =
                 switch words.first {
-                case "node", "operator": words.count == 2
+                case "node", "relay", "operator": words.count == 2
                 case "sdk": words.count == 3
                 default: false
                 }
@@ -101,7 +101,7 @@ package enum CertificateSelection: Hashable, Sendable {
                 throw FlagsError(
                     .invalidName,
                     "\"\(holder.prefix(80))\" is not the holder of a certificate: write node/ID, "
-                        + "operator/NAME or sdk/ORGANIZATION/ENVIRONMENT"
+                        + "relay/NAME, operator/NAME or sdk/ORGANIZATION/ENVIRONMENT"
                 )
             }
         }

@@ -37,6 +37,8 @@ extension Command {
             case .notifications(.incident(let incident))
             where !incident.drill.isEmpty || incident.peer != nil:
                 FormatLevel.events
+            case .revokeCertificates(.holder(let holder), _) where holder.hasPrefix("relay/"):
+                FormatLevel.events
             case .correctTime, .notifications, .revokeCertificates, .signIn: FormatLevel.epochs
             }
         case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):

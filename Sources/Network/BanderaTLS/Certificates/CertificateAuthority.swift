@@ -157,6 +157,7 @@ package struct CertificateAuthority: Sendable {
         let name: String
         switch identity.name {
         case .node(let id): name = "node \(id)"
+        case .relay(let relay): name = "relay \(relay)"
         case .operator(let operatorName): name = operatorName
         case .sdk(let organization, let environment): name = "\(organization) \(environment)"
         }

@@ -36,12 +36,30 @@ final class NodeCertificates: Sendable {
     private let reading = Mutex(())
 
     /// Reads and checks the files that the configuration names.
-    init(
+    convenience init(
         _ configuration: NodeConfiguration,
         time: ClusterTime,
         logger: Logger
     ) throws(TLSError) {
-        let (cluster, paths) = (configuration.cluster, configuration.credentials)
+        try self.init(
+            configuration.credentials,
+            naming: configuration.certificatePolicy(of: configuration.node),
+            of: configuration.cluster,
+            web: configuration.web,
+            time: time,
+            logger: logger
+        )
+    }
+
+    /// Reads and checks the files of a node or a relay, whom `own` must accept.
+    init(
+        _ paths: NodeConfiguration.Credentials,
+        naming own: PeerPolicy,
+        of cluster: String,
+        web: NodeConfiguration.Web?,
+        time: ClusterTime,
+        logger: Logger
+    ) throws(TLSError) {
         let judge = CertificateJudge { time.now.milliseconds / 1_000 }
         func make(
             _ role: TLSConfiguration.Role,
@@ -58,7 +76,7 @@ final class NodeCertificates: Sendable {
                 clientVerification: verification,
                 peers: peers
             )
-            tls.own = configuration.certificatePolicy(of: configuration.node)
+            tls.own = own
             tls.judge = judge
             return try RenewableTLSContext(tls)
         }
@@ -71,7 +89,7 @@ final class NodeCertificates: Sendable {
             .optional,
             .member(cluster: cluster)
         )
-        self.webServer = try configuration.web?.certificate.map {
+        self.webServer = try web?.certificate.map {
             certificate throws(TLSError) in
             try RenewableTLSContext(
                 TLSConfiguration.publicServer(

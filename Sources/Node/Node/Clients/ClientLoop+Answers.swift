@@ -54,7 +54,7 @@ extension ClientLoop {
 }
 
 extension Status {
-    fileprivate static let tooManyAnswers = Status(
+    static let tooManyAnswers = Status(
         code: .unavailable,
         message: .tooManyLists,
         detail: ErrorDetail(

@@ -25,11 +25,7 @@ extension ClientLoop {
     /// that they have.
     func sendWatchesElsewhere() {
         guard self.isBehind else { return }
-        for watch in self.sink.all where self.hub.hasBasis(watch.slot) {
-            let client = watch.client
-            self.endWatch(watch)
-            client?.call.refuse(.nodeBehind(retryAfter: NodeLimits.behindRetryMilliseconds))
-        }
+        self.watches.sendElsewhere(.nodeBehind(retryAfter: NodeLimits.behindRetryMilliseconds))
     }
 
     /// Refuses the watch of a client that has flags; they may be newer than those here.

@@ -217,6 +217,8 @@ extension ClientLoop {
         case .administer(let action):
             self.ask(.administer(call)) { .administer($0, action) }
         case .count(let report): try self.count(report, for: call, caller)
+        case .countRelayed(let usage): try self.count(usage, for: call)
+        case .syncRelay(let request): self.sync(request, for: call)
         case .events(let organization, let find):
             self.search(call, of: organization, find) { self.resume($0, for: call, caller) }
         case .localEvents(let request): self.read(request, for: call)

@@ -41,6 +41,23 @@ extension ClientLoop {
         if !isTaken { answer.fulfil { () throws(Status) in throw .answersStopped } }
     }
 
+    /// Counts what a relay passes on, as if its client had called this node.
+    func count(_ relayed: RelayedUsage, for call: any ServiceCall) throws(Status) {
+        if let report = try relayed.unpackedReport() {
+            return try self.count(report, for: call, relayed.caller)
+        }
+        let (usage, store, now) = (self.surroundings.usage, self.store, self.now)
+        self.compute(call, for: relayed.environment.organization) { () -> UsageReceipt in
+            for served in relayed.evaluations {
+                guard let report = EventIntake.read(served, of: relayed, store, now: now) else {
+                    continue
+                }
+                usage.queue(for: report).add(served: report)
+            }
+            return UsageReceipt(dropped: 0)
+        }
+    }
+
     /// Counts an application's evaluation of one flag, if its door asks for that.
     func count(_ request: EvaluateRequest, for call: any ServiceCall, _ caller: Caller) {
         guard call.countsEvaluation, !caller.authority.role.isHuman,
@@ -85,7 +102,7 @@ extension UsageCounter {
 }
 
 extension Status {
-    fileprivate static let tooManyEvents = Status(
+    static let tooManyEvents = Status(
         code: .unavailable,
         message: "too many events wait on this node, so the report was not counted: send it again",
         detail: ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: 1_000)

@@ -3,6 +3,7 @@ internal import BanderaWire
 internal import Doors
 internal import FlagStore
 internal import Flags
+internal import Logging
 internal import NIOCore
 internal import Replica
 internal import Service
@@ -38,45 +39,23 @@ extension ClientLoop {
         try client.prepare()
         let isPerson = try self.caller(of: client.call).authority.role.isHuman
         let counted = try self.countWatch(request.environment.organization)
-        let slot = self.hub.subscribe(
-            to: request.environment,
-            after: self.basis(of: request),
-            context: request.context
-        )
-        guard let slot else {
+        do throws(Status) {
+            let watch = try self.watches.open(client, request, isPerson: isPerson, counted: counted)
+            self.updateWatching()
+            if self.watches.isAhead(watch) { self.ask(.basis(watch)) { .read($0) } }
+        } catch {
             if let counted { self.surroundings.watches.giveBack(counted) }
-            throw Status(
-                code: .resourceExhausted,
-                message: "this node serves as many watches as it may; connect to another"
-            )
+            throw error
         }
-        let watch = self.sink.add(
-            client,
-            at: slot,
-            counted: counted,
-            request,
-            isPerson: isPerson
-        )
-        client.call.userState = watch
-        self.measureStart(of: watch)
-        self.noteLevel(of: watch, sdk: client.sdk)
-        self.scheduleTurn()
-        self.updateWatching()
-        self.confirmBasis(of: watch)
     }
 
-    /// Notes a client that cannot evaluate every flag.
-    ///
-    /// A person who names no level only looks at flags.
-    private func noteLevel(of watch: WatchConnections.Watch, sdk: String) {
-        let request = watch.request
-        guard request.context == nil, request.level > 0 || !watch.isPerson else { return }
-        watch.olderGroup = ClientLevels.Group(
-            environment: request.environment,
-            level: request.level,
-            sdk: sdk
+    /// The cluster has got as far as `revision`, at least, and so has this node.
+    func confirmed(_ revision: Revision, basisOf watch: WatchServer.Watch) {
+        guard self.watches.confirmed(revision, basisOf: watch) else { return }
+        self.surroundings.logger.notice(
+            "a watch starts anew: it named a revision that this cluster never had",
+            metadata: ["from": "\(watch.request.from)", "applied": "\(self.store.applied)"]
         )
-        if let group = watch.olderGroup { self.surroundings.clientLevels.add(group) }
     }
 
     /// Counts a watch of an organization that may have only so many on a node.
@@ -96,63 +75,14 @@ extension ClientLoop {
         return organization
     }
 
-    /// Keeps quiet watches alive, and ends those of whoever may no longer have them.
-    ///
-    /// A token was revoked or has expired, or a member has gone.
-    ///
-    /// - Parameter first: the slot to begin with; some are checked at a time.
-    func checkWatches(from first: Int = 0) {
-        let end = min(first + NodeLimits.watchChecksMax, self.sink.slotCount)
-        guard first < end else { return }
-        defer { self.afterCalls { $0.checkWatches(from: end) } }
-        for index in first..<end {
-            guard let watch = self.sink.watch(at: WatcherSlot(index)), let client = watch.client
-            else {
-                continue
-            }
-            do throws(Status) {
-                guard self.store.hasEnvironment(watch.request.environment) else {
-                    throw .noEnvironment(watch.request.environment)
-                }
-                // A certificate's right does not change while the connection lasts.
-                guard client.call.certificate == nil else { continue }
-                let caller = try self.caller(of: client.call)
-                try self.surroundings.access.check(caller, makes: .watch(watch.request))
-                client.keepAlive()
-            } catch {
-                self.endWatch(watch)
-                client.call.refuse(error)
-            }
-        }
-    }
-
     func acknowledge(_ progress: WatchAcknowledgement, of call: any ServiceCall) -> Bool {
-        // One that comes from another loop can find the watch ended, and its slot taken by another.
-        guard let watch = call.userState as? WatchConnections.Watch, watch.client != nil else {
-            return false
-        }
-        if inPlace(&self.hub, { $0.hasDeliveries }) { self.hub.now = self.now }
-        self.hub.acknowledge(watch.slot, revision: progress.revision)
-        if let committed = watch.pushes?.advance(to: progress.revision) {
-            let delay = UInt64(progress.delayMilliseconds) * 1_000_000
-            self.metrics.pushes.record(since: committed + delay)
-        }
-        return true
+        self.watches.acknowledge(progress, of: call)
     }
 
-    func endWatch(_ watch: WatchConnections.Watch) {
-        guard watch.client != nil else { return }
-        self.hub.unsubscribe(watch.slot)
-        self.measureEnd(of: watch)
-        self.sink.remove(watch)
-        if let group = watch.olderGroup { self.surroundings.clientLevels.remove(group) }
+    func ended(_ watch: WatchServer.Watch) {
         if let organization = watch.counted { self.surroundings.watches.giveBack(organization) }
         self.updateWatching()
     }
 
-    func resumeWatch(of call: any ServiceCall) {
-        guard let watch = call.userState as? WatchConnections.Watch else { return }
-        self.hub.resume(watch.slot)
-        self.scheduleTurn()
-    }
+    func resumeWatch(of call: any ServiceCall) { self.watches.resume(call) }
 }

@@ -142,9 +142,11 @@ extension ClientLoop {
 
     /// Tells of the urgent changes whose delivery is known.
     func reportDeliveries() {
-        guard self.hub.hasDeliveries else { return }
-        self.hub.now = self.now
-        for delivery in self.hub.takeDeliveries() { self.surroundings.usage.delivered(delivery) }
+        guard self.watches.hub.hasDeliveries else { return }
+        self.watches.hub.now = self.now
+        for delivery in self.watches.hub.takeDeliveries() {
+            self.surroundings.usage.delivered(delivery)
+        }
     }
 }
 

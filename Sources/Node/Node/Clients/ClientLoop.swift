@@ -21,12 +21,9 @@ final class ClientLoop: DoorHost {
     private var isFlushScheduled = false
     /// Calls that the consensus loop is to answer.
     private var pendingCalls: [CallID: PendingCall] = [:]
-    var hub: WatchHub<WatchFrame>
-    var sink = WatchConnections()
-    /// Sends the frames of one turn of the hub; `nil` where each needs its own system call.
-    let ring = SendRing()
+    let watches: WatchServer
+    let syncs = HeldSyncs()
     let metrics: ClientMetrics
-    var commitTimes = CommitTimes()
     var usedTokens = UsedTokens()
     private var tasks: [RepeatedTask] = []
     /// Holds of the record store that a digest has not ended yet, oldest first.
@@ -41,8 +38,6 @@ final class ClientLoop: DoorHost {
     var waiters: [ReleaseWaiter] = []
     /// Tasks that wait for changes, by their calls.
     var subscribers: [ObjectIdentifier: Subscriber] = [:]
-    /// Whether the watch hub gets a turn by itself.
-    var isTurnScheduled = false
     /// Where the consensus loop leaves its news.
     ///
     /// Set once, before the first connection.
@@ -93,33 +88,39 @@ final class ClientLoop: DoorHost {
         self.index = index
         self.eventLoop = eventLoop
         self.surroundings = surroundings
-        self.hub = WatchHub(store: store)
         self.staleness = StalenessWatch(hasState: store.applied > .zero, now: .now())
         self.metrics = surroundings.metrics.addLoop()
+        self.watches = WatchServer(
+            store: store,
+            on: eventLoop,
+            ring: SendRing(),
+            time: surroundings.time,
+            metrics: self.metrics,
+            levels: surroundings.clientLevels
+        )
+        self.watches.onEnd = { [weak self] in self?.ended($0) }
     }
 
     /// The cluster's time.
     var now: Timestamp { self.surroundings.time.now }
 
     /// What this node has applied, as far as this loop was told.
-    var store: FlagStore { self.hub.store }
+    var store: FlagStore { self.watches.store }
 
     /// Begins to tell quiet watches how far the log has got.
     func start() -> ClientPort {
         let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
         let port = ClientPort(eventLoop: self.eventLoop) { bound.value.collect() }
         self.port = port
-        if self.index == 0, self.ring == nil {
+        if self.index == 0, self.watches.ring == nil {
             self.surroundings.logger.notice(
                 "io_uring is not available: each push needs a system call"
             )
         }
         self.repeats(every: NodeLimits.bookmarkInterval) { loop in
             loop.collect()
-            loop.hub.now = loop.now
-            loop.checkWatches()
-            loop.hub.bookmark()
-            loop.scheduleTurn()
+            loop.watches.check(on: loop)
+            loop.watches.bookmark()
         }
         self.repeats(every: NodeLimits.deliveryInterval) { loop in
             loop.reportDeliveries()
@@ -129,7 +130,10 @@ final class ClientLoop: DoorHost {
         self.repeats(every: NodeLimits.stalenessInterval, first: .zero) { $0.checkStaleness() }
         // Usage, clocks and the health of nodes change without a write.
         self.repeats(every: NodeLimits.subscriberInterval) { $0.notifySubscribers(of: nil) }
-        self.repeats(every: NodeLimits.waiterInterval) { $0.checkWaiters() }
+        self.repeats(every: NodeLimits.waiterInterval) { loop in
+            loop.checkWaiters()
+            loop.syncs.releaseDue()
+        }
         // The nodes of a cluster that was started at once report at different times.
         let jitter = Int64.random(in: 0..<NodeLimits.usageInterval.nanoseconds)
         // Loops that looked at the same moment would all write the same uses.
@@ -137,6 +141,7 @@ final class ClientLoop: DoorHost {
             $0.postTokenUses()
         }
         if self.index == 0 {
+            self.repeats(every: NodeLimits.relayInterval) { $0.postRelays() }
             self.repeats(every: NodeLimits.usageInterval, first: .nanoseconds(jitter)) {
                 $0.postUsage()
             }
@@ -164,12 +169,7 @@ final class ClientLoop: DoorHost {
         first: TimeAmount? = nil,
         _ act: @escaping (ClientLoop) -> Void
     ) {
-        let bound = NIOLoopBound((loop: self, act: act), eventLoop: self.eventLoop)
-        let task = self.eventLoop.scheduleRepeatedTask(
-            initialDelay: first ?? interval,
-            delay: interval
-        ) { _ in bound.value.act(bound.value.loop) }
-        self.tasks.append(task)
+        self.tasks.append(self.eventLoop.repeating(every: interval, first: first) { act(self) })
     }
 
     func stop() { for task in self.tasks { task.cancel() } }
@@ -204,18 +204,9 @@ final class ClientLoop: DoorHost {
         guard let delivery = self.port?.collect(), !delivery.isEmpty else { return }
         self.isBehind = delivery.isBehind ?? self.isBehind
         if let publication = delivery.publication {
-            self.hub.now = self.now
-            self.hub.adopt(publication)
-            if let time = delivery.committedAt {
-                self.commitTimes.record(publication.changes, at: time)
-            }
+            self.watches.adopt(publication, committedAt: delivery.committedAt)
             self.notifySubscribers(of: publication.organizations)
-            // The answers of this turn go out before the fan-out, which may take long.
-            if publication.changes.contains(where: \.isUrgent) {
-                self.sendUrgent()
-            } else {
-                self.scheduleTurn()
-            }
+            self.releaseSyncs(after: publication)
         }
         for reply in delivery.replies { self.finish(reply, leader: delivery.leader) }
         for view in delivery.views { self.finish(view) }
@@ -224,8 +215,7 @@ final class ClientLoop: DoorHost {
 
     /// Asks to be woken for publications exactly while somebody here waits for them.
     func updateWatching() {
-        let watches = inPlace(&self.hub) { $0.count }
-        let isWatching = watches > 0 || !self.subscribers.isEmpty
+        let isWatching = self.watches.count > 0 || !self.subscribers.isEmpty
         guard isWatching != self.isWatching else { return }
         self.isWatching = isWatching
         self.port?.setWatching(isWatching)
@@ -318,7 +308,7 @@ final class ClientLoop: DoorHost {
             self.measureWrite(self.pendingCalls[ticket.id], nil)
         }
         if let watch = call.userState as? WatchConnections.Watch {
-            self.endWatch(watch)
+            self.watches.end(watch)
         } else if let ticket = call.userState as? PendingTicket {
             if let pending = self.pendingCalls.removeValue(forKey: ticket.id) {
                 self.surroundings.requestLog.finished(pending)

@@ -35,7 +35,7 @@ extension ClientLoop {
         let group: GroupWatch?
         let watches: WatchCounts
         let streams: SDKStreams
-        let clientLevels = ClientLevels()
+        let relays: RelayRegistry
         let metrics: NodeMetrics
         let dataFolder: String
         let time: ClusterTime
@@ -47,5 +47,7 @@ extension ClientLoop {
         /// Hands requests to the consensus loop.
         let ask: @Sendable ([ConsensusRequest]) -> Void
         let logger: Logger
+
+        var clientLevels: ClientLevels { self.relays.levels }
     }
 }

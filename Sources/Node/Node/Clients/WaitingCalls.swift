@@ -1,4 +1,5 @@
 internal import BanderaWire
+internal import Doors
 internal import NIOCore
 internal import Service
 internal import Synchronization
@@ -73,7 +74,7 @@ struct AwaitedAnswer<Found: Sendable>: Sendable {
     }
 }
 
-extension ClientLoop {
+extension DoorHost {
     /// Lets a call wait for another thread, and hands `proceed`, on this loop, what that finds; ends the call
     /// when it fails.
     ///

@@ -13,7 +13,7 @@ final class BinaryDoor: TransportService {
     private let metrics: ClientMetrics
     private let logger: Logger
     private let drills: DrillFaults?
-    private let founders: FounderDoor
+    private let founders: FounderDoor?
     /// Memory for decoding one acknowledgement at a time.
     private let arena = Arena()
     /// The revoked certificates that were logged.
@@ -24,7 +24,7 @@ final class BinaryDoor: TransportService {
         metrics: ClientMetrics,
         logger: Logger,
         drills: DrillFaults?,
-        founders: FounderDoor
+        founders: FounderDoor?
     ) {
         self.host = host
         self.metrics = metrics
@@ -37,8 +37,9 @@ final class BinaryDoor: TransportService {
 
     func received(call: ServerCall, request: Request) {
         self.host.collect()
-        guard request.method != MemberCaller.Method.checkFounder.rawValue else {
-            return self.founders.answer(call)
+        if request.method == MemberCaller.Method.checkFounder.rawValue, let founders = self.founders
+        {
+            return founders.answer(call)
         }
         self.host.dispatch(call, method: request.method) { _ throws(Status) in
             (try MethodCall(reading: request.body, of: request.method), request.body)

@@ -106,7 +106,7 @@ extension WebResponse {
         .uncached(status, line + "\n", type: "text/plain; charset=utf-8")
     }
 
-    fileprivate static func uncached(_ status: Int, _ text: String, type: String) -> WebResponse {
+    static func uncached(_ status: Int, _ text: String, type: String) -> WebResponse {
         WebResponse(
             status: status,
             headers: [("content-type", type), ("cache-control", "no-store")],

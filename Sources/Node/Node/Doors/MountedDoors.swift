@@ -1,4 +1,5 @@
 internal import BanderaValues
+internal import Doors
 internal import Gateway
 internal import MCP
 internal import PeerProtocol
@@ -31,19 +32,37 @@ struct MountedDoors {
                 MonitoringDoor(loop: loop),
                 FileDoor(),
             ],
-            grpc: GRPCDoor(host: loop) { [metrics = loop.metrics] call, status in
+            node: node.local.id.rawValue,
+            region: node.local.region,
+            metrics: loop.metrics,
+            requestLog: node.requestLog
+        )
+    }
+}
+
+extension WebRouter {
+    /// Creates a router with gRPC, whose responses are counted and logged.
+    convenience init(
+        host: any DoorHost,
+        doors: [any WebDoor],
+        node: UInt64,
+        region: String,
+        metrics: ClientMetrics,
+        requestLog: RequestLog
+    ) {
+        self.init(
+            host: host,
+            doors: doors,
+            grpc: GRPCDoor(host: host) { call, status in
                 metrics.count { $0.responses.count(status, at: .grpc) }
-                node.requestLog.answered(call, status: status)
+                requestLog.answered(call, status: status)
             },
-            commonHeaders: NodeHeaders.identity(
-                node: node.local.id.rawValue,
-                region: node.local.region
-            ),
-            count: { [metrics = loop.metrics] status, call in
+            commonHeaders: NodeHeaders.identity(node: node, region: region),
+            count: { status, call in
                 let door = ResponseCounts.Door(call?.request.address.path.first)
                 metrics.count { $0.responses.count(status, at: door) }
             },
-            observe: node.requestLog.observe
+            observe: requestLog.observe
         )
     }
 }

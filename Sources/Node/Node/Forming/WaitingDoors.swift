@@ -25,7 +25,7 @@ final class WaitingClientDoor: TransportService {
         let isOperator: Bool
         switch call.connection.identity?.name {
         case .node?, .operator?: isOperator = true
-        case .sdk?, nil: isOperator = false
+        case .sdk?, .relay?, nil: isOperator = false
         }
         if call.method == MemberCaller.Method.initialize.rawValue {
             guard isOperator else {

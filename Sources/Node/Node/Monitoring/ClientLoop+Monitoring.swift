@@ -8,26 +8,10 @@ internal import Replica
 internal import Service
 internal import Synchronization
 
-/// Measures watches and writes, and notices drills.
+/// Measures writes, and notices drills.
 extension ClientLoop {
     /// The id of the drill that is running; a node that allows no drills does not look for one.
     var drill: String? { self.surroundings.drills == nil ? nil : self.store.drill(at: self.now) }
-
-    func measureStart(of watch: WatchConnections.Watch) {
-        self.metrics.count { $0.watchesOpened += 1 }
-        // A watch of values does not receive every change, so it acknowledges some much later.
-        guard watch.client?.acknowledges == true, watch.request.context == nil else { return }
-        watch.pushes = self.commitTimes.open(
-            watch.request.environment,
-            after: max(self.store.applied, watch.request.from)
-        )
-    }
-
-    func measureEnd(of watch: WatchConnections.Watch) {
-        self.metrics.count { $0.watchesEnded += 1 }
-        guard let cursor = watch.pushes.take() else { return }
-        self.commitTimes.close(cursor, of: watch.request.environment)
-    }
 
     func countRefusedWrite(_ status: Status) {
         self.metrics.count { counts in

@@ -137,25 +137,7 @@ struct Scrape: Sendable {
     private func addClients(to text: inout PrometheusText) {
         let loops = self.node.metrics.loops.withLock { $0 }
         let counts = loops.map(\.counts)
-        func sum(_ value: (ClientMetrics.Counts) -> Int) -> Double {
-            Double(counts.map(value).reduce(0, +))
-        }
-        text.add("bandera_requests_total", "API calls over all protocols.", sum(\.requests))
-        text.add(
-            "bandera_requests_denied_total",
-            "API calls without valid credentials or permissions.",
-            sum(\.denied)
-        )
-        text.add(
-            "bandera_evaluation_requests_total",
-            "API calls that evaluate one flag or all flags.",
-            sum(\.evaluations)
-        )
-        text.add(
-            "bandera_http_responses_total",
-            "HTTP responses.",
-            samples: ResponseCounts.samples(of: counts.map(\.responses))
-        )
+        text.addClients(loops, region: self.node.local.region)
         let uncounted = self.node.usage.uncounted
         text.add(
             "bandera_events_uncounted_total",
@@ -170,32 +152,15 @@ struct Scrape: Sendable {
             "Writes of clients, including those that were refused before consensus.",
             by: "result",
             [
-                ("applied", sum(\.writesApplied)), ("rejected", sum(\.writesRejected)),
-                ("failed", sum(\.writesFailed)),
+                ("applied", counts.sum(\.writesApplied)),
+                ("rejected", counts.sum(\.writesRejected)),
+                ("failed", counts.sum(\.writesFailed)),
             ]
         )
         text.add(
             "bandera_write_duration_seconds",
             "Time from submitting a write to its result.",
             histograms: loops.map(\.writes.histogram)
-        )
-        text.add(
-            "bandera_client_connections",
-            "Connections to the client port.",
-            sum(\.connections)
-        )
-        text.add(
-            "bandera_client_handshake_failures_total",
-            "Connections to the client port that ended during the TLS or protocol handshake.",
-            sum(\.handshakeFailures)
-        )
-        text.add("bandera_watches", "Open watches.", sum { $0.watchesOpened - $0.watchesEnded })
-        text.add("bandera_watches_opened_total", "Watches opened.", sum(\.watchesOpened))
-        text.add(
-            "bandera_push_duration_seconds",
-            "Time from the commit of a change on this node to a client's acknowledgement.",
-            labels: [("region", self.node.local.region)],
-            histograms: loops.map(\.pushes.histogram)
         )
     }
 }

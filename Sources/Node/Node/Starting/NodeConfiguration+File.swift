@@ -46,7 +46,7 @@ extension NodeConfiguration {
         }
     }
 
-    private static func read(_ path: String) throws(NodeError) -> [UInt8] {
+    static func read(_ path: String) throws(NodeError) -> [UInt8] {
         let contents: Data
         do {
             contents = try Data(contentsOf: URL(filePath: path))

@@ -273,7 +273,7 @@ extension NodeConfiguration {
         )
     }
 
-    private static func validate(_ web: Web, beside addresses: [String]) throws(NodeError) {
+    static func validate(_ web: Web, beside addresses: [String]) throws(NodeError) {
         guard let endpoint = SocketEndpoint(web.address) else {
             throw NodeError(
                 .configuration,

@@ -258,6 +258,7 @@ struct NodeStart {
                 node: self.configuration.node.rawValue,
                 region: self.configuration.local.region
             ),
+            relays: RelayRegistry(),
             metrics: self.metrics,
             dataFolder: self.configuration.data,
             time: self.time,

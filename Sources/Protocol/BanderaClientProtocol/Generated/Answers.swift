@@ -225,6 +225,7 @@ extension TopologyNode: JSONAnswer {
         json.member("health", self.health.rawValue)
         json.member("client_address", self.clientAddress)
         if self.webURL != "" { json.member("web_url", self.webURL) }
+        if self.isRelay { json.member("relay", self.isRelay) }
         json.endObject()
     }
 }
@@ -720,6 +721,66 @@ extension AccountSummary: JSONAnswer {
         json.member("password", self.hasPassword)
         if self.invitation != "" { json.member("invitation", self.invitation) }
         json.member("expires_at", self.expiresAt)
+        json.endObject()
+    }
+}
+
+extension RelaysResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("relays", self.relays)
+        json.member("omitted", self.omitted)
+        json.endObject()
+    }
+}
+
+extension RelayStatus: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("id", self.id)
+        json.member("name", self.name)
+        json.member("region", self.region)
+        json.member("environment", self.environment.description)
+        json.member("certified", self.isCertified)
+        json.member("client_address", self.clientAddress)
+        json.member("web_url", self.webURL)
+        json.member("version", self.version)
+        json.member("subscribers", self.subscribers)
+        json.member("upstream", self.upstream)
+        json.member("node", self.node)
+        json.member("seen_at", self.seenAt)
+        json.endObject()
+    }
+}
+
+extension RelaySyncResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("tag", self.tag)
+        json.member("access", self.access)
+        if self.path != [] { json.member("path", self.path) }
+        json.member("revision", self.revision.rawValue)
+        json.member("epoch", self.epoch)
+        json.member("changed", self.changed.rawValue)
+        json.endObject()
+    }
+}
+
+extension RelayAccess: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("environment", self.environment.document)
+        if self.tokens != [] { json.member("tokens", self.tokens) }
+        if self.revocations != [] { json.member("revocations", self.revocations) }
+        json.endObject()
+    }
+}
+
+extension SealedToken: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("digest", self.digest)
+        json.member("sealed", self.sealed)
         json.endObject()
     }
 }

@@ -2208,10 +2208,13 @@ package struct WatchAcknowledgement: Hashable, Sendable {
     ///
     /// The node subtracts this time from the push latency.
     package var delayMilliseconds: UInt32
+    /// Only for nodes and relays: the subscribers that this watch stands for.
+    package var tally: RelayTally?
 
-    package init(revision: Revision, delayMilliseconds: UInt32 = 0) {
+    package init(revision: Revision, delayMilliseconds: UInt32 = 0, tally: RelayTally? = nil) {
         self.revision = revision
         self.delayMilliseconds = delayMilliseconds
+        self.tally = tally
     }
 }
 
@@ -2223,11 +2226,16 @@ extension WatchAcknowledgement: WireStruct {
     func fill(_ message: inout Bandera__V1__WatchAcknowledgement, in arena: Arena) {
         message.revision = self.revision.rawValue
         message.delay_ms = self.delayMilliseconds
+        message.tally = self.tally?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__WatchAcknowledgement>) throws(WireError) {
         let raw = message.pointee
-        self.init(revision: Revision(raw.revision), delayMilliseconds: raw.delay_ms)
+        self.init(
+            revision: Revision(raw.revision),
+            delayMilliseconds: raw.delay_ms,
+            tally: try readMessageIfAny(raw.tally)
+        )
     }
 }
 
@@ -2243,6 +2251,45 @@ extension WatchAcknowledgement: WireMessage {
         try arena.unpack(bytes, with: bandera__v1__watch_acknowledgement__unpack) {
             (message) throws(WireError) -> WatchAcknowledgement in try WatchAcknowledgement(message)
         }
+    }
+}
+
+/// How far the subscribers behind a relay are.
+///
+/// Only for nodes and relays.
+package struct RelayTally: Hashable, Sendable {
+    /// Their number.
+    package var subscribers: UInt32
+    /// Those of them that have processed the revision.
+    package var acknowledged: UInt32
+    /// Whether the relay still waits for others.
+    package var isPending: Bool
+
+    package init(subscribers: UInt32, acknowledged: UInt32, isPending: Bool = false) {
+        self.subscribers = subscribers
+        self.acknowledged = acknowledged
+        self.isPending = isPending
+    }
+}
+
+extension RelayTally: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__RelayTally>?) {
+        bandera__v1__relay_tally__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__RelayTally, in arena: Arena) {
+        message.subscribers = self.subscribers
+        message.acknowledged = self.acknowledged
+        message.pending = self.isPending ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__RelayTally>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            subscribers: raw.subscribers,
+            acknowledged: raw.acknowledged,
+            isPending: raw.pending != 0
+        )
     }
 }
 
@@ -3799,8 +3846,21 @@ extension RevocationsResponse: WireMessage {
 
 /// Requests the nodes and the round-trip times between them.
 package struct TopologyRequest: Hashable, Sendable {
+    /// Also list the relays of this environment, as `organization/environment`.
+    ///
+    /// It needs `region`.
+    package var environment: String
+    /// The region of the client.
+    package var region: String
 
-    package init() {
+    package init(environment: String = "", region: String = "") {
+        self.environment = environment
+        self.region = region
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment.isSame(as: rhs.environment) && lhs.region.isSame(as: rhs.region)
     }
 }
 
@@ -3810,10 +3870,16 @@ extension TopologyRequest: WireStruct {
     }
 
     func fill(_ message: inout Bandera__V1__TopologyRequest, in arena: Arena) {
+        message.environment = arena.bytes(self.environment)
+        message.region = arena.bytes(self.region)
     }
 
-    init(_ _: UnsafePointer<Bandera__V1__TopologyRequest>) throws(WireError) {
-        self.init()
+    init(_ message: UnsafePointer<Bandera__V1__TopologyRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try raw.environment.text("environment"),
+            region: try raw.region.text("region")
+        )
     }
 }
 
@@ -3850,6 +3916,8 @@ package struct TopologyNode: Hashable, Sendable {
     ///
     /// Empty = none, or unknown.
     package var webURL: String
+    /// Whether it is a relay, which serves only applications.
+    package var isRelay: Bool
 
     package init(
         id: UInt64,
@@ -3858,7 +3926,8 @@ package struct TopologyNode: Hashable, Sendable {
         zone: String,
         health: NodeHealth,
         clientAddress: String,
-        webURL: String = ""
+        webURL: String = "",
+        isRelay: Bool = false
     ) {
         self.id = id
         self.name = name
@@ -3867,6 +3936,7 @@ package struct TopologyNode: Hashable, Sendable {
         self.health = health
         self.clientAddress = clientAddress
         self.webURL = webURL
+        self.isRelay = isRelay
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -3874,6 +3944,7 @@ package struct TopologyNode: Hashable, Sendable {
         lhs.id == rhs.id && lhs.name.isSame(as: rhs.name) && lhs.region.isSame(as: rhs.region)
             && lhs.zone.isSame(as: rhs.zone) && lhs.health == rhs.health
             && lhs.clientAddress.isSame(as: rhs.clientAddress) && lhs.webURL.isSame(as: rhs.webURL)
+            && lhs.isRelay == rhs.isRelay
     }
 }
 
@@ -3890,6 +3961,7 @@ extension TopologyNode: WireStruct {
         message.health = self.health.raw
         message.client_address = arena.bytes(self.clientAddress)
         message.web_url = arena.bytes(self.webURL)
+        message.relay = self.isRelay ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__TopologyNode>) throws(WireError) {
@@ -3901,7 +3973,8 @@ extension TopologyNode: WireStruct {
             zone: try raw.zone.identifier("zone"),
             health: NodeHealth(raw.health),
             clientAddress: try raw.client_address.identifier("client address"),
-            webURL: try raw.web_url.text("web url")
+            webURL: try raw.web_url.text("web url"),
+            isRelay: raw.relay != 0
         )
     }
 }
@@ -3978,7 +4051,7 @@ extension RoundTrip: WireStruct {
 
 /// The nodes, and the round-trip times between them.
 package struct TopologyResponse: Hashable, Sendable {
-    /// Sorted by id.
+    /// The requested relays in random order, and then the nodes, sorted by id.
     package var nodes: [TopologyNode]
     /// Sorted by from and to.
     package var roundTrips: [RoundTrip]

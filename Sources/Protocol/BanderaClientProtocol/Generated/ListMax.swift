@@ -91,6 +91,10 @@ enum ListMax {
     static let silentNode = 256
     static let savedMetric = 1_024
     static let accountSummary = 20_000
+    static let relayStatus = 4_096
+    static let relayClients = 16
+    static let sealedToken = 65_536
+    static let servedEvaluation = 1_024
     static let namedReleasePlan = 256
     static let previewedStep = 1_024
 }

@@ -348,6 +348,22 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``AccountsRequest`` → ``AccountsResponse``.
     case accounts = "bandera.v1.Invitations/Accounts"
+    /// List the running relays, with their regions and subscribers.
+    ///
+    /// ``RelaysRequest`` → ``RelaysResponse``.
+    case relays = "bandera.v1.Relays/List"
+    /// Announce a relay, and get the credentials that it must accept.
+    ///
+    /// Only for nodes and relays.
+    ///
+    /// ``RelaySyncRequest`` → ``RelaySyncResponse``.
+    case syncRelay = "bandera.v1.Relays/Sync"
+    /// Pass on the usage of a relay's client.
+    ///
+    /// Only for nodes and relays.
+    ///
+    /// ``RelayedUsage`` → ``UsageReceipt``.
+    case forwardUsage = "bandera.v1.Relays/Forward"
     /// List the built-in release plans, and then the saved ones by name.
     ///
     /// ``ReleasePlansRequest`` → ``ReleasePlansResponse``.
@@ -449,6 +465,9 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .invite: InviteRequest.self
         case .withdrawInvitation: WithdrawInvitationRequest.self
         case .accounts: AccountsRequest.self
+        case .relays: RelaysRequest.self
+        case .syncRelay: RelaySyncRequest.self
+        case .forwardUsage: RelayedUsage.self
         case .releasePlans: ReleasePlansRequest.self
         case .fitReleasePlan: FitReleasePlanRequest.self
         case .previewRelease: PreviewReleaseRequest.self
@@ -543,6 +562,9 @@ package enum MethodCall: Hashable, Sendable {
     case invite(InviteRequest)
     case withdrawInvitation(WithdrawInvitationRequest)
     case accounts(AccountsRequest)
+    case relays(RelaysRequest)
+    case syncRelay(RelaySyncRequest)
+    case forwardUsage(RelayedUsage)
     case releasePlans(ReleasePlansRequest)
     case fitReleasePlan(FitReleasePlanRequest)
     case previewRelease(PreviewReleaseRequest)
@@ -625,6 +647,9 @@ package enum MethodCall: Hashable, Sendable {
         case .withdrawInvitation:
             self = .withdrawInvitation(try WithdrawInvitationRequest.decode(body))
         case .accounts: self = .accounts(try AccountsRequest.decode(body))
+        case .relays: self = .relays(try RelaysRequest.decode(body))
+        case .syncRelay: self = .syncRelay(try RelaySyncRequest.decode(body))
+        case .forwardUsage: self = .forwardUsage(try RelayedUsage.decode(body))
         case .releasePlans: self = .releasePlans(try ReleasePlansRequest.decode(body))
         case .fitReleasePlan: self = .fitReleasePlan(try FitReleasePlanRequest.decode(body))
         case .previewRelease: self = .previewRelease(try PreviewReleaseRequest.decode(body))
@@ -708,6 +733,9 @@ package enum MethodCall: Hashable, Sendable {
         case .invite(let request): request
         case .withdrawInvitation(let request): request
         case .accounts(let request): request
+        case .relays(let request): request
+        case .syncRelay(let request): request
+        case .forwardUsage(let request): request
         case .releasePlans(let request): request
         case .fitReleasePlan(let request): request
         case .previewRelease(let request): request
@@ -790,6 +818,9 @@ package enum MethodCall: Hashable, Sendable {
         case .invite(let request): request.question(own: own)
         case .withdrawInvitation(let request): request.question(own: own)
         case .accounts(let request): request.question(own: own)
+        case .relays(let request): request.question(own: own)
+        case .syncRelay(let request): request.question(own: own)
+        case .forwardUsage(let request): request.question(own: own)
         case .releasePlans(let request): request.question(own: own)
         case .fitReleasePlan(let request): request.question(own: own)
         case .previewRelease(let request): request.question(own: own)
@@ -1181,7 +1212,7 @@ extension TopologyRequest: MethodRequest {
     package static let method = ClientMethod.topology
 
     package func question(own: Authority) -> AccessQuestion {
-        AccessQuestion(.introduceOneself)
+        AccessQuestion(.introduceOneself, environment: self.environment)
     }
 }
 
@@ -1807,6 +1838,45 @@ extension AccountsRequest: MethodRequest {
 }
 
 extension AccountsRequest: JSONRequest {}
+
+extension RelaysRequest: MethodRequest {
+    package typealias Answer = RelaysResponse
+    package static let method = ClientMethod.relays
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(
+            .readCluster,
+            organization: self.organization.or(own.organization),
+            environment: self.environment.or(own.environment)
+        )
+    }
+}
+
+extension RelaysRequest: JSONRequest {}
+
+extension RelaySyncRequest: MethodRequest {
+    package typealias Answer = RelaySyncResponse
+    package static let method = ClientMethod.syncRelay
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.watchRules, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(isLinearizable: self.isLinearizable) }
+}
+
+extension RelaySyncRequest: JSONRequest {}
+
+extension RelayedUsage: MethodRequest {
+    package typealias Answer = UsageReceipt
+    package static let method = ClientMethod.forwardUsage
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.watchRules, self.environment)
+    }
+}
+
+extension RelayedUsage: JSONRequest {}
 
 extension ReleasePlansRequest: MethodRequest {
     package typealias Answer = ReleasePlansResponse

@@ -18,6 +18,10 @@ public struct ClientTiming: Hashable, Sendable {
     public var homeProbeInterval = Duration.seconds(1)
     /// The time that the home region must stay healthy before the client returns to it.
     public var homeStableFor = Duration.seconds(5)
+    /// The least time after connecting before the client opens a standby connection; `nil` for none.
+    ///
+    /// With one, the loss of a node costs no handshake, and the client uses two connections of the cluster.
+    public var standbyAfter: Duration?
     /// The time without a connection after which evaluations report the reason `STALE`.
     public var staleAfter = Duration.seconds(15)
     /// The time that an acknowledgement is delayed so that it can cover several revisions.
@@ -49,6 +53,7 @@ public struct ClientTiming: Hashable, Sendable {
             ("raceDelay", self.raceDelay), ("homeStableFor", self.homeStableFor),
             ("staleAfter", self.staleAfter), ("saveDelay", self.saveDelay),
             ("acknowledgementDelay", self.acknowledgementDelay),
+            ("standbyAfter", self.standbyAfter ?? .zero),
         ]
         for (name, duration) in others where duration < .zero {
             throw BanderaError(.invalidConfiguration, "timing.\(name) must not be negative")

@@ -14,7 +14,8 @@ extension ConnectionPlan {
                 endpoint: endpoint,
                 isHealthy: node.health != .unreachable,
                 isLagging: node.health == .lagging,
-                roundTripFromHome: measured.map { Int64($0.microseconds) }.min()
+                roundTripFromHome: measured.map { Int64($0.microseconds) }.min(),
+                isRelay: node.isRelay
             )
         }
         self.learned(neighbours)

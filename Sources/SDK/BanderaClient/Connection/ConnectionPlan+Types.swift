@@ -49,14 +49,18 @@ extension ConnectionPlan {
         package var isLagging: Bool
         /// The round trip from the home region to it in microseconds, if the nodes measured one.
         package var roundTripFromHome: Int64?
+        /// Whether it is a relay; those come and go.
+        package var isRelay: Bool
 
         /// One node.
         package init(
             endpoint: Endpoint,
             isHealthy: Bool,
             isLagging: Bool = false,
-            roundTripFromHome: Int64? = nil
+            roundTripFromHome: Int64? = nil,
+            isRelay: Bool = false
         ) {
+            self.isRelay = isRelay
             self.endpoint = endpoint
             self.isHealthy = isHealthy
             self.isLagging = isLagging
@@ -69,6 +73,8 @@ extension ConnectionPlan {
         var endpoint: Endpoint
         /// Position in the configuration; what the topology adds comes after.
         var order: Int
+        /// Whether it is a relay that only the topology has named.
+        var isDiscoveredRelay = false
         /// Whether the topology calls it healthy.
         ///
         /// Advice for the order only: the client finds out itself.

@@ -156,8 +156,13 @@ package struct ConnectionPlan: Sendable {
     /// The cluster told who its nodes are.
     ///
     /// A node that is known under a configured address keeps it: that address works from here,
-    /// and the advertised one may not.
+    /// and the advertised one may not. Relays that it no longer names are forgotten.
     package mutating func learned(_ neighbours: [Neighbour]) {
+        let kept = Set(
+            neighbours.map(\.endpoint.address) + self.dialing
+                + [self.currentAddress, self.probing].compactMap(\.self)
+        )
+        self.candidates.removeAll { $0.isDiscoveredRelay && !kept.contains($0.endpoint.address) }
         for neighbour in neighbours.prefix(ClientLimits.endpointsMax) {
             let endpoint = neighbour.endpoint
             let sameNode = self.candidates.firstIndex { candidate in
@@ -166,7 +171,13 @@ package struct ConnectionPlan: Sendable {
             let index = sameNode ?? self.index(of: endpoint.address) ?? self.candidates.count
             if index == self.candidates.count {
                 guard index < ClientLimits.endpointsMax else { continue }
-                self.candidates.append(Candidate(endpoint: endpoint, order: index))
+                self.candidates.append(
+                    Candidate(
+                        endpoint: endpoint,
+                        order: index,
+                        isDiscoveredRelay: neighbour.isRelay
+                    )
+                )
             }
             self.candidates[index].endpoint.node = endpoint.node
             self.candidates[index].endpoint.region = endpoint.region
@@ -218,6 +229,13 @@ package struct ConnectionPlan: Sendable {
     /// Every known endpoint, best first.
     package var preference: [Endpoint] {
         self.candidates.sorted(by: self.isPreferred).map(\.endpoint)
+    }
+
+    /// The endpoint that would be dialled first if the connection broke now.
+    package func successor(_ now: Moment) -> Endpoint? {
+        guard let current = self.currentAddress else { return nil }
+        return self.candidates.filter { $0.endpoint.address != current && $0.notBefore <= now }
+            .min(by: self.isPreferred)?.endpoint
     }
 
     // MARK: - Decisions

@@ -18,6 +18,8 @@ struct Dialer: Sendable {
         var proxy: HTTPProxy?
         var resolver: (any Resolver & Sendable)?
         var tokenSource: TokenSource?
+        /// Only applications do: a relay must not see the token of a person.
+        var acceptsRelays = false
     }
 
     private let tls: RenewedCredentials
@@ -53,13 +55,14 @@ struct Dialer: Sendable {
         }
         let timeout = options.timing.connectTimeout.wholeMilliseconds
         let cluster = options.cluster
+        let nodes: PeerPolicy = cluster.isEmpty ? .anyNodeOfAuthority : .anyNode(cluster: cluster)
         let configuration = TLSConfiguration(
             role: .client,
             alpn: Self.applicationProtocol,
             certificate: certificate,
             key: key,
             authority: .file(authority),
-            peers: cluster.isEmpty ? .anyNodeOfAuthority : .anyNode(cluster: cluster),
+            peers: options.acceptsRelays ? .server(cluster: cluster) : nodes,
             handshakeTimeoutMilliseconds: timeout
         )
         do throws(TLSError) {
@@ -143,6 +146,7 @@ extension ClientConfiguration {
         options.proxy = self.proxy
         options.resolver = self.resolver
         options.tokenSource = self.tokenSource
+        options.acceptsRelays = true
         return try Dialer(credentials: self.credentials, options: options, report: report)
     }
 }

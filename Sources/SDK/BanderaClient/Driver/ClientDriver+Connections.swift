@@ -8,6 +8,9 @@ extension ClientDriver {
     /// Opens the connection that is to carry the watch.
     func dial(_ endpoint: Endpoint) {
         guard let dialer = self.dialer else { return }
+        if let connection = self.takeStandby(at: endpoint.address) {
+            return self.connected(endpoint, connection)
+        }
         let future = dialer.dial(endpoint, on: self.eventLoop).hop(to: self.eventLoop)
         future.assumeIsolated().whenComplete { result in
             switch result {
@@ -78,6 +81,7 @@ extension ClientDriver {
         self.outbox.reconnected(to: address)
         self.tell(.connected(self.plan.current ?? endpoint))
         self.refreshTopology(of: address, on: connection)
+        self.keepStandby()
     }
 
     /// The connection is gone, or is to be given up: the plan looks for another.
@@ -113,13 +117,19 @@ extension ClientDriver {
     ) {
         let start = NIODeadline.now()
         let timeout = self.configuration.timing.callTimeout.wholeMilliseconds
+        let request = TopologyRequest(
+            environment: self.configuration.environment.description,
+            region: self.configuration.region
+        )
         connection.unary(
             ClientMethod.topology.rawValue,
-            body: TopologyRequest().encode(),
+            body: request.encode(),
             timeout: .milliseconds(timeout)
         ) { result in
             let elapsed = (NIODeadline.now() - start).nanoseconds / 1_000
-            if case .success(let bytes) = result, let topology = Self.topology(bytes) {
+            if case .success(let bytes) = result, var topology = Self.topology(bytes) {
+                if self.watch?.connection === connection { self.tap?.learned(topology) }
+                if self.tap?.discoversRelays == false { topology.nodes.removeAll(where: \.isRelay) }
                 self.outputs.published.time.heard(
                     topology.time,
                     at: CoarseSystemClock.now,

@@ -5,7 +5,7 @@ internal import NIOPosix
 
 /// The files that flags are kept in, or come from.
 extension ClientDriver {
-    /// Reads the last-known-good file on an I/O thread; it counts only until the cluster answers.
+    /// Reads the last-known-good file on an I/O thread; then connects, if the flags are the cluster's.
     func load() {
         guard let path = self.configuration.lastKnownGoodPath else {
             return self.loaded([], nil)
@@ -13,26 +13,29 @@ extension ClientDriver {
         let environment = self.configuration.environment
         let isWritten = self.configuration.source == .cluster
         let future = NIOThreadPool.singleton.runIfActive(eventLoop: self.eventLoop) {
-            () -> ([FlagSource], BanderaError?) in
+            () -> ([FlagSource], UInt64, BanderaError?) in
             var problem: BanderaError?
             do throws(BanderaError) {
                 if isWritten { try SmallFile.checkReplaceable(path) }
             } catch {
                 problem = error
             }
-            return (try LastKnownGoodFile.load(path, environment: environment), problem)
+            let (sources, epoch) = try LastKnownGoodFile.read(path, environment: environment)
+            return (sources, epoch, problem)
         }
         future.assumeIsolated().whenComplete { result in
             switch result {
-            case .success(let (sources, problem)): self.loaded(sources, problem)
+            case .success(let (sources, epoch, problem)):
+                self.loaded(sources, epoch: epoch, problem)
             // An unusable file is no ruleset: evaluations say PROVIDER_NOT_READY until there is one.
             case .failure(let error): self.loaded([], error as? BanderaError)
             }
         }
     }
 
-    private func loaded(_ sources: [FlagSource], _ problem: BanderaError?) {
+    private func loaded(_ sources: [FlagSource], epoch: UInt64 = 0, _ problem: BanderaError?) {
         guard !self.isStopped else { return }
+        defer { if self.configuration.source == .cluster { self.advance() } }
         if let problem { self.tell(.failed(problem)) }
         self.kept.restore(sources.compactMap(\.values))
         let context = self.receiver.values?.context
@@ -53,6 +56,13 @@ extension ClientDriver {
         }
         guard let source, self.freshness != .live, !self.receiver.hasBasis else { return }
         self.loaded = source
+        if case .rules(let ruleset) = source {
+            if epoch != 0, self.watches == 0 {
+                self.receiver = WatchReceiver(resuming: ruleset, epoch: epoch)
+                self.isResumingFile = true
+            }
+            self.tap?.received(.replaced, ruleset, epoch: epoch, isCoalesced: false)
+        }
         if self.freshness == .stale, self.contextNumber > 0 { self.freshness = .cached }
         self.publish()
     }
@@ -74,10 +84,10 @@ extension ClientDriver {
         let sources =
             self.receiver.values == nil
             ? [self.receiver.source] : self.kept.all.map { FlagSource.values($0) }
-        let eventLoop = self.eventLoop
+        let (eventLoop, epoch) = (self.eventLoop, self.receiver.epoch)
         let write = self.saving.flatMap {
             NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
-                try LastKnownGoodFile.save(sources, to: path)
+                try LastKnownGoodFile.save(sources, epoch: epoch, to: path)
             }
         }
         self.saving = write.recover { _ in }

@@ -8,6 +8,11 @@ extension ClientDriver {
     func publish() {
         self.isPublishing = false
         guard !self.isStopped else { return }
+        if let tap = self.tap {
+            self.untold = []
+            self.tellFreshness()
+            return tap.published(self.freshness)
+        }
         let source: FlagSource?
         if let fixed = self.fixed {
             source = fixed

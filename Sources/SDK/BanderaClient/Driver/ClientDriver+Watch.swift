@@ -30,6 +30,7 @@ extension ClientDriver {
             credit: ClientLimits.watchCredit,
             events: events
         )
+        self.tap?.watchOpened()
     }
 
     /// Finds out whether the node of a watch is behind, and asks again for as long as it is.
@@ -65,7 +66,20 @@ extension ClientDriver {
             return self.giveUp(connection, "cannot read an event of the watch: \(error.message)")
         }
         self.acknowledgements.received(event.event)
+        // A node that lacks the file's revision sends it back, until it finds that the cluster never had it.
+        if self.isResumingFile, event.epoch == 0, case .bookmark = event.event { return }
+        self.isResumingFile = false
         let outcome = self.receiver.received(event)
+        if let tap = self.tap {
+            var isCoalesced = false
+            if case .changes(let changes) = event.event { isCoalesced = changes.coalesced }
+            tap.received(
+                outcome,
+                self.receiver.ruleset,
+                epoch: self.receiver.epoch,
+                isCoalesced: isCoalesced
+            )
+        }
         switch outcome {
         case .nothing:
             // A bookmark of our own revision says that nothing happened while we were away.
@@ -124,6 +138,7 @@ extension ClientDriver {
         self.closed(watch.address, watch.connection, retryAfter: asked)
         let message = status.message.isEmpty ? "\(status.code)" : status.message
         self.attemptFailed(watch.address, BanderaError(code, message))
+        self.tap?.watchEnded(status)
     }
 
     /// Does what the acknowledgement plan says.

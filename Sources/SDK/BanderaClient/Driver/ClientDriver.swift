@@ -41,8 +41,13 @@ final class ClientDriver {
     var acknowledgements: AcknowledgementPlan
     var generator = SystemRandomNumberGenerator()
     var watch: Watch?
+    /// Takes the flags, and acknowledges them, in place of evaluations.
+    weak var tap: (any WatchTap)?
+    /// Whether the watch continues from the file, and no node has confirmed its revision yet.
+    var isResumingFile = false
     /// Open connections by address: the current one, and those that are about to be replaced.
     var connections: [String: TransportConnection] = [:]
+    var standby = Standby.none
     var timers = Timers()
     /// Events to tell once the ruleset that they lead to is published.
     var untold: [FlagEvent] = []
@@ -99,17 +104,18 @@ final class ClientDriver {
         var usage: Scheduled<Void>?
         var observations: Scheduled<Void>?
         var file: Scheduled<Void>?
+        var standby: Scheduled<Void>?
 
         func cancel() {
             let timers = [
                 self.plan, self.acknowledgement, self.topology, self.stale, self.save, self.usage,
-                self.observations, self.file,
+                self.observations, self.file, self.standby,
             ]
             for timer in timers { timer?.cancel() }
         }
     }
 
-    private init(
+    init(
         configuration: ClientConfiguration,
         dialer: Dialer?,
         outputs: Outputs,
@@ -157,14 +163,16 @@ final class ClientDriver {
         return box
     }
 
-    private func begin() {
+    func begin() {
         switch self.configuration.source {
         case .cluster:
-            self.load()
             self.disconnected()
             self.reportUsageLater()
             self.reportObservationsLater()
-            self.advance()
+            // With the file, the watch needs only the changes since. A slow disk must not hold it up.
+            let wait = ClientLimits.fileWaitMilliseconds
+            self.timers.plan = self.schedule(at: .now + wait) { $0.advance() }
+            self.load()
         case .nothing: self.load()
         case .file(let path): self.readFlags(path)
         }
@@ -209,6 +217,7 @@ final class ClientDriver {
         self.watch = nil
         for connection in self.connections.values { connection.close() }
         self.connections = [:]
+        self.closeStandby()
         return self.saving
     }
 

@@ -18,14 +18,16 @@ package enum LastKnownGood {
     private static let itemsPerPart = 256
 
     /// The file's bytes for `sources`, which are of one environment and not none.
-    package static func encode(_ sources: [FlagSource]) -> [UInt8] {
+    ///
+    /// - Parameter epoch: that of the ruleset's revision; 0 if no watch may continue from it.
+    package static func encode(_ sources: [FlagSource], epoch: UInt64 = 0) -> [UInt8] {
         var body: [UInt8] = []
         if let first = sources.first {
             self.append(Array(first.environment.description.utf8), to: &body)
         }
         let isOne = sources.count == 1
         for source in sources {
-            let part = self.part(source)
+            let part = self.part(source, epoch: epoch)
             if isOne { body += part } else { self.append(part, to: &body) }
         }
         var bytes = self.magic
@@ -34,12 +36,14 @@ package enum LastKnownGood {
         return bytes + body
     }
 
-    private static func part(_ source: FlagSource) -> [UInt8] {
+    private static func part(_ source: FlagSource, epoch: UInt64) -> [UInt8] {
         var part: [UInt8] = []
         let events: [WatchEvent]
         switch source {
         case .rules(let ruleset):
-            self.append(WatchRequest(environment: ruleset.environment).encode(), to: &part)
+            var request = WatchRequest(environment: ruleset.environment)
+            if epoch != 0 { (request.epoch, request.level) = (epoch, EvaluationLevel.newest) }
+            self.append(request.encode(), to: &part)
             events = self.parts(ruleset).map { .snapshot($0) }
         case .values(let values):
             let request = WatchRequest(environment: values.environment, context: values.context)
@@ -116,6 +120,19 @@ package enum LastKnownGood {
             sources.append(try self.source(part, environment, hasRequest: true))
         }
         return sources
+    }
+
+    /// The epoch with which a watch continues from the rules of a valid file; 0 if none may.
+    ///
+    /// A client of another evaluation level may have dropped parts of the flags.
+    static func epoch(of bytes: [UInt8]) -> UInt64 {
+        var position = self.headerByteCount
+        guard self.number(bytes, at: 8) == 2, (try? self.record(bytes, at: &position)) != nil,
+            let record = try? self.record(bytes, at: &position),
+            let request = try? WatchRequest.decode(Array(record)),
+            request.level == EvaluationLevel.newest
+        else { return 0 }
+        return request.epoch
     }
 
     /// Whose flags a file has that begins with `start`; `nil` when it is no such file.

@@ -11,10 +11,19 @@ package enum LastKnownGoodFile {
         _ path: String,
         environment: EnvironmentID
     ) throws(BanderaError) -> [FlagSource] {
+        try self.read(path, environment: environment).sources
+    }
+
+    /// The same with the epoch of the rules; 0 if no watch may continue from them.
+    static func read(
+        _ path: String,
+        environment: EnvironmentID
+    ) throws(BanderaError) -> (sources: [FlagSource], epoch: UInt64) {
         let bytesMax = ClientLimits.lastKnownGoodBytesMax
-        guard let bytes = try SmallFile.bytes(of: path, bytesMax: bytesMax) else { return [] }
+        guard let bytes = try SmallFile.bytes(of: path, bytesMax: bytesMax) else { return ([], 0) }
         do throws(BanderaError) {
-            return try LastKnownGood.decode(bytes, environment: environment)
+            let sources = try LastKnownGood.decode(bytes, environment: environment)
+            return (sources, LastKnownGood.epoch(of: bytes))
         } catch {
             throw BanderaError(error.code, "\(path): \(error.message)")
         }
@@ -23,7 +32,11 @@ package enum LastKnownGoodFile {
     /// Replaces the file, at once and wholly: a crash leaves the old file or the new one.
     ///
     /// The file of another environment stays: one wrong name must not cost that one its flags.
-    package static func save(_ sources: [FlagSource], to path: String) throws(BanderaError) {
+    package static func save(
+        _ sources: [FlagSource],
+        epoch: UInt64 = 0,
+        to path: String
+    ) throws(BanderaError) {
         let start = SmallFile.start(of: path, byteCount: 1_024)
         if let other = LastKnownGood.environment(start),
             other != sources.first?.environment.description
@@ -33,6 +46,6 @@ package enum LastKnownGoodFile {
                 "\(path) has the flags of \(other) and is not replaced: use a path for each environment"
             )
         }
-        try SmallFile.replace(path, by: LastKnownGood.encode(sources))
+        try SmallFile.replace(path, by: LastKnownGood.encode(sources, epoch: epoch))
     }
 }

@@ -38,7 +38,7 @@ package struct WatchReceiver: Sendable {
     package private(set) var hasBasis = false
     /// The epoch of the last revision received, which goes with it when the watch continues; 0 when
     /// the node did not say.
-    private var epoch: UInt64 = 0
+    package private(set) var epoch: UInt64 = 0
     /// Changes that came although they were known, and were passed over.
     package private(set) var repeats = 0
     /// Whether `ruleset` has every flag; otherwise only those that changed since the start.
@@ -69,6 +69,12 @@ package struct WatchReceiver: Sendable {
     package init(environment: EnvironmentID, after basis: Revision) {
         self.ruleset = Ruleset(environment: environment, revision: basis)
         self.hasBasis = true
+    }
+
+    /// A receiver that continues from the flags of a file.
+    package init(resuming ruleset: Ruleset, epoch: UInt64) {
+        (self.ruleset, self.epoch) = (ruleset, epoch)
+        (self.hasBasis, self.isComplete) = (true, true)
     }
 
     /// What to open the next watch with.

@@ -11,7 +11,7 @@ package import Flags
 package struct AccessPolicy: Sendable {
     private let cluster: String
     /// Of the configuration file, by lower-case hexadecimal SHA-256.
-    private let tokens: [String: Caller]
+    let tokens: [String: Caller]
     /// The fingerprints of the configured identity providers, by organization.
     package let providers: [String: String]
 
@@ -64,7 +64,9 @@ package struct AccessPolicy: Sendable {
         in store: FlagStore,
         now: Timestamp
     ) throws(Status) -> Caller {
-        if let certificate = credentials.certificate, certificate.cluster == self.cluster {
+        if let certificate = credentials.certificate, certificate.cluster == self.cluster,
+            !certificate.isRelay
+        {
             return Caller(certificate)
         }
         if let (text, purpose) = credentials.ticket {

@@ -9,6 +9,12 @@ extension Caller {
             self.init(node: id)
         case .operator(let name):
             self.init(actor: "operator/\(name)", authority: .platform)
+        case .relay:
+            // A relay's rights are those of its token. No organization has such a name.
+            self.init(
+                actor: identity.path,
+                authority: Authority(role: .clientSDK, organization: identity.path)
+            )
         case .sdk(let organization, let environment):
             self.init(
                 actor: "sdk/\(organization)/\(environment)",

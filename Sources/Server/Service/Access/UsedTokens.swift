@@ -22,6 +22,13 @@ package struct UsedTokens {
         self.tokens[caller.authority.organization, default: []].insert(token)
     }
 
+    /// Notes the tokens that a relay has seen.
+    package mutating func add(_ ids: [String], of organization: String, in store: FlagStore) {
+        for id in ids where store.token(id, of: organization)?.role.isHuman == false {
+            self.tokens[organization, default: []].insert(id)
+        }
+    }
+
     /// Takes out the uses, and returns a write for each organization with outdated ones.
     ///
     /// Uses beyond the limits stay for the next time.

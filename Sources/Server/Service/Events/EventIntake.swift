@@ -62,13 +62,36 @@ package struct EventIntake {
         _ store: FlagStore,
         now: Timestamp
     ) -> CountedReport? {
-        guard let view = store.view(of: request.environment) else { return nil }
-        var intake = Self(request.environment, view, caller, store, now)
-        guard let flag = intake.flag(request.key), !flag.flag.isArchived else { return nil }
-        intake.lead = ServiceLimits.servedLeadMilliseconds
-        let assignment = flag.assign(request.context, now: now, in: intake.view)
-        let unit = UnitActivity(context: request.context)
         let event = UnitEvent(exposureTo: request.key.rawValue)
+        return self.read(event, of: request.context, in: request.environment, caller, store, now)
+    }
+
+    /// The same for evaluations that a relay has served.
+    package static func read(
+        _ served: ServedEvaluation,
+        of usage: RelayedUsage,
+        _ store: FlagStore,
+        now: Timestamp
+    ) -> CountedReport? {
+        var event = UnitEvent(exposureTo: served.flag, variant: served.variation)
+        (event.time, event.count) = (served.time, .init(max(1, served.count)))
+        return self.read(event, of: served.context, in: usage.environment, usage.caller, store, now)
+    }
+
+    private static func read(
+        _ event: UnitEvent,
+        of context: EvaluationContext,
+        in environment: EnvironmentID,
+        _ caller: Caller,
+        _ store: FlagStore,
+        _ now: Timestamp
+    ) -> CountedReport? {
+        guard let view = store.view(of: environment) else { return nil }
+        var intake = Self(environment, view, caller, store, now)
+        guard let flag = intake.flag(FlagKey(event.flag)), !flag.flag.isArchived else { return nil }
+        intake.lead = ServiceLimits.servedLeadMilliseconds
+        let assignment = flag.assign(context, now: now, in: intake.view)
+        let unit = UnitActivity(context: context)
         intake.add(event, .evaluation, of: unit, to: flag, assignment, by: .served)
         return intake.report
     }

@@ -7,7 +7,8 @@ extension ClusterRendering {
     static func document(
         _ status: StatusResponse,
         expiries: [UInt64: Timestamp],
-        disks: [UInt64: DiskUseResponse]
+        disks: [UInt64: DiskUseResponse],
+        relays: RelaysResponse? = nil
     ) -> Document {
         let now = status.clusterTime ?? SystemClock.now
         let sorted = expiries.sorted { ($0.value, $0.key) < ($1.value, $1.key) }
@@ -24,6 +25,7 @@ extension ClusterRendering {
                 "Certificate expiry is unknown for \(Texts.nodes(unread.map(\.id))): no connection."
             )
         }
+        if let summary = relays?.summary { lines.insert(summary, at: 0) }
         lines = [self.document(status).text] + self.details(status) + self.lines(disks) + lines
         return Document(text: lines.joined(separator: "\n")) { json in
             json.beginObject()

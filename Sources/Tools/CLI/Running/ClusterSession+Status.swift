@@ -10,7 +10,14 @@ extension ClusterSession {
             await client.diskUse(of: $0, within: ProgramLimits.certificateTimeout)
         }
         let expiries = await self.certificateExpiries(status)
-        return ClusterRendering.document(status, expiries: expiries, disks: await disks)
+        // Older nodes know no relays.
+        let relays = try? await client.call(RelaysRequest())
+        return ClusterRendering.document(
+            status,
+            expiries: expiries,
+            disks: await disks,
+            relays: relays
+        )
     }
 
     /// When the certificates of the reachable nodes expire, by node ID.

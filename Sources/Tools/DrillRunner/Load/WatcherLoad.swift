@@ -37,6 +37,15 @@ package struct WatcherLoad: Sendable {
         return Double(DrillRecorder.now - begunAt) / 1e9
     }
 
+    /// Gives the first `count` of them a standby connection to another node.
+    package func standBy(_ count: Int) async throws {
+        let watchers = self.watchers
+        for start in stride(from: 0, to: count, by: DrillRunLimits.dialsMax) {
+            let indices = start..<min(count, start + DrillRunLimits.dialsMax)
+            try await watchers.eventLoop.flatSubmit { watchers.value.standBy(indices) }.get()
+        }
+    }
+
     /// Waits until all are connected again after their node died; gives the seconds from the first loss.
     package func reconnected(within limit: Duration) async throws -> Double {
         let watchers = self.watchers

@@ -19,6 +19,8 @@ final class Watchers {
     private var waiting: [Int] = []
     private var dials = 0
     private var connections: [TransportConnection?]
+    /// Idle connections to the other nodes, as SDKs with `standbyAfter` keep them.
+    private var standbys: [Int: TransportConnection] = [:]
     private var connectedCount = 0
     private var isStopped = false
     private var ready: EventLoopPromise<Void>?
@@ -52,8 +54,24 @@ final class Watchers {
         return promise.futureResult
     }
 
+    /// Opens a standby connection for each of these subscribers.
+    func standBy(_ indices: Range<Int>) -> EventLoopFuture<Void> {
+        let dials = indices.map { index in
+            self.dialer.dial(self.endpoints[self.refuge(of: index)]).assumeIsolated()
+                .map { self.standbys[index] = $0 }.nonisolated()
+        }
+        return .andAllSucceed(dials, on: self.eventLoop)
+    }
+
+    /// After a loss everybody goes anywhere else.
+    private func refuge(of index: Int) -> Int {
+        let others = self.endpoints.indices.filter { $0 != self.first }
+        return others.isEmpty ? self.first : others[index % others.count]
+    }
+
     func stop() {
         self.isStopped = true
+        for connection in self.standbys.values { connection.close() }
         for connection in self.connections { connection?.close() }
     }
 
@@ -62,10 +80,7 @@ final class Watchers {
             let index = self.waiting.popLast()
         {
             self.dials += 1
-            // After a loss everybody goes anywhere else.
-            let others = self.endpoints.indices.filter { $0 != self.first }
-            let isFirstTime = self.lostAt == nil
-            let node = isFirstTime || others.isEmpty ? self.first : others[index % others.count]
+            let node = self.lostAt == nil ? self.first : self.refuge(of: index)
             let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
             self.dialer.dial(self.endpoints[node]).whenComplete { result in
                 bound.value.dialled(index, try? result.get())
@@ -123,7 +138,11 @@ final class Watchers {
         } else {
             self.dials -= 1
         }
-        self.again(index)
+        guard let standby = self.standbys.removeValue(forKey: index) else {
+            return self.again(index)
+        }
+        self.dials += 1
+        self.dialled(index, standby)
     }
 
     private func again(_ index: Int) {

@@ -15,9 +15,9 @@ extension APIRoute {
         .queryUsage, .metrics, .overview, .overviewPlatform, .changeSets, .inbox, .notifications,
         .channels, .putChannel, .removeChannel, .testChannel, .rawEvents, .exportEvents, .breakdown,
         .eventSettings, .putEventSettings, .eraseEvents, .savedMetrics, .saveMetric, .removeMetric,
-        .invite, .withdrawInvitation, .accounts, .releasePlans, .fitReleasePlan, .previewRelease,
-        .saveReleasePlan, .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan,
-        .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember, .removeMember,
+        .invite, .withdrawInvitation, .accounts, .relays, .releasePlans, .fitReleasePlan,
+        .previewRelease, .saveReleasePlan, .removeReleasePlan, .putOrganization, .putEnvironment,
+        .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember, .removeMember,
         .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
         .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
         .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
@@ -472,9 +472,15 @@ extension APIRoute {
         .get,
         [.word("cluster"), .word("topology")],
         body: .none,
-        names: []
+        names: ["environment", "region"]
     ) { reader throws(FlagsError) in
-        .read(TopologyRequest(), MethodCall.topology)
+        .read(
+            TopologyRequest(
+                environment: try reader.text("environment", default: ""),
+                region: try reader.text("region", default: "")
+            ),
+            MethodCall.topology
+        )
     }
 
     private static let revocations = APIRoute(
@@ -1332,6 +1338,21 @@ extension APIRoute {
             ),
             MethodCall.accounts,
             window: try ListWindow(reader)
+        )
+    }
+
+    private static let relays = APIRoute(
+        .get,
+        [.word("cluster"), .word("relays")],
+        body: .none,
+        names: ["organization", "environment"]
+    ) { reader throws(FlagsError) in
+        .read(
+            RelaysRequest(
+                organization: try reader.text("organization", default: ""),
+                environment: try reader.text("environment", default: "")
+            ),
+            MethodCall.relays
         )
     }
 

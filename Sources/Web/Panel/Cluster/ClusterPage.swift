@@ -8,11 +8,13 @@ struct ClusterPage: PanelPage {
     let context: PanelContext
     private let cluster: ClusterView
     private let drills: DrillList
+    private let relays: RelaysSection
 
     init(_ context: PanelContext) async throws {
         self.context = context
         self.cluster = try await ClusterView(context)
         self.drills = await DrillList(context)
+        self.relays = await RelaysSection(context)
     }
 
     var scripts: [String] { self.isOperator ? ["charts.js"] : [] }
@@ -44,6 +46,7 @@ struct ClusterPage: PanelPage {
             \(HTML.scrolling(self.say("Nodes", "Nodos"), table))</section>
             <div class="cols">\(PushChart(cluster: self.cluster).html)\(LeadershipSection(cluster: self.cluster).html)</div>
             <div class="cols">\(RegionUptimes(cluster: self.cluster).html)\(RegionsSection(cluster: self.cluster).html)</div>
+            \(self.relays.html)
             \(self.drills.html)
             \(NetworkSection(cluster: self.cluster).html)
             \(if: self.isOperator, TransferAction(context: self.context).dialog(self.successors))

@@ -114,6 +114,10 @@ enum EveryMethod {
         case .status: _ = try await client.status()
         case .clusterHealth: _ = try await client.call(ClusterHealthRequest())
         case .topology: _ = try await client.topology()
+        case .relays: _ = try await client.call(RelaysRequest(organization: owner))
+        case .syncRelay: _ = try await client.call(RelaySyncRequest(environment: place))
+        case .forwardUsage:
+            _ = try await client.call(RelayedUsage(environment: place, sender: subject))
         case .administer: _ = try await client.administer(.transfer(to: nil))
         case .startBackup: _ = try await client.call(StartBackupRequest())
         case .readBackup: _ = try await client.call(ReadBackupRequest(id: 1, offset: 0))

@@ -30,6 +30,7 @@ type Options struct {
 	// SDK is the language and the version, such as go/0.3.0.
 	SDK         string
 	Environment string
+	Region      string
 	Token       func(context.Context) (string, error)
 	// Authorities replaces the system's, unless it is nil.
 	Authorities *x509.CertPool
@@ -40,6 +41,8 @@ type Client struct {
 	sdk    string
 	path   string
 	tokens tokens
+	// topology is the path that lists the nodes, and the relays of the region.
+	topology string
 
 	// Transports follow no redirects. Acknowledgements have their own, whose connection stays with
 	// the right node behind a load balancer.
@@ -58,7 +61,12 @@ func NewClient(options Options) *Client {
 	}
 	streams := calls.Clone()
 	streams.DisableKeepAlives = true
+	topology := "/api/v1/cluster/topology"
+	if options.Region != "" {
+		topology += "?" + url.Values{"environment": {options.Environment}, "region": {options.Region}}.Encode()
+	}
 	return &Client{
+		topology:         topology,
 		sdk:              options.SDK,
 		path:             "/api/v1/environments/" + options.Environment,
 		tokens:           tokens{source: options.Token},
@@ -90,7 +98,7 @@ func (c *Client) Topology(ctx context.Context, node, stream string) (connection.
 	var start time.Time
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { start = time.Now() }}
 	ctx = httptrace.WithClientTrace(ctx, trace)
-	answer, err := c.call(ctx, call{url: node + "/api/v1/cluster/topology", stream: stream})
+	answer, err := c.call(ctx, call{url: node + c.topology, stream: stream})
 	if err != nil {
 		return topology, 0, err
 	}

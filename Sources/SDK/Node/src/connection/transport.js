@@ -32,10 +32,14 @@ class Transport {
   #plain = new http.Agent(AGENT_OPTIONS);
   #secure;
   #isClosed = false;
+  /** Asks for the relays of the client's region. */
+  #topologyQuery;
 
   /** @param {import("../settings").ClusterSettings} settings */
   constructor(settings) {
     this.environment = settings.environment;
+    const { environment, region } = settings;
+    this.#topologyQuery = region ? `?${new URLSearchParams({ environment, region })}` : "";
     this.tokens = new TokenSource(settings);
     this.#secure = new SecureAgent(AGENT_OPTIONS, settings);
   }
@@ -67,7 +71,8 @@ class Transport {
    * @param {string} [stream] The ID of the client's stream on that node, which then answers even if it is cut off.
    */
   topology(url, stream) {
-    return this.#call(`${url}/api/v1/cluster/topology`, { headers: stream ? { "bandera-stream": stream } : {} });
+    const headers = stream ? { "bandera-stream": stream } : undefined;
+    return this.#call(`${url}/api/v1/cluster/topology${this.#topologyQuery}`, { headers: { ...headers } });
   }
 
   /**

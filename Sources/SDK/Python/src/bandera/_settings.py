@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
+from urllib.parse import urlencode
 
 from ._errors import ConfigurationError
 from ._network.addresses import Proxy, parse_url
@@ -49,6 +50,12 @@ class ClusterSettings:
     def path(self, name: str) -> str:
         """Returns the path of one of the environment's endpoints."""
         return f"/api/v1/environments/{self.environment}/{name}"
+
+    @property
+    def topology_path(self) -> str:
+        """The path that lists the nodes, and the relays of the client's region."""
+        query = "?" + urlencode({"environment": self.environment, "region": self.region}) if self.region else ""
+        return f"/api/v1/cluster/topology{query}"
 
 
 @dataclass(frozen=True)

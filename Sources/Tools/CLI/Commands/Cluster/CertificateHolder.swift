@@ -6,6 +6,7 @@ internal import Flags
 struct CertificateHolder {
     enum Kind: String, CaseIterable, ExpressibleByArgument {
         case node
+        case relay
         case `operator`
         case sdk
     }
@@ -21,6 +22,8 @@ struct CertificateHolder {
                 throw .usage(Texts.invalidNode(self.name))
             }
             return .node(id)
+        case .relay:
+            return .relay(self.name)
         case .operator:
             return .operator(self.name)
         case .sdk:

@@ -5,9 +5,10 @@ internal import BanderaTLS
 struct CertificatesIssueCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "issue",
-        abstract: "Issue a certificate for a node, an operator or an SDK.",
+        abstract: "Issue a certificate for a node, a relay, an operator or an SDK.",
         discussion: """
               bandera certificates issue node 1 --directory DIR --host node-1.example
+              bandera certificates issue relay lima-1 --directory DIR --host lima-1.example
               bandera certificates issue operator ana --directory DIR
               bandera certificates issue sdk acme/production --directory DIR
 
@@ -19,10 +20,13 @@ struct CertificatesIssueCommand: ParsableCommand {
             """
     )
 
-    @Argument(help: "Who the certificate is for: node, operator or sdk.")
+    @Argument(help: "Who the certificate is for: node, relay, operator or sdk.")
     var kind: CertificateHolder.Kind
 
-    @Argument(help: "The node ID, the operator's name, or organization/environment for an SDK.")
+    @Argument(
+        help:
+            "The node ID, the name of a relay or an operator, or organization/environment for an SDK."
+    )
     var name: String
 
     @Option(help: "The folder with ca.pem and ca-key.pem.", completion: .directory)
@@ -31,7 +35,7 @@ struct CertificatesIssueCommand: ParsableCommand {
     @Option(
         name: .customLong("host"),
         help: ArgumentHelp(
-            "A host name or IP address of the node. May be repeated.",
+            "A host name or IP address of the node or relay. May be repeated.",
             valueName: "host"
         )
     )

@@ -14,6 +14,7 @@ struct CertificatesRevokeCommand: AsyncParsableCommand {
               bandera certificates revoke 42006a3f5d1c9e0b7a6655443322110f
               bandera certificates revoke operator ana --reason "laptop stolen"
               bandera certificates revoke node 2
+              bandera certificates revoke relay lima-1
               bandera certificates revoke sdk acme/production
 
             With a holder's name, all certificates that were issued for the holder until now are \

@@ -13,7 +13,7 @@ struct ClusterCommand: AsyncParsableCommand {
             ClusterRemoveCommand.self, ClusterReplaceCommand.self, ClusterTransferCommand.self,
             ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self, ClusterTopCommand.self,
             ClusterBackupCommand.self, ClusterVerifyBackupCommand.self, ClusterRestoreCommand.self,
-            ClusterListBackupsCommand.self,
+            ClusterListBackupsCommand.self, ClusterRelaysCommand.self,
         ]
     )
 }

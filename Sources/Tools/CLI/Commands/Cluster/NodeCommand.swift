@@ -2,7 +2,6 @@ internal import ArgumentParser
 internal import Glibc
 internal import Logging
 internal import Node
-internal import ServiceLifecycle
 internal import Synchronization
 internal import UnixSignals
 
@@ -75,9 +74,7 @@ struct NodeCommand: AsyncParsableCommand {
             }
             StandardStreams.output("\(self.config ?? "the configuration") is valid\n")
         } catch let error as NodeError {
-            guard self.log.logFormat == .json else { throw CommandFailure(.failed, error.message) }
-            logger.critical("node failed", metadata: ["error": "\(error.message)"])
-            Glibc.exit(ExitStatus.failed.rawValue)
+            try self.log.fail("node failed", error, logger: logger)
         }
     }
 
@@ -131,18 +128,7 @@ struct NodeCommand: AsyncParsableCommand {
                 "client_port": "\(node.clientPort)", "peer_port": "\(node.peerPort)",
             ]
         )
-        // A node that was removed from its cluster stops, which is not an error.
-        let service = ServiceGroupConfiguration.ServiceConfiguration(
-            service: NodeService(node: node),
-            successTerminationBehavior: .gracefullyShutdownGroup
-        )
-        try await ServiceGroup(
-            configuration: ServiceGroupConfiguration(
-                services: [service],
-                gracefulShutdownSignals: [.sigterm, .sigint],
-                logger: logger
-            )
-        ).run()
+        try await NodeService { try await node.run() }.runUntilSignal(logger: logger)
         await probes?.close()
         if isStartedAgain.load(ordering: .relaxed) { NodeProcess.startAgain() }
     }

@@ -39,6 +39,8 @@ enum RevocationCheck {
                         "there is no environment \(parts[1])/\(parts[2]): check the name"
                     )
                 }
+            case .relay:
+                StandardStreams.warn("also revoke the relay's tokens, or it can connect without it")
             case .operator, nil:
                 StandardStreams.warn(
                     "the cluster has no list of operators: check that the certificate says "

@@ -2752,6 +2752,51 @@ void   bandera__v1__watch_acknowledgement__free_unpacked
   assert(message->base.descriptor == &bandera__v1__watch_acknowledgement__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__relay_tally__init
+                     (Bandera__V1__RelayTally         *message)
+{
+  static const Bandera__V1__RelayTally init_value = BANDERA__V1__RELAY_TALLY__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__relay_tally__get_packed_size
+                     (const Bandera__V1__RelayTally *message)
+{
+  assert(message->base.descriptor == &bandera__v1__relay_tally__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__relay_tally__pack
+                     (const Bandera__V1__RelayTally *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__relay_tally__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__relay_tally__pack_to_buffer
+                     (const Bandera__V1__RelayTally *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__relay_tally__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RelayTally *
+       bandera__v1__relay_tally__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RelayTally *)
+     protobuf_c_message_unpack (&bandera__v1__relay_tally__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__relay_tally__free_unpacked
+                     (Bandera__V1__RelayTally *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__relay_tally__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__watch_event__init
                      (Bandera__V1__WatchEvent         *message)
 {
@@ -11827,7 +11872,7 @@ const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__watch_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__watch_acknowledgement__field_descriptors[2] =
+static const ProtobufCFieldDescriptor bandera__v1__watch_acknowledgement__field_descriptors[3] =
 {
   {
     "revision",
@@ -11853,15 +11898,29 @@ static const ProtobufCFieldDescriptor bandera__v1__watch_acknowledgement__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "tally",
+    190,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WatchAcknowledgement, tally),
+    &bandera__v1__relay_tally__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__watch_acknowledgement__field_indices_by_name[] = {
   1,   /* field[1] = delay_ms */
   0,   /* field[0] = revision */
+  2,   /* field[2] = tally */
 };
-static const ProtobufCIntRange bandera__v1__watch_acknowledgement__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__watch_acknowledgement__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 190, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor bandera__v1__watch_acknowledgement__descriptor =
 {
@@ -11871,11 +11930,75 @@ const ProtobufCMessageDescriptor bandera__v1__watch_acknowledgement__descriptor 
   "Bandera__V1__WatchAcknowledgement",
   "bandera.v1",
   sizeof(Bandera__V1__WatchAcknowledgement),
-  2,
+  3,
   bandera__v1__watch_acknowledgement__field_descriptors,
   bandera__v1__watch_acknowledgement__field_indices_by_name,
-  1,  bandera__v1__watch_acknowledgement__number_ranges,
+  2,  bandera__v1__watch_acknowledgement__number_ranges,
   (ProtobufCMessageInit) bandera__v1__watch_acknowledgement__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__relay_tally__field_descriptors[3] =
+{
+  {
+    "subscribers",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RelayTally, subscribers),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "acknowledged",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RelayTally, acknowledged),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "pending",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RelayTally, pending),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__relay_tally__field_indices_by_name[] = {
+  1,   /* field[1] = acknowledged */
+  2,   /* field[2] = pending */
+  0,   /* field[0] = subscribers */
+};
+static const ProtobufCIntRange bandera__v1__relay_tally__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__relay_tally__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RelayTally",
+  "RelayTally",
+  "Bandera__V1__RelayTally",
+  "bandera.v1",
+  sizeof(Bandera__V1__RelayTally),
+  3,
+  bandera__v1__relay_tally__field_descriptors,
+  bandera__v1__relay_tally__field_indices_by_name,
+  1,  bandera__v1__relay_tally__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__relay_tally__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__watch_event__field_descriptors[6] =
@@ -14619,9 +14742,42 @@ const ProtobufCMessageDescriptor bandera__v1__revocations_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__revocations_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-#define bandera__v1__topology_request__field_descriptors NULL
-#define bandera__v1__topology_request__field_indices_by_name NULL
-#define bandera__v1__topology_request__number_ranges NULL
+static const ProtobufCFieldDescriptor bandera__v1__topology_request__field_descriptors[2] =
+{
+  {
+    "environment",
+    190,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__TopologyRequest, environment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "region",
+    191,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__TopologyRequest, region),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__topology_request__field_indices_by_name[] = {
+  0,   /* field[0] = environment */
+  1,   /* field[1] = region */
+};
+static const ProtobufCIntRange bandera__v1__topology_request__number_ranges[1 + 1] =
+{
+  { 190, 0 },
+  { 0, 2 }
+};
 const ProtobufCMessageDescriptor bandera__v1__topology_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
@@ -14630,14 +14786,14 @@ const ProtobufCMessageDescriptor bandera__v1__topology_request__descriptor =
   "Bandera__V1__TopologyRequest",
   "bandera.v1",
   sizeof(Bandera__V1__TopologyRequest),
-  0,
+  2,
   bandera__v1__topology_request__field_descriptors,
   bandera__v1__topology_request__field_indices_by_name,
-  0,  bandera__v1__topology_request__number_ranges,
+  1,  bandera__v1__topology_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__topology_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__topology_node__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__v1__topology_node__field_descriptors[8] =
 {
   {
     "id",
@@ -14723,6 +14879,18 @@ static const ProtobufCFieldDescriptor bandera__v1__topology_node__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "relay",
+    190,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__TopologyNode, relay),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__topology_node__field_indices_by_name[] = {
   5,   /* field[5] = client_address */
@@ -14730,14 +14898,16 @@ static const unsigned bandera__v1__topology_node__field_indices_by_name[] = {
   0,   /* field[0] = id */
   1,   /* field[1] = name */
   2,   /* field[2] = region */
+  7,   /* field[7] = relay */
   6,   /* field[6] = web_url */
   3,   /* field[3] = zone */
 };
-static const ProtobufCIntRange bandera__v1__topology_node__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__v1__topology_node__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 120, 6 },
-  { 0, 7 }
+  { 190, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__v1__topology_node__descriptor =
 {
@@ -14747,10 +14917,10 @@ const ProtobufCMessageDescriptor bandera__v1__topology_node__descriptor =
   "Bandera__V1__TopologyNode",
   "bandera.v1",
   sizeof(Bandera__V1__TopologyNode),
-  7,
+  8,
   bandera__v1__topology_node__field_descriptors,
   bandera__v1__topology_node__field_indices_by_name,
-  2,  bandera__v1__topology_node__number_ranges,
+  3,  bandera__v1__topology_node__number_ranges,
   (ProtobufCMessageInit) bandera__v1__topology_node__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

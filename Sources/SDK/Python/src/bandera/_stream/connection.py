@@ -131,7 +131,7 @@ class Connection:
         topology, round_trip = None, None
         try:
             with closing(Channel(self._network, url)) as channel:
-                response = channel.request("GET", "/api/v1/cluster/topology", headers=headers)
+                response = channel.request("GET", self._settings.topology_path, headers=headers)
             if response.status == 200 and "nodes" in response.document:
                 topology, round_trip = parse_topology(response.document, self._settings.region, url), response.seconds
         except (ArithmeticError, Error, ValueError) as error:

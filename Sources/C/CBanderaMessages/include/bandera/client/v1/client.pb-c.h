@@ -81,6 +81,7 @@ typedef struct Bandera__V1__EvaluateAllRequest Bandera__V1__EvaluateAllRequest;
 typedef struct Bandera__V1__EvaluateAllResponse Bandera__V1__EvaluateAllResponse;
 typedef struct Bandera__V1__WatchRequest Bandera__V1__WatchRequest;
 typedef struct Bandera__V1__WatchAcknowledgement Bandera__V1__WatchAcknowledgement;
+typedef struct Bandera__V1__RelayTally Bandera__V1__RelayTally;
 typedef struct Bandera__V1__WatchEvent Bandera__V1__WatchEvent;
 typedef struct Bandera__V1__WatchSnapshot Bandera__V1__WatchSnapshot;
 typedef struct Bandera__V1__WatchChanges Bandera__V1__WatchChanges;
@@ -2021,10 +2022,38 @@ struct  Bandera__V1__WatchAcknowledgement
    * this time from the push latency.
    */
   uint32_t delay_ms;
+  /*
+   * Only for nodes and relays: the subscribers that this watch stands for.
+   */
+  Bandera__V1__RelayTally *tally;
 };
 #define BANDERA__V1__WATCH_ACKNOWLEDGEMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__watch_acknowledgement__descriptor) \
-    , 0, 0 }
+    , 0, 0, NULL }
+
+
+/*
+ * How far the subscribers behind a relay are. Only for nodes and relays.
+ */
+struct  Bandera__V1__RelayTally
+{
+  ProtobufCMessage base;
+  /*
+   * Their number.
+   */
+  uint32_t subscribers;
+  /*
+   * Those of them that have processed the revision.
+   */
+  uint32_t acknowledged;
+  /*
+   * Whether the relay still waits for others.
+   */
+  protobuf_c_boolean pending;
+};
+#define BANDERA__V1__RELAY_TALLY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__relay_tally__descriptor) \
+    , 0, 0, 0 }
 
 
 typedef enum {
@@ -3083,10 +3112,18 @@ struct  Bandera__V1__RevocationsResponse
 struct  Bandera__V1__TopologyRequest
 {
   ProtobufCMessage base;
+  /*
+   * Also list the relays of this environment, as `organization/environment`. It needs `region`.
+   */
+  ProtobufCBinaryData environment;
+  /*
+   * The region of the client.
+   */
+  ProtobufCBinaryData region;
 };
 #define BANDERA__V1__TOPOLOGY_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__topology_request__descriptor) \
-     }
+    , {0,NULL}, {0,NULL} }
 
 
 /*
@@ -3123,10 +3160,14 @@ struct  Bandera__V1__TopologyNode
    * The URL of the web port, such as `https://flags-1.example.com`. Empty = none, or unknown.
    */
   ProtobufCBinaryData web_url;
+  /*
+   * Whether it is a relay, which serves only applications.
+   */
+  protobuf_c_boolean relay;
 };
 #define BANDERA__V1__TOPOLOGY_NODE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__topology_node__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL} }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0 }
 
 
 /*
@@ -3180,7 +3221,7 @@ struct  Bandera__V1__TopologyResponse
 {
   ProtobufCMessage base;
   /*
-   * Sorted by id.
+   * The requested relays in random order, and then the nodes, sorted by id.
    */
   size_t n_nodes;
   Bandera__V1__TopologyNode **nodes;
@@ -6119,6 +6160,25 @@ Bandera__V1__WatchAcknowledgement *
 void   bandera__v1__watch_acknowledgement__free_unpacked
                      (Bandera__V1__WatchAcknowledgement *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__RelayTally methods */
+void   bandera__v1__relay_tally__init
+                     (Bandera__V1__RelayTally         *message);
+size_t bandera__v1__relay_tally__get_packed_size
+                     (const Bandera__V1__RelayTally   *message);
+size_t bandera__v1__relay_tally__pack
+                     (const Bandera__V1__RelayTally   *message,
+                      uint8_t             *out);
+size_t bandera__v1__relay_tally__pack_to_buffer
+                     (const Bandera__V1__RelayTally   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RelayTally *
+       bandera__v1__relay_tally__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__relay_tally__free_unpacked
+                     (Bandera__V1__RelayTally *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__WatchEvent methods */
 void   bandera__v1__watch_event__init
                      (Bandera__V1__WatchEvent         *message);
@@ -8147,6 +8207,9 @@ typedef void (*Bandera__V1__WatchRequest_Closure)
 typedef void (*Bandera__V1__WatchAcknowledgement_Closure)
                  (const Bandera__V1__WatchAcknowledgement *message,
                   void *closure_data);
+typedef void (*Bandera__V1__RelayTally_Closure)
+                 (const Bandera__V1__RelayTally *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__WatchEvent_Closure)
                  (const Bandera__V1__WatchEvent *message,
                   void *closure_data);
@@ -8937,6 +9000,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__evaluate_all_request__descr
 extern const ProtobufCMessageDescriptor bandera__v1__evaluate_all_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__watch_acknowledgement__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__relay_tally__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__watch_event__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__watch_snapshot__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__watch_changes__descriptor;

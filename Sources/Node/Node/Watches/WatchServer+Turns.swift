@@ -5,7 +5,7 @@ internal import NIOCore
 internal import Replica
 
 /// How the watch hub shares the event loop with the calls of others.
-extension ClientLoop {
+extension WatchServer {
     /// Lets the hub send what waits, a part at a time.
     func scheduleTurn() {
         guard self.hasHubWork, !self.isTurnScheduled else { return }
@@ -21,11 +21,11 @@ extension ClientLoop {
         self.scheduleTurn()
     }
 
-    private var hasHubWork: Bool { inPlace(&self.hub) { $0.hasWork } }
+    var hasHubWork: Bool { inPlace(&self.hub) { $0.hasWork } }
 
     private func takeTurn() {
         self.isTurnScheduled = false
-        self.hub.now = self.now
+        self.hub.now = self.time.now
         self.sendPart()
         guard self.hasHubWork else { return }
         self.isTurnScheduled = true
@@ -42,13 +42,14 @@ extension ClientLoop {
         for (slot, revision) in self.sink.takeDelivered() {
             self.hub.acknowledge(slot, revision: revision)
         }
+        self.onProgress()
     }
 
     /// Does the next part of something long after the calls that have come meanwhile.
     ///
     /// An event loop runs tasks for as long as any is ready, and only then looks at its sockets. So
     /// the next part has to be due a moment later than the tasks of this turn are done.
-    func afterCalls(_ act: @escaping (ClientLoop) -> Void) {
+    func afterCalls(_ act: @escaping (WatchServer) -> Void) {
         let bound = NIOLoopBound((loop: self, act: act), eventLoop: self.eventLoop)
         self.eventLoop.execute {
             bound.value.loop.eventLoop.scheduleTask(in: NodeLimits.turnPause) {

@@ -1,0 +1,67 @@
+internal import BanderaTransport
+internal import NIOCore
+
+/// The idle connection to the node that the watch would move to.
+extension ClientDriver {
+    enum Standby {
+        case none
+        case dialing
+        case open(address: String, TransportConnection)
+    }
+
+    /// Looks after the standby connection from now on, at random times: clients that lost a node do so together.
+    func keepStandby() {
+        guard let delay = self.configuration.timing.standbyAfter?.wholeMilliseconds, !self.isStopped
+        else { return }
+        let least = max(1, delay)
+        self.timers.standby?.cancel()
+        self.timers.standby = self.schedule(
+            at: .now + Int64.random(in: least...3 * least, using: &self.generator)
+        ) {
+            $0.renewStandby()
+            $0.keepStandby()
+        }
+    }
+
+    /// Gives up the standby connection for the watch, if it leads to `address`.
+    func takeStandby(at address: String) -> TransportConnection? {
+        guard case .open(address, let connection) = self.standby else { return nil }
+        self.standby = .none
+        return connection
+    }
+
+    func closeStandby() {
+        guard case .open(_, let connection) = self.standby else { return }
+        self.standby = .none
+        connection.close()
+    }
+
+    private func renewStandby() {
+        guard let successor = self.plan.successor(.now), let dialer = self.dialer else { return }
+        switch self.standby {
+        case .dialing, .open(successor.address, _): return
+        case .none, .open: self.closeStandby()
+        }
+        self.standby = .dialing
+        let future = dialer.dial(successor, on: self.eventLoop, isLook: true).hop(
+            to: self.eventLoop
+        )
+        future.assumeIsolated().whenComplete { result in
+            self.standby = .none
+            guard case .success(let connection) = result else { return }
+            guard !self.isStopped else { return connection.close() }
+            self.standby = .open(address: successor.address, connection)
+            let drop = {
+                if case .open(_, let open) = self.standby, open === connection {
+                    self.closeStandby()
+                }
+            }
+            connection.closeFuture.hop(to: self.eventLoop).assumeIsolated().whenComplete { _ in
+                drop()
+            }
+            connection.goawayFuture.hop(to: self.eventLoop).assumeIsolated().whenSuccess { _ in
+                drop()
+            }
+        }
+    }
+}
