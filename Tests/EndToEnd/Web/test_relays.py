@@ -233,7 +233,7 @@ def test_a_restarted_relay_remembers_the_nodes(cluster, shop):
 
 def test_a_relay_whose_certificate_is_revoked_loses_the_cluster(cluster, shop):
     with Relay(cluster, shop, 1, "PE") as relay:
-        cluster.json(f"certificates revoke relay {relay.name}")
+        cluster.json(f"certificates revoke pki/relay-{relay.name}.pem")
         wait_until(lambda: relay.state != "ok", 30)
 
 

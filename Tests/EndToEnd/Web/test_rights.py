@@ -27,6 +27,7 @@ LEAST = {
     "Flags/Evaluate": "client_sdk",
     "Flags/Watch": "server_sdk",
     "Flags/History": "viewer",
+    "Relays/List": "viewer",
     "Events/List": "viewer",
     "Events/Export": "viewer",
     "Events/Breakdown": "viewer",
@@ -132,7 +133,8 @@ def http_status(cluster, client, name, organization):
     verb, path = next((each for each in addresses if "{organization}" in each), addresses[0]).split()[:2]
     path = path.replace("{environment}", f"{organization}/production").replace("{organization}", organization)
     path, body = re.sub(r"\{\w+\}", "a", path), BODIES.get(name, {} if verb in ("POST", "PUT") else None)
-    with client.request(verb, cluster.api + path, params=QUERIES.get(name), json=body, stream=True, timeout=60) as response:
+    query = {"organization": organization} if name == "Relays/List" else QUERIES.get(name)
+    with client.request(verb, cluster.api + path, params=query, json=body, stream=True, timeout=60) as response:
         return response.status_code
 
 
