@@ -38,8 +38,8 @@ class Transport {
   /** @param {import("../settings").ClusterSettings} settings */
   constructor(settings) {
     this.environment = settings.environment;
-    const { environment, region } = settings;
-    this.#topologyQuery = region ? `?${new URLSearchParams({ environment, region })}` : "";
+    const [environment, region] = [settings.environment, settings.region ?? ""].map(encodeURIComponent);
+    this.#topologyQuery = region ? `?environment=${environment}&region=${region}` : "";
     this.tokens = new TokenSource(settings);
     this.#secure = new SecureAgent(AGENT_OPTIONS, settings);
   }
