@@ -32,14 +32,14 @@ class Transport {
   #plain = new http.Agent(AGENT_OPTIONS);
   #secure;
   #isClosed = false;
-  /** Asks for the relays of the client's region. */
-  #topologyQuery;
+  /** Lists the nodes, and the relays of the client's region. */
+  #topologyPath = "/api/v1/cluster/topology";
 
   /** @param {import("../settings").ClusterSettings} settings */
   constructor(settings) {
     this.environment = settings.environment;
     const [environment, region] = [settings.environment, settings.region ?? ""].map(encodeURIComponent);
-    this.#topologyQuery = region ? `?environment=${environment}&region=${region}` : "";
+    if (region) this.#topologyPath += `?environment=${environment}&region=${region}`;
     this.tokens = new TokenSource(settings);
     this.#secure = new SecureAgent(AGENT_OPTIONS, settings);
   }
@@ -71,8 +71,7 @@ class Transport {
    * @param {string} [stream] The ID of the client's stream on that node, which then answers even if it is cut off.
    */
   topology(url, stream) {
-    const headers = stream ? { "bandera-stream": stream } : undefined;
-    return this.#call(`${url}/api/v1/cluster/topology${this.#topologyQuery}`, { headers: { ...headers } });
+    return this.#call(url + this.#topologyPath, { headers: stream ? { "bandera-stream": stream } : {} });
   }
 
   /**
