@@ -139,7 +139,12 @@ def test_turning_a_flag_off_warns_of_its_release(reader):
 def test_a_stalled_rollback_says_so_and_can_be_repeated(tenant, reader):
     tenant.create_flag("search")
     ana = reader(tenant.name).open("emergency")
-    ana.page.evaluate("() => { const real = fetch; window.fetch = () => new Promise(() => { window.fetch = real }) }")
+    # Only the form's request stalls: the page makes others, whenever its stream ends.
+    ana.page.evaluate("""() => {
+        const real = fetch
+        window.fetch = (address, options) =>
+            address.includes('/do/') ? new Promise(() => { window.fetch = real }) : real(address, options)
+    }""")
     ana.main.get_by_label("Type the key").fill("search")
     ana.main.get_by_label("Reason").fill("down")
     ana.press("Turn off everywhere now")
