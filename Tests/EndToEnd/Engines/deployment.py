@@ -9,23 +9,12 @@ from urllib.parse import urljoin
 
 import requests
 
-from cluster import Client, Organization, new_name, wait_until
+from cluster import NodeClient, Organization, new_name, wait_until
 from model import EVENTS
 from operated import Cluster
 
 # A million events take their time on a busy machine.
 PATIENCE = 60 + EVENTS // 2000
-
-
-class NodeClient(Client):
-    """Paths without a host go to this node."""
-
-    def __init__(self, node, token):
-        super().__init__(token)
-        self.base = f"http://{node.web}"
-
-    def request(self, method, url, **options):
-        return super().request(method, urljoin(self.base, url), **{"timeout": 180} | options)
 
 
 class Deployment(Cluster):
@@ -35,6 +24,10 @@ class Deployment(Cluster):
         quotas = {"bytes_max": 1 << 40, "organization_events_per_day": 1 << 40}
         for node in self.nodes:
             node.config.write_text(json.dumps(json.loads(node.config.read_text()) | {"events": quotas | engine.settings}))
+
+    def client(self, token, node=0):
+        """A client of the node with this index."""
+        return NodeClient(token, self.nodes[node].web, timeout=180)
 
     def metric(self, name):
         """The sum of a metric of raw events, for each node that runs."""
@@ -62,7 +55,7 @@ class Tenant(Organization):
     """An organization whose environment keeps events."""
 
     def __init__(self, cluster, **settings):
-        super().__init__(operator=NodeClient(cluster.nodes[0], cluster.http.token))
+        super().__init__(operator=cluster.client(cluster.http.token))
         self.cluster = cluster
         self.keep(days=30, **settings)
         token = {"id": new_name(), "role": "server_sdk", "environment": "production"}
@@ -86,7 +79,7 @@ class Tenant(Organization):
         nodes = iter(range(node, 1 << 30))
 
         def attempt():
-            with NodeClient(self.cluster.nodes[next(nodes) % 3], self.token) as client:
+            with self.cluster.client(self.token, next(nodes) % 3) as client:
                 with contextlib.suppress(requests.ConnectionError):
                     response = client.post(f"{self.environment}/{path}", json=body)
                     assert response.ok or response.status_code in (429, 503, 504), response.text

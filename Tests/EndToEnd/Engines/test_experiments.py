@@ -8,7 +8,7 @@ import pandas as pd
 import pytest
 
 from cluster import wait_until
-from deployment import PATIENCE, NodeClient
+from deployment import PATIENCE
 from model import EVENTS, FLAG, METRICS, check_breakdown, units_of
 from observations import user
 
@@ -32,7 +32,7 @@ def shown(tenant):
 def simulate(tenant, began):
     """The rows of 800 users, with orders on both sides of both ends of their windows, and each user's side of the holdout."""
     chance, rows, sides = random.Random(1), [], {}
-    client = NodeClient(tenant.cluster.nodes[0], tenant.token)
+    client = tenant.cluster.client(tenant.token)
     for key in (f"user-{number}" for number in range(800)):
         # Evaluating all flags exposes nobody.
         flags = client.change("POST", "/ofrep/v1/evaluate/flags", {"context": {"targetingKey": key}})["flags"]

@@ -56,6 +56,17 @@ class Client(requests.Session):
         return response.json()
 
 
+class NodeClient(Client):
+    """Paths without a host go to this node."""
+
+    def __init__(self, token, node, timeout=60):
+        super().__init__(token)
+        self.node, self.timeout = node, timeout
+
+    def request(self, method, url, **options):
+        return super().request(method, urljoin(f"http://{self.node}", url), **{"timeout": self.timeout} | options)
+
+
 class Organization:
     """A new organization with the environment production."""
 

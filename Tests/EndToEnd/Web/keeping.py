@@ -5,9 +5,8 @@ import os
 import shlex
 import subprocess
 from datetime import datetime, timedelta, timezone
-from urllib.parse import urljoin
 
-from cluster import NODES, WEB_TOKEN, Client, Organization, new_name
+from cluster import NODES, WEB_TOKEN, NodeClient, Organization, new_name
 
 
 def ago(**period):
@@ -17,17 +16,6 @@ def ago(**period):
 def unit(key, name="order", context=None, **event):
     """A user with one event."""
     return {"context": {"targetingKey": key} | (context or {}), "events": [{"name": name} | event]}
-
-
-class NodeClient(Client):
-    """Paths without a host go to this node."""
-
-    def __init__(self, token, node):
-        super().__init__(token)
-        self.node = node
-
-    def request(self, method, url, **options):
-        return super().request(method, urljoin(f"http://{self.node}", url), **{"timeout": 60} | options)
 
 
 class Keeper(Organization):
