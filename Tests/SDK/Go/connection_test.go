@@ -149,6 +149,14 @@ func TestDiscoveryIsLimited(t *testing.T) {
 	equal(t, s.plan.URLs(), []string{"https://MX", "https://moved"})
 }
 
+func TestRememberedURLsDoNotDelayTheFirstTopology(t *testing.T) {
+	settings := connection.Settings{Region: "CO", Discovers: true, Remembered: []string{"https://gone"}}
+	s := simulate(1, settings, millisecond, millisecond, millisecond)
+	s.nodes["https://gone"] = &simulatedNode{roundTrip: 5 * time.Second, isDown: true}
+	s.run(time.Second)
+	equal(t, fmt.Sprint(s.plan.URLs()), "[https://MX https://CO https://AR]")
+}
+
 func TestBackoffDoublesUpToItsLimit(t *testing.T) {
 	random := rand.New(rand.NewSource(1))
 	for failures, full := range map[int]time.Duration{1: 50 * millisecond, 3: 200 * millisecond, 8: 5 * time.Second, 1e6: 5 * time.Second} {

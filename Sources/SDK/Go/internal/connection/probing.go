@@ -56,7 +56,8 @@ func (p *Plan) betterCandidate(now time.Time) *candidate {
 	return nearest
 }
 
-// nextProbe probes the candidate that has been due the longest.
+// nextProbe probes the candidate that has been due the longest. The current node's topology comes
+// first, because it removes dead URLs, whose probes can be slow to fail.
 func (p *Plan) nextProbe(now time.Time) Action {
 	next, due := p.current, p.nextTopology
 	for _, c := range p.candidates {
@@ -68,7 +69,7 @@ func (p *Plan) nextProbe(now time.Time) Action {
 		if moment.Before(c.notBefore) {
 			moment = c.notBefore
 		}
-		if moment.Before(due) {
+		if moment.Before(due) && now.Before(p.nextTopology) {
 			next, due = c, moment
 		}
 	}
