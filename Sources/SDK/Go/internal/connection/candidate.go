@@ -37,6 +37,7 @@ type candidate struct {
 	// As the cluster tells.
 	node          uint64 // 0 if unknown.
 	region        string
+	isRelay       bool
 	isUnreachable bool
 	isLagging     bool
 	estimate      time.Duration // The round trip from the home region, or 0.

@@ -15,12 +15,13 @@ type Topology struct {
 	RegionMap  []RegionMapping `json:"region_map"`
 }
 
-// A Node is a member of the cluster.
+// A Node is a member of the cluster, or a relay.
 type Node struct {
-	ID     uint64 `json:"id"`
-	Region string `json:"region"`
-	Health string `json:"health"`
-	URL    string `json:"web_url"`
+	ID      uint64 `json:"id"`
+	Region  string `json:"region"`
+	Health  string `json:"health"`
+	URL     string `json:"web_url"`
+	IsRelay bool   `json:"relay"`
 }
 
 // A RoundTrip is a measurement between two nodes.
@@ -57,6 +58,11 @@ func (p *Plan) learn(source *candidate, topology Topology) {
 	if len(topology.Nodes) == 0 || len(topology.Nodes) > URLsMax {
 		return
 	}
+	// A relay lists an older sample of the relays, which can lack itself. Removing it would restart
+	// its probation.
+	if source.isRelay && source != p.current {
+		return
+	}
 	p.home = p.settings.Region
 	for _, mapping := range topology.RegionMap {
 		if strings.EqualFold(mapping.Region, p.settings.Region) {
@@ -78,7 +84,7 @@ func (p *Plan) learn(source *candidate, topology Topology) {
 	for _, c := range p.candidates {
 		node, isMember := nodes[c.node]
 		if isMember {
-			c.region, c.estimate = node.Region, estimates[c.node]
+			c.region, c.isRelay, c.estimate = node.Region, node.IsRelay, estimates[c.node]
 			c.isUnreachable, c.isLagging = node.Health == "unreachable", node.Health == "lagging"
 		}
 		if isMember || c.isConfigured || c.isDialing || c == p.current {

@@ -9,6 +9,7 @@ class Candidate {
   id;
   /** @type {string | undefined} */
   region;
+  isRelay = false;
   /** The cluster's opinion: `healthy`, `lagging` or `unreachable`. */
   health = "healthy";
   /** The round trip from the home region, as the nodes measured it. */

@@ -118,10 +118,12 @@ class ConnectionPlan {
    *
    * @param {import("./topology").Topology} topology
    */
-  learned({ home, nodes }) {
+  learned({ source, home, nodes }) {
+    // A relay lists an older sample of the relays, which can lack itself. Removing it would lose its probation.
+    if (this.#candidates.get(source)?.isRelay && source !== this.current?.url) return;
     this.#home = home;
     const listed = new Set();
-    for (const { id, region, url, health, estimate } of nodes.slice(0, NODES_MAX)) {
+    for (const { id, region, url, health, isRelay, estimate } of nodes.slice(0, NODES_MAX)) {
       const candidates = [...this.#candidates.values()];
       let known = candidates.filter((one) => one.url === url || (one.isConfigured && one.id === id));
       if (known.length === 0 && url !== undefined && this.#candidates.size < NODES_MAX) {
@@ -129,7 +131,7 @@ class ConnectionPlan {
         this.#candidates.set(url, known[0]);
       }
       for (const candidate of known) {
-        listed.add(Object.assign(candidate, { id, region, health, estimate }));
+        listed.add(Object.assign(candidate, { id, region, health, isRelay, estimate }));
         if (health === "unreachable" && candidate.healthySince === -Infinity) candidate.suspect();
       }
     }

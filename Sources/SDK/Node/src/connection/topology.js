@@ -9,9 +9,10 @@ const { parseNodeURL } = require("./urls");
  * @property {string} region
  * @property {string} [url] Missing if the client must not connect to the address that the node advertises.
  * @property {string} health
+ * @property {boolean} isRelay
  * @property {number} estimate The round trip from the home region, as the nodes measured it.
  */
-/** @typedef {{ home: string, nodes: Neighbour[] }} Topology */
+/** @typedef {{ source: string, home: string, nodes: Neighbour[] }} Topology */
 
 /**
  * Reads the topology that a node has answered with.
@@ -32,12 +33,14 @@ function parseTopology(json, source, { region, discover }) {
     if (homes.has(from)) estimates.set(to, Math.min(microseconds / 1000 || 0, estimates.get(to) ?? Infinity));
   }
   return {
+    source,
     home,
-    nodes: nodes.map(({ id, region, health, web_url: url }) => ({
+    nodes: nodes.map(({ id, region, health, relay, web_url: url }) => ({
       id,
       region: typeof region === "string" ? region : "",
       url: discover ? usableURL(url, source) : undefined,
       health,
+      isRelay: relay === true,
       estimate: estimates.get(id) ?? Infinity,
     })),
   };

@@ -62,6 +62,7 @@ class Candidate:
 
     node: Node
     is_configured: bool = False
+    is_relay: bool = False
     health: str = "healthy"
     """The cluster's opinion, which only affects the order."""
     round_trip_from_home: float = math.inf
@@ -81,6 +82,7 @@ class Neighbor(NamedTuple):
     node: Node
     health: str
     round_trip_from_home: float = math.inf
+    is_relay: bool = False
 
 
 class Topology(NamedTuple):
@@ -88,6 +90,8 @@ class Topology(NamedTuple):
 
     neighbors: list[Neighbor]
     home: str
+    source: str
+    """The URL that answered."""
     answered_by: Node | None = None
 
 
@@ -113,6 +117,7 @@ def parse_topology(document: Document, region: str, source: str) -> Topology:
         # A token that was sent over TLS must never be sent without it.
         if address.is_secure or not source.startswith("https:"):
             known = Node(address.url, optional(node, "id", int), member(node, "region", ""))
-            neighbors.append(Neighbor(known, member(node, "health", "healthy"), round_trips.get(known.id, math.inf)))
+            health, round_trip = member(node, "health", "healthy"), round_trips.get(known.id, math.inf)
+            neighbors.append(Neighbor(known, health, round_trip, node.get("relay") is True))
     author = optional(document, "answered_by", int)
-    return Topology(neighbors, home, None if author is None else Node(source, author, regions.get(author, "")))
+    return Topology(neighbors, home, source, None if author is None else Node(source, author, regions.get(author, "")))

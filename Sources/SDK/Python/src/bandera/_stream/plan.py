@@ -127,18 +127,22 @@ class Plan:
 
     def learned(self, topology: Topology) -> None:
         """A node sent the topology. A node that is known by a configured URL keeps it, because that URL works from here."""
+        source = self._candidates.get(topology.source)
+        if source and source.is_relay and source is not self._current:
+            # A relay lists an older sample of the relays, which can lack itself. Removing it would restart its probation.
+            return
         self._home = topology.home
         if topology.answered_by:
             self.identified(topology.answered_by)
         listed = set()
-        for node, health, round_trip in topology.neighbors[:_CANDIDATES_MAX]:
+        for node, health, round_trip, is_relay in topology.neighbors[:_CANDIDATES_MAX]:
             twins = (each for each in self._candidates.values() if each.is_configured and each.node.id == node.id)
             candidate = self._candidates.get(node.url) or next(twins, None)
             if candidate is None and self._discover:
                 candidate = self._candidates[node.url] = Candidate(node)
             if candidate:
                 candidate.node = Node(candidate.node.url, node.id, node.region)
-                candidate.health, candidate.round_trip_from_home = health, round_trip
+                candidate.health, candidate.round_trip_from_home, candidate.is_relay = health, round_trip, is_relay
                 listed.add(candidate.node.url)
         for url, candidate in list(self._candidates.items()):
             if not (url in listed or candidate.is_configured or candidate is self._current or url in self._dialing):
