@@ -152,6 +152,9 @@ class Fleet(list):
         for driver in self:
             driver.reach(revision)
 
+    def wait_for_node(self, url):
+        self.until(lambda driver: (status := driver.status())["state"] == "live" and status.get("url") == url)
+
     def until(self, condition):
         for driver in self:
             try:

@@ -21,8 +21,8 @@ def event(name, id=None, **data):
     return (f"id: {id}\n" if id else "") + f"event: {name}\ndata: {json.dumps(data)}\n\n"
 
 
-def hello():
-    return event("hello", stream="s1", node=1, region="MX", time_ms=time.time_ns() // 10**6, stale=False)
+def hello(node=1, region="MX"):
+    return event("hello", stream="s1", node=node, region=region, time_ms=time.time_ns() // 10**6, stale=False)
 
 
 def flag(key, value="kept", **members):
@@ -37,6 +37,14 @@ def snapshot(*flags, environment=ENVIRONMENT):
 
 def change(revision, flag):
     return event("change", f"{revision}-01", revision=revision, key=flag["key"], flag=flag | {"revision": revision})
+
+
+@contextlib.contextmanager
+def dead_url():
+    """A URL whose port refuses connections."""
+    with socket.socket() as reserved:
+        reserved.bind((HOST, 0))
+        yield f"http://{HOST}:{reserved.getsockname()[1]}"
 
 
 class Stream:
@@ -112,7 +120,7 @@ class Handler(BaseHTTPRequestHandler):
     disable_nagle_algorithm = True
 
     def do_GET(self):
-        if self.path.endswith("/topology") and self.server.topology:
+        if self.path.partition("?")[0].endswith("/topology") and self.server.topology:
             return self.answer(200, json.dumps(self.server.topology).encode())
         if not self.path.endswith("/events"):
             return self.answer(404)

@@ -15,13 +15,9 @@ from proxy import Proxy
 from scripted import ScriptedNode, flag, hello, snapshot
 
 
-def wait_for_node(sdks, url):
-    sdks.until(lambda sdk: (status := sdk.status())["state"] == "live" and status.get("url") == url)
-
-
 def test_a_client_finds_the_node_of_its_region(sdks, organization, client):
     sdks.connect(**settings(organization, client, region="co", home_stable_ms=100))
-    wait_for_node(sdks, URLS[1])
+    sdks.wait_for_node(URLS[1])
 
 
 def test_a_node_that_does_not_answer_is_passed_over(sdk, node):
@@ -37,7 +33,7 @@ def test_failover_misses_no_change_and_the_client_comes_home(sdks, organization,
     created = [organization.create_flag(key, enabled=False) for key in keys]
     sdks.connect(**settings(organization, client, region=VICTIM_REGION, home_stable_ms=100))
     sdks.reach(created[-1])
-    wait_for_node(sdks, VICTIM_URL)
+    sdks.wait_for_node(VICTIM_URL)
 
     def enable(keys):
         return max(organization.change_flag(key, enabled=True) for key in keys)
@@ -49,7 +45,7 @@ def test_failover_misses_no_change_and_the_client_comes_home(sdks, organization,
         sdks.reach(revision)
         assert all(sdk.status().get("url") != VICTIM_URL for sdk in sdks)
     revision = enable(keys[20:])
-    wait_for_node(sdks, VICTIM_URL)
+    sdks.wait_for_node(VICTIM_URL)
     sdks.reach(revision)
     sdks.until(lambda sdk: sdk.changed_flags() >= set(keys))
     for sdk in sdks:
@@ -108,7 +104,7 @@ def test_behind_a_load_balancer(sdks, organization, client, tmp_path):
         sdks.connect(**settings(organization, client, urls=[proxy.address], discover=False, region="CO", home_stable_ms=1))
         log = tmp_path / "requests.log"
         eventually(lambda: is_rollback_acknowledged(organization, sdks) and '/acknowledgements HTTP/1.1" 421' in log.read_text())
-        wait_for_node(sdks, proxy.address)
+        sdks.wait_for_node(proxy.address)
     finally:
         proxy.stop()
 
@@ -118,7 +114,7 @@ def test_behind_a_proxy_with_a_path_prefix(sdks, tmp_path):
         token = site.token("app", "server_sdk")
         sdks.connect(urls=[site.url], environment="acme/production", token=token, ca=site.ca)
         sdks.reach(site.switch(True))
-        wait_for_node(sdks, site.url)
+        sdks.wait_for_node(site.url)
         for sdk in sdks:
             assert sdk.value("night") is True, sdk
             sdk.call("close")

@@ -2,21 +2,19 @@
 
 import hashlib
 import json
-import socket
 
 import pytest
 
-from cluster import HOST, bandera
+from cluster import bandera
 from programs import eventually
-from scripted import ScriptedNode, change, flag, hello
+from scripted import ScriptedNode, change, dead_url, flag, hello
 
 
 @pytest.fixture
 def nowhere(node):
     """Settings with a port that refuses connections."""
-    with socket.socket() as reserved:
-        reserved.bind((HOST, 0))
-        yield node.settings | {"urls": [f"http://{HOST}:{reserved.getsockname()[1]}"]}
+    with dead_url() as url:
+        yield node.settings | {"urls": [url]}
 
 
 def write_cache(sdk, path, value, **settings):

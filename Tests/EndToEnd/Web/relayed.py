@@ -1,13 +1,25 @@
 """Relays of a private cluster."""
 
+import contextlib
 import json
 import subprocess
 
 import requests
 
-from cluster import HOST, PORT_BASE, new_name, wait_until
-from keeping import NodeClient
-from operated import Node
+from cluster import HOST, PORT_BASE, NodeClient, new_name, wait_until
+from operated import Cluster, Node
+
+
+@contextlib.contextmanager
+def cluster_for_relays(folder, size):
+    """A running private cluster at the newest format level, which lists relays and keeps events."""
+    with Cluster(folder, size) as cluster:
+        cluster.start()
+        environment = f"{cluster.api}/environments/acme/production"
+        cluster.http.change("PUT", f"{cluster.api}/organizations/acme", {})
+        cluster.http.change("PUT", environment, {})
+        wait_until(lambda: cluster.http.put(f"{environment}/event-settings", json={}).ok, 60)
+        yield cluster
 
 
 class Relay(Node):
