@@ -58,6 +58,34 @@ struct AttributeReference: ~Copyable, Sendable {
         }
     }
 
+    /// Asks about a text or a number where it lies, without making a `Value`; `nil` if that does not tell.
+    @inline(always) func verdict(
+        in context: borrowing EvaluationContext,
+        onText: (borrowing String) -> Verdict?,
+        onNumber: (Double) -> Verdict?
+    ) -> Verdict? {
+        guard !self.isPath else { return nil }
+        switch self.root {
+        case .targetingKey: return context.targetingKey.isEmpty ? nil : onText(context.targetingKey)
+        case .company: return context.company.isEmpty ? nil : onText(context.company)
+        case .plan: return context.plan.isEmpty ? nil : onText(context.plan)
+        case .role: return context.role.isEmpty ? nil : onText(context.role)
+        case .region: return context.region.isEmpty ? nil : onText(context.region)
+        case .attribute(let name):
+            let fields = context.sorted.span
+            guard fields.count <= FlagsLimits.membershipScanMax else { return nil }
+            for index in fields.indices where fields[index].name.isSame(as: name) {
+                switch fields[index].value {
+                case .string(let text): return onText(text)
+                case .number(let number): return onNumber(number)
+                default: return nil
+                }
+            }
+            return .undecided
+        case .nothing: return nil
+        }
+    }
+
     @inline(always) private func value(of text: borrowing String) -> Value? {
         text.isEmpty || self.isPath ? nil : .string(copy text)
     }

@@ -57,6 +57,17 @@ enum ClauseTest: ~Copyable, Sendable {
         }
     }
 
+    /// Whether it is a usual comparison of a text or a number.
+    var isCommon: Bool {
+        switch self {
+        case .equals: true
+        case .texts: true
+        case .version: true
+        case .number: true
+        default: false
+        }
+    }
+
     private var isEmpty: Bool {
         switch self {
         case .equals(let set): set.isEmpty

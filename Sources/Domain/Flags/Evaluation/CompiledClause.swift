@@ -4,13 +4,17 @@
 struct CompiledClause: ~Copyable, Sendable {
     // Not last: a clause is then read in whole words, and a read that overlaps another stalls.
     private let isNegated: Bool
+    /// Whether ``commonVerdict(_:)`` is worth trying.
+    private let isCommon: Bool
     private let leniency: Leniency?
     private let reference: AttributeReference
     private let test: ClauseTest
 
     init(_ clause: Clause) {
         self.reference = AttributeReference(clause.attribute)
-        self.test = ClauseTest(clause)
+        let test = ClauseTest(clause)
+        self.isCommon = test.isCommon && clause.leniency == nil
+        self.test = test
         self.isNegated = clause.isNegated
         self.leniency = clause.leniency
     }
@@ -48,6 +52,7 @@ struct CompiledClause: ~Copyable, Sendable {
         depth: Int,
         _ effort: inout Effort
     ) -> Verdict {
+        if self.isCommon, let verdict = self.commonVerdict(context) { return verdict }
         var asksWhetherThere = false
         switch self.test {
         case .segments(let keys):
@@ -63,6 +68,26 @@ struct CompiledClause: ~Copyable, Sendable {
         if let leniency = self.leniency { return self.verdict(on: value, leniency, &effort) }
         guard case .array(let elements) = value else { return self.verdict(on: value, &effort) }
         return self.verdict(onAnyOf: elements, &effort)
+    }
+
+    /// The usual comparisons of a text or a number, which need no `Value`; `nil` for all else.
+    @inline(always) private func commonVerdict(_ context: borrowing EvaluationContext) -> Verdict? {
+        self.reference.verdict(in: context) { text in
+            switch self.test {
+            case .equals(let set): set.verdict(onText: text)
+            case .texts(let needles): needles.verdict(on: text)
+            case .version(let bounds):
+                text.withBytes {
+                    Self.verdict(bounds, on: $0, bytesMax: FlagsLimits.versionBytesMax)
+                }
+            default: nil
+            }
+        } onNumber: { number in
+            switch self.test {
+            case .number(let bounds): number.isFinite ? Verdict(bounds.admits(number)) : nil
+            default: nil
+            }
+        }
     }
 
     /// Not inlined, so that strict clauses pay nothing for it.

@@ -19,7 +19,7 @@ public struct EvaluationContext: Hashable, Sendable {
     /// The subject's region, or an empty string if there is none.
     public var region: String
     /// Sorted by name, names unique: rules look them up by halves.
-    private var sorted: [Value.Field] = []
+    private(set) var sorted: [Value.Field] = []
 
     /// Creates a context with attributes in any order.
     ///

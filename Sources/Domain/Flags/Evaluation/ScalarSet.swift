@@ -35,13 +35,18 @@ final class ScalarSet: Sendable {
     /// Whether `value` is one of them; undecided for what can be none.
     @inline(always) func verdict(on value: borrowing Value) -> Verdict {
         switch value {
-        case .string(let text):
-            Verdict(self.texts.contains(text) || self.hasLongNumbers && self.hasNumber(text))
+        case .string(let text): self.verdict(onText: text)
         case .number(let number):
             number.isFinite ? Verdict(self.numbers.admits(number)) : .undecided
         case .bool(let isTrue): Verdict(isTrue ? self.hasTrue : self.hasFalse)
         case .null, .array, .object: .undecided
         }
+    }
+
+    @inline(always) func verdict(onText text: borrowing String) -> Verdict {
+        if self.texts.contains(text) { return .holds }
+        guard self.hasLongNumbers else { return .fails }
+        return Verdict(self.hasNumber(copy text))
     }
 
     private func hasNumber(_ digits: String) -> Bool {
