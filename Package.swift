@@ -16,7 +16,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         ),
         system("CCurl", "libcurl", [.apt(["libcurl4-openssl-dev"]), .brew(["curl"])]),
         system("CPostgres", "libpq", [.apt(["libpq-dev"]), .brew(["libpq"])]),
-        system("CZlib", "zlib", [.apt(["zlib1g-dev"])]),
+        system("CZlib", "zlib", [.apt(["zlib1g-dev"]), .brew(["zlib"])]),
         .target(name: "CBanderaMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CGRPCMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CBanderaPatterns", dependencies: ["CBanderaPCRE2"]),
@@ -29,6 +29,7 @@ let layers: KeyValuePairs<String, [Target]> = [
     "Base": [
         library("BanderaPlatform", safe: false),
         library("BanderaChecksum"),
+        library("BanderaCompression", "CZlib", safe: false),
         library("BanderaPatterns", "CBanderaPatterns", safe: false),
         library("BanderaValues"),
         library("Markup", "BanderaValues"),
@@ -48,7 +49,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("BanderaWire", "BanderaValues CBanderaMessages", safe: false),
         library(
             "BanderaClientProtocol",
-            "BanderaReleases BanderaWire CBanderaMessages Flags",
+            "BanderaCompression BanderaReleases BanderaWire CBanderaMessages Flags",
             safe: false
         ),
     ],
@@ -127,35 +128,35 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Doors",
             """
-            BanderaClientProtocol BanderaTransport BanderaValues BanderaWire FlagStore Flags NIOCore
-            Service
+            BanderaClientProtocol BanderaCompression BanderaTransport BanderaValues BanderaWire
+            FlagStore Flags NIOCore Service
             """
         ),
         library(
             "GRPCProtocol",
-            "BanderaClientProtocol BanderaCrypto BanderaWire CGRPCMessages CZlib",
+            "BanderaClientProtocol BanderaCompression BanderaCrypto BanderaWire CGRPCMessages",
             safe: false
         ),
         library(
             "Gateway",
             """
-            BanderaClientProtocol BanderaCrypto BanderaPlatform BanderaReleases BanderaTLS
-            BanderaTransport BanderaUsage BanderaValues BanderaWire CZlib Doors FlagStore Flags
-            GRPCProtocol NIOCore NIOHPACK NIOHTTP1 NIOHTTP2 NIOPosix Service
+            BanderaClientProtocol BanderaCompression BanderaCrypto BanderaPlatform BanderaReleases
+            BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire CZlib Doors FlagStore
+            Flags GRPCProtocol NIOCore NIOHPACK NIOHTTP1 NIOHTTP2 NIOPosix Service
             """
         ),
         library("MCP", "BanderaClientProtocol BanderaWire Doors Flags Gateway NIOCore Service"),
         library(
             "WebAssets",
-            "BanderaCrypto BanderaValues BanderaWire CWebAssets Gateway",
+            "BanderaCompression BanderaCrypto BanderaValues BanderaWire CWebAssets Gateway",
             exclude: ["Panel", "Shop"]
         ),
         library(
             "Panel",
             """
-            BanderaClientProtocol BanderaCrypto BanderaReleases BanderaUsage BanderaValues
-            BanderaWire Declarative Drills Experiments FlagStore Flags Gateway Ledger Markup
-            Notifications OpenID Service Spreadsheets TimeZones WebAssets
+            BanderaClientProtocol BanderaCompression BanderaCrypto BanderaReleases BanderaUsage
+            BanderaValues BanderaWire Declarative Drills Experiments FlagStore Flags Gateway Ledger
+            Markup Notifications OpenID Service Spreadsheets TimeZones WebAssets
             """
         ),
     ],
@@ -174,7 +175,10 @@ let layers: KeyValuePairs<String, [Target]> = [
     "Tools": [
         library(
             "LocalCluster",
-            "BanderaClient BanderaClientProtocol BanderaTLS Flags NIOCore NIOPosix"
+            """
+            BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS Flags Logging NIOCore
+            NIOPosix
+            """
         ),
         library(
             "DrillRunner",
@@ -330,8 +334,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "PanelTests",
             """
-            BanderaClientProtocol BanderaCrypto BanderaValues BanderaWire FlagStore Flags Gateway
-            Markup OpenID Panel Service TimeZones WebAssets WebClient WireTestKit
+            BanderaClientProtocol BanderaCompression BanderaCrypto BanderaValues BanderaWire
+            FlagStore Flags Gateway Markup OpenID Panel Service TimeZones WebAssets WebClient WireTestKit
             """
         ),
     ],

@@ -279,8 +279,9 @@ def storage(parts: list[Property]) -> list[str]:
     tests = [same(one.type, f"lhs.parts.{one.name}", f"rhs.parts.{one.name}") for one in parts]
     return [
         "/// `@unchecked Sendable`: they change only while a single value holds them.",
+        "/// No access outlasts one accessor, so none can overlap another.",
         "private final class Parts: @unchecked Sendable {",
-        *(f"var {one.name}: {one.type}" for one in parts),
+        *(f"@safe @exclusivity(unchecked) var {one.name}: {one.type}" for one in parts),
         "",
         f"init({parameters}) {{",
         *(f"self.{one.name} = {one.name}" for one in parts),

@@ -1,4 +1,4 @@
-/* zlib, which compresses the pages and files of the panel, and event streams. */
+/* zlib, which compresses pages, answers and watches. */
 #ifndef BANDERA_CZLIB_SHIM_H
 #define BANDERA_CZLIB_SHIM_H
 

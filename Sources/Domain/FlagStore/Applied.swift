@@ -165,6 +165,7 @@ package indirect enum Effect: Hashable, Sendable {
     case changeSetForgotten(Revision)
     case segment(EnvironmentID, Segment)
     case segmentRemoved(EnvironmentID, key: String, revision: Revision)
+    case lastRemoval(LastRemoval)
     case experiment(ExperimentEffect)
     case release(Release)
     /// A release that had ended, and is no longer among the last ones that the store keeps.

@@ -18,7 +18,12 @@ extension FlagStore {
             self.cluster.format = level
             if self.cluster.id == 0 { self.cluster.id = epoch }
             self.cluster.begin(epoch, at: stamp.revision)
-            return [.cluster(self.cluster)]
+            var effects = [Effect.cluster(self.cluster)]
+            // Removals before this level were not recorded.
+            for environment in self.environments() where level == FormatLevel.events {
+                effects += self.noteRemoval(in: environment.id, at: stamp.revision)
+            }
+            return effects
         case .notifications(let change): return try self.change(change, stamp)
         case .signIn(let change): return try self.change(change, stamp)
         case .correctTime: return self.correctTime(stamp)

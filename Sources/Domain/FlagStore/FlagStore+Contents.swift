@@ -90,6 +90,9 @@ extension FlagStore {
         for events in contents.uncounted {
             self.states[events.environment]?.uncounted = events.causes
         }
+        for removal in contents.removals {
+            self.states[removal.environment]?.lastRemoval = removal.revision
+        }
         for totals in contents.totals {
             self.states[totals.environment]?.totals[totals.flag] = totals
             self.tenants[totals.environment.organization]?.users.merge(totals.sketch())
@@ -144,6 +147,9 @@ extension FlagStore {
             uncounted: environments.map {
                 UncountedEvents(environment: $0.id, causes: self.uncountedEvents(in: $0.id))
             }.filter { !$0.causes.isEmpty },
+            removals: environments.map {
+                LastRemoval(in: $0.id, at: self.states[$0.id]?.lastRemoval ?? .zero)
+            }.filter { $0.revision > .zero },
             sessions: self.sessions.all
         )
     }

@@ -10,12 +10,18 @@ extension FlagStore {
         self.states[id] = EnvironmentState(environment: Environment(id: id, name: id.environment))
         for segment in ruleset.segments { self.mirror(.segment(segment), of: ruleset) }
         for flag in ruleset.flags { self.mirror(.flag(flag), of: ruleset) }
+        // A ruleset has no archived flags, so nothing tells when they went.
+        self.states[id]?.lastRemoval = ruleset.revision
         self.advance(to: ruleset.revision, epoch: epoch)
     }
 
     /// Takes over changes that `ruleset` already has.
     package mutating func mirror(_ changes: [Change], of ruleset: Ruleset, epoch: UInt64) {
-        for change in changes { self.mirror(change.item, of: ruleset) }
+        for change in changes {
+            self.mirror(change.item, of: ruleset)
+            guard case .segmentRemoved = change.item else { continue }
+            self.states[ruleset.environment]?.lastRemoval = change.revision
+        }
         self.advance(to: ruleset.revision, epoch: epoch)
     }
 

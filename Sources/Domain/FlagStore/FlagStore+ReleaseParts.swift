@@ -118,12 +118,6 @@ extension Flag {
         throw Refusal(code: .illegalTransition, message: .releaseNeedsServing(self.key, state))
     }
 
-    /// Whether the rollout and the weights have the same hashings as in `other`.
-    func hasHashings(of other: Flag) -> Bool {
-        self.targeting.hashing == other.targeting.hashing
-            && self.targeting.weightsHashing == other.targeting.weightsHashing
-    }
-
     /// Refuses a change of what the release decides; to take the flag away is always possible.
     func checkRelease(_ release: Revision, since before: Flag) throws(Refusal) {
         guard self.status != .rolledBack else { return }
@@ -131,7 +125,7 @@ extension Flag {
         guard
             self.rollout != before.rollout || self.audience != before.audience
                 || self.targeting.weights != before.targeting.weights
-                || !self.hasHashings(of: before) || isFinal
+                || !self.targeting.hasHashings(of: before.targeting) || isFinal
         else { return }
         throw .releaseRuns(release, self.key)
     }
@@ -189,5 +183,12 @@ extension Refusal {
                 }
             throw Refusal(code: code, message: error.phrase)
         }
+    }
+}
+
+extension Targeting {
+    /// Whether the rollout and the weights have the same hashings as in `other`.
+    func hasHashings(of other: Targeting) -> Bool {
+        self.hashing == other.hashing && self.weightsHashing == other.weightsHashing
     }
 }

@@ -82,6 +82,7 @@ extension FlagStore {
             token: stamp.memberToken
         )
         return [.flagDeleted(environment, key), .flag(row)]
+            + self.noteRemoval(in: environment, at: stamp.revision)
     }
 
     /// Refuses to forget a flag with an override that the caller could not remove: another flag of its key

@@ -98,6 +98,6 @@ extension FlagStore {
             stamp
         )
         let removed = Effect.segmentRemoved(environment, key: key, revision: stamp.revision)
-        return [removed, row]
+        return [removed, row] + self.noteRemoval(in: environment, at: stamp.revision)
     }
 }

@@ -40,6 +40,8 @@ package struct FlagStore: Sendable {
         var totals: TreeDictionary<FlagKey, UsageTotals> = [:]
         /// Sorted by cause.
         var uncounted: [EventCount] = []
+        /// See ``LastRemoval``; zero without one.
+        var lastRemoval = Revision.zero
         /// The flags, archived ones aside, that have a flag as a prerequisite.
         var dependents = ReferenceIndex<FlagKey, FlagKey>()
         /// The flags, archived ones aside, and segments whose rules name a segment.

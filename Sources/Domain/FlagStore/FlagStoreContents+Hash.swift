@@ -45,6 +45,7 @@ extension FlagStoreContents {
         digest.feed(self.dropped)
         for stored in self.marks { digest.feed(stored) }
         if !self.uncounted.isEmpty { digest.feed(documents: self.uncounted) }
+        if !self.removals.isEmpty { digest.feed(documents: self.removals) }
         digest.feed(UInt64(self.sessions.count))
         for session in self.sessions { digest.feed(session) }
         return digest.value

@@ -88,6 +88,8 @@ package struct FlagStoreContents: Hashable, Sendable {
     package var marks: [StoredMarks]
     /// Sorted by environment.
     package var uncounted: [UncountedEvents]
+    /// Sorted by environment.
+    package var removals: [LastRemoval]
 
     /// Gathers contents; by default there are none.
     package init(
@@ -115,6 +117,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         dropped: UInt64 = 0,
         marks: [StoredMarks] = [],
         uncounted: [UncountedEvents] = [],
+        removals: [LastRemoval] = [],
         sessions: [Session] = []
     ) {
         self.applied = applied
@@ -141,6 +144,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         self.dropped = dropped
         self.marks = marks
         self.uncounted = uncounted
+        self.removals = removals
         self.sessions = sessions
     }
 }

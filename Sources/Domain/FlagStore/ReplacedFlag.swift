@@ -13,11 +13,12 @@ extension FlagStore.StoredFlag {
     /// The stored flag after a change.
     func changed(to flag: Flag) -> Self {
         let old = self.flag
+        let (targeting, oldTargeting) = (flag.targeting, old.targeting)
         let isSame =
             flag.enabled == old.enabled && flag.status == old.status && flag.rollout == old.rollout
             && flag.phase == old.phase && flag.audience == old.audience
-            && flag.onVariation == old.onVariation && flag.targeting.rules == old.targeting.rules
-            && flag.targeting.weights == old.targeting.weights && flag.hasHashings(of: old)
+            && flag.onVariation == old.onVariation && targeting.rules == oldTargeting.rules
+            && targeting.weights == oldTargeting.weights && targeting.hasHashings(of: oldTargeting)
         return Self(
             compiled: CompiledFlag(flag, previous: self.compiled),
             replaced: isSame

@@ -12,6 +12,7 @@ package enum PlainTransport {
         hello: Settings,
         service: any TransportService
     ) throws {
+        let admission = Admission(connectionsMax: 1)
         let server = ServerLoop(
             loop: TransportLoop.shared(on: channel.eventLoop),
             profile: ConnectionProfile(
@@ -19,9 +20,10 @@ package enum PlainTransport {
                 limits: try limits.validated(),
                 settings: hello
             ),
+            admission: admission,
             service: service
         )
-        let id = Admission(connectionsMax: 1).enter() ?? 0
+        let id = admission.enter() ?? 0
         try channel.pipeline.syncOperations.addHandler(server.makeHandler(id: id, tls: nil))
     }
 

@@ -18,6 +18,7 @@ struct BanderaBench: AsyncParsableCommand {
             RecordCommand.self, UsageCommand.self, FairnessCommand.self, SDKCommand.self,
             ReconnectsCommand.self, HTTPCommand.self, BackupCommand.self, GuardrailCommand.self,
             CompareCommand.self, GrowthCommand.self, FloorCommand.self, ApplyCommand.self,
+            RelaysCommand.self, StartsCommand.self,
         ]
     )
 

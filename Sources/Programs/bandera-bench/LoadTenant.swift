@@ -22,15 +22,20 @@ struct LoadTenant {
     }
 
     /// Makes flags until there are `flags`, several at a time.
-    func fill(_ environment: EnvironmentID, flags: Int) async throws {
+    func fill(
+        _ environment: EnvironmentID,
+        flags: Int,
+        make: @escaping @Sendable (Int) -> FlagDefinition = {
+            Self.definition(Self.key($0), value: "v\($0)")
+        }
+    ) async throws {
         guard flags > 0 else { return }
         BenchProcess.progress("making \(flags) flags")
         try await withThrowingTaskGroup(of: Void.self) { group in
             for filler in 0..<BenchLimits.fillersMax {
                 group.addTask {
                     for number in stride(from: filler, to: flags, by: BenchLimits.fillersMax) {
-                        let key = Self.key(number)
-                        let definition = Self.definition(key, value: "v\(number)")
+                        let definition = make(number)
                         do throws(BanderaError) {
                             _ = try await self.client.write(.createFlag(environment, definition))
                         } catch {

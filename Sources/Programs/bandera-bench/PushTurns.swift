@@ -1,4 +1,5 @@
 internal import BanderaClient
+internal import BanderaTransport
 internal import DrillRunner
 internal import Flags
 internal import LocalCluster
@@ -14,6 +15,8 @@ final class PushTurns: Contestant {
     let node: UInt64
     private(set) var figures = PushFigures()
     private let cluster: LocalCluster
+    /// What the node feeds; the subscribers are spread over them, if there are any.
+    let relays: [LocalRelay]
     private let load: PushLoad
     private let changes: Int
 
@@ -34,7 +37,8 @@ final class PushTurns: Contestant {
         _ cluster: LocalCluster,
         _ options: PushOptions,
         changes: Int,
-        usesGRPC: Bool = false
+        usesGRPC: Bool = false,
+        relays: Int = 0
     ) async throws {
         let client = try cluster.access.client(timeout: .seconds(20))
         defer { client.shutdown() }
@@ -51,6 +55,7 @@ final class PushTurns: Contestant {
         let follower = cluster.nodes.map(\.id).first { $0 != leader }
         self.node = options.node == .leader ? leader : follower ?? leader
         if cluster.isOwned { try await cluster.caughtUp(self.node, to: created) }
+        self.relays = try await cluster.relays(relays, of: self.environment, fedBy: self.node)
         let eventLoop = BenchProcess.eventLoop
         self.load = try await PushLoad.make(
             PushPlan(
@@ -96,8 +101,10 @@ final class PushTurns: Contestant {
         try await self.load.acknowledgeAll()
     }
 
-    /// `nil` when another program started the node.
-    private var usage: ProcessUsage? { try? self.cluster.usage(of: self.node) }
+    /// Of the first relay, or else of the node; `nil` when another program started that.
+    var usage: ProcessUsage? {
+        self.relays.first?.usage ?? (try? self.cluster.usage(of: self.node))
+    }
 
     private func subscribe(_ options: PushOptions, usesGRPC: Bool) async throws {
         BenchProcess.progress("connecting \(options.subscribers) subscribers")
@@ -115,9 +122,40 @@ final class PushTurns: Contestant {
             access.credentials = certificates.credentials("sdk")
             if options.token { access = self.cluster.tokenAccess }
         }
-        let connections = try await LoadDialer(access, on: BenchProcess.eventLoop)
-            .dial(self.cluster.node(self.node).client, count: options.subscribers)
+        let dialer = try LoadDialer(access, on: BenchProcess.eventLoop)
+        let servers =
+            try self.relays.isEmpty
+            ? [self.cluster.node(self.node).client] : self.relays.map(\.endpoint)
+        var connections: [TransportConnection] = []
+        for server in servers {
+            let count = max(1, options.subscribers / servers.count)
+            connections += try await dialer.dial(server, count: count)
+        }
         try await self.load.subscribe(connections)
+    }
+}
+
+extension LocalCluster {
+    /// Starts relays in the region of a node, which therefore feeds them.
+    fileprivate func relays(
+        _ count: Int,
+        of environment: EnvironmentID,
+        fedBy node: UInt64
+    ) async throws -> [LocalRelay] {
+        guard count > 0, let certificates = self.certificates else { return [] }
+        BenchProcess.progress("starting \(count) relays")
+        let source = try await LocalRelay.Source(
+            self.access(to: node),
+            environment,
+            authority: certificates.authority,
+            executable: self.executable
+        )
+        let regions = Array(repeating: try self.node(node).region, count: count)
+        return try await LocalRelay.start(
+            source,
+            regions: regions,
+            under: BenchProcess.temporaryFolder
+        )
     }
 }
 

@@ -25,6 +25,9 @@ struct PushesCommand: AsyncParsableCommand {
     @Option(help: "Another bandera executable: both are measured in turns, side by side.")
     var against: String?
 
+    @ArgumentParser.Flag(help: "Measure subscribers of a relay in turns with those of a node.")
+    var relay = false
+
     @ArgumentParser.Flag(
         help: "Also measure the floor: a server in C that only encrypts and writes."
     )
@@ -39,17 +42,19 @@ struct PushesCommand: AsyncParsableCommand {
             throw ValidationError("--token and --http need a cluster that is started for them")
         }
         let isPlain = self.options.endpoints == nil && !self.http && !self.floor
-        guard self.against == nil || isPlain else {
+        guard !self.isComparison || isPlain else {
             throw ValidationError(
-                "--against starts both clusters: leave out --endpoints, --http and --floor"
+                "--against and --relay start both clusters: leave out --endpoints, --http and --floor"
             )
         }
     }
 
+    private var isComparison: Bool { self.against != nil || self.relay }
+
     func run() async throws {
-        let servers = self.against == nil ? 1 : 2
+        let servers = self.isComparison ? 2 : 1
         try BenchProcess.requireFiles(connections: servers * self.pushes.subscribers)
-        if let against = self.against { return print(try await self.compare(with: against).json()) }
+        if self.isComparison { return print(try await self.compare().json()) }
         var floor: PushFigures?
         if self.floor || self.peers != nil {
             let broker = try await BrokerTurns(.floor, self.pushes, changes: self.pushes.changes)
@@ -66,11 +71,17 @@ struct PushesCommand: AsyncParsableCommand {
         print(report.json())
     }
 
-    private func compare(with other: String) async throws -> Report {
-        try await Program.requireBandera(other)
+    private func compare() async throws -> Report {
+        let other = self.against ?? self.options.binary
+        if let other { try await Program.requireBandera(other) }
         let (configuration, changes) = (PushTurns.configuration, self.pushes.changesPerTurn)
         return try await self.options.withCluster(configuration) { cluster in
-            let own = try await PushTurns(cluster, self.pushes, changes: changes)
+            let own = try await PushTurns(
+                cluster,
+                self.pushes,
+                changes: changes,
+                relays: self.relay ? 1 : 0
+            )
             return try await ClusterOptions.withCluster(of: other, configuration) { cluster in
                 let others = try await PushTurns(cluster, self.pushes, changes: changes)
                 try await Turns.alternate([own, others], count: PushOptions.turnCount)
@@ -78,6 +89,7 @@ struct PushesCommand: AsyncParsableCommand {
                 report.add("program", .object(own.figures.report))
                 report.add("against", .object(others.figures.report))
                 report.add("ratios", .object(own.figures.ratios(over: others.figures)))
+                for relay in own.relays { await relay.destroy() }
                 return report
             }
         }

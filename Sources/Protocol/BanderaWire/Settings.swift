@@ -29,6 +29,10 @@ package struct Settings: Hashable, Sendable {
     package var initialCredit: UInt32
     /// The highest format level that the sender's build knows, between nodes; 0 counts as 1.
     package var format: UInt32
+    /// Whether a client reads messages of watches that are compressed.
+    package var acceptsGzip = false
+    /// Whether a client's connection is a standby, and whether a server closes those when it fills up.
+    package var standby = false
 
     package init(
         limits: WireLimits,
@@ -85,6 +89,8 @@ extension Settings: WireMessage {
                 message.session_token = arena.bytes(self.sessionToken)
                 message.initial_credit = self.initialCredit
                 message.format = self.format
+                message.accepts_gzip = self.acceptsGzip ? 1 : 0
+                message.standby = self.standby ? 1 : 0
             }
         )
     }
@@ -115,6 +121,8 @@ extension Settings: WireMessage {
             message.initial_credit > 0
             ? min(message.initial_credit, WireLimits.creditMax) : WireLimits.client.initialCredit
         self.format = message.format
+        self.acceptsGzip = message.accepts_gzip != 0
+        self.standby = message.standby != 0
     }
 
     /// Lowers what is more than any frame may carry; refuses what is too little.

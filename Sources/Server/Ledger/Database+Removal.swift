@@ -1,5 +1,16 @@
+internal import FlagStore
 internal import Flags
 internal import GRDB
+
+extension LastRemoval: StoredObject {
+    static let table = "last_removals"
+    static let columns = ["organization", "environment"]
+    static let keyCount = 2
+
+    var values: [DatabaseValue] {
+        [self.environment.organization.databaseValue, self.environment.environment.databaseValue]
+    }
+}
 
 /// What goes with an environment or an organization.
 extension Database {
@@ -26,6 +37,7 @@ extension Database {
         )
         if try LedgerSchema.has(FormatLevel.events, self) {
             try self.remove(UncountedEvents.self, [id.organization, id.environment])
+            try self.remove(LastRemoval.self, [id.organization, id.environment])
             try self.removeChangeSets(
                 where: "organization = ? AND home = ?",
                 [id.organization, id.environment]
@@ -39,7 +51,7 @@ extension Database {
     /// Not the counted calls: they are the platform's records, and end by themselves.
     func removeAll(of id: String) throws {
         let hasEvents = try LedgerSchema.has(FormatLevel.events, self)
-        let ofEvents = hasEvents ? ["event_batches", "uncounted_events"] : []
+        let ofEvents = hasEvents ? ["event_batches", "uncounted_events", "last_removals"] : []
         if hasEvents { try self.removeChangeSets(where: "organization = ?", [id]) }
         for table in Self.inEnvironments + Self.inOrganizations + ofEvents {
             try self.execute(sql: "DELETE FROM \(table) WHERE organization = ?", arguments: [id])

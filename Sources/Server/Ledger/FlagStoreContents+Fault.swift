@@ -22,6 +22,7 @@ extension FlagStoreContents {
             Self.ascend(self.totals, { Self.path($0.environment, $0.flag.rawValue) }),
             Self.ascend(self.windows, { [$0.organization] }),
             Self.ascend(self.uncounted, { Self.path($0.environment, "") }),
+            Self.ascend(self.removals, { Self.path($0.environment, "") }),
             zip(self.marks, self.marks.dropFirst()).allSatisfy({ $0.marks.place < $1.marks.place }),
             Self.ascend(self.releases.map(\.id)), Self.ascend(self.alerts.map(\.id)),
             Self.ascend(self.proposals.map(\.id)), Self.ascend(self.changeSets.map(\.set.id)),
@@ -53,7 +54,7 @@ extension FlagStoreContents {
             self.releases.map(\.environment), self.alerts.map(\.environment),
             self.totals.map(\.environment), self.proposals.map(\.environment),
             self.codeScans.map(\.environment), self.experiments.map(\.experiment.environment),
-            self.uncounted.map(\.environment),
+            self.uncounted.map(\.environment), self.removals.map(\.environment),
             // A set without a home can be about to create its organization.
             self.changeSets.filter { !$0.set.home.isEmpty }.map(\.set.homeEnvironment),
         ]
@@ -74,6 +75,7 @@ extension FlagStoreContents {
             self.sessions.map(\.lastUsed), self.cluster.epochs.map(\.start),
             self.marks.map(\.marks.revision), self.changeSets.map(\.set.id),
             self.changeSets.map(\.set.revision), self.resources.map(\.revision),
+            self.removals.map(\.revision),
         ]
         return Array(revisions.joined())
     }

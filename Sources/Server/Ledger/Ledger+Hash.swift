@@ -48,6 +48,7 @@ extension Ledger {
                 try state.feed("SELECT * FROM change_sets ORDER BY id")
                 try state.feed("SELECT * FROM change_set_portions ORDER BY 1, 2")
                 try state.feed("SELECT * FROM resources ORDER BY 1, 2, 3")
+                try state.feed("SELECT * FROM last_removals ORDER BY 1, 2")
             }
             let revision = try Self.applied(database)
             var history = RowDigest(database)

@@ -44,6 +44,8 @@ extension Ledger {
             marks: try LedgerSchema.has(FormatLevel.events, database) ? try database.marks() : [],
             uncounted: try LedgerSchema.has(FormatLevel.events, database)
                 ? try database.objects() : [],
+            removals: try LedgerSchema.has(FormatLevel.events, database)
+                ? try database.objects() : [],
             sessions: try Self.sessions(database)
         )
     }

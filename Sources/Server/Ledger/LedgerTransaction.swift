@@ -92,6 +92,7 @@ struct LedgerTransaction {
                 FlagStoreContents.EnvironmentSegment.self,
                 [environment.organization, environment.environment, key]
             )
+        case .lastRemoval(let removal): try self.database.write(removal)
         case .marks(let stored): try self.database.write(stored)
         case .marksExpired(let marks): try self.database.remove(marks)
         case .uncounted(let events): try self.database.write(events)

@@ -1,7 +1,17 @@
 /// The additions of schema version 4.
 enum LedgerVersion4 {
     /// The statements that turn version 3 into version 4.
-    static let addedTables = Self.eventBatches + Self.changeSets + Self.resources
+    static let addedTables = Self.eventBatches + Self.changeSets + Self.resources + Self.removals
+
+    private static let removals = """
+        CREATE TABLE last_removals (
+            organization TEXT NOT NULL,
+            environment TEXT NOT NULL,
+            document TEXT NOT NULL,
+            PRIMARY KEY (organization, environment)
+        ) STRICT;
+
+        """
 
     private static let resources = """
         CREATE TABLE resources (

@@ -36,6 +36,7 @@ extension StatusResponse {
             answeredBy: context.local.id.rawValue,
             logAppends: isOperator ? report.log.appends : 0,
             logEntries: isOperator ? report.log.entries : 0,
+            format: context.store.cluster.format,
             replicatedTime: context.store.time.milliseconds,
             time: context.now.milliseconds,
             links: report.links,

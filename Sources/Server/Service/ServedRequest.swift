@@ -96,8 +96,9 @@ package struct ServiceContext {
     package let cluster: String
     /// The node that answers.
     package let local: Member
+    private let shared: SharedStore
     /// What it has applied.
-    package let store: FlagStore
+    package var store: FlagStore { _read { yield self.shared.store } }
     /// The cluster's time.
     package let now: Timestamp
     package let uptimeMilliseconds: UInt64
@@ -140,7 +141,7 @@ package struct ServiceContext {
     package init(
         cluster: String,
         local: Member,
-        store: FlagStore,
+        store: SharedStore,
         now: Timestamp,
         uptimeMilliseconds: UInt64,
         caller: Caller,
@@ -148,7 +149,7 @@ package struct ServiceContext {
     ) {
         self.cluster = cluster
         self.local = local
-        self.store = store
+        self.shared = store
         self.now = now
         self.uptimeMilliseconds = uptimeMilliseconds
         self.caller = caller

@@ -17,6 +17,13 @@ package struct ClusterAccess: Sendable {
         self.cluster = cluster
     }
 
+    /// The file of the certificate authority.
+    package var authorityPath: String {
+        switch self.credentials {
+        case .certificate(let authority, _, _), .token(_, let authority): authority
+        }
+    }
+
     /// A client of these endpoints; it connects when it is first used.
     package func client(
         timeout: Duration = .seconds(10)

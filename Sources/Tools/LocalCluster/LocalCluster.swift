@@ -29,7 +29,8 @@ package final class LocalCluster: Sendable {
     let folder: ClusterFolder?
     /// What every connection between nodes goes through; `nil` when they connect directly.
     private let relays: PeerRelays?
-    private let executable: String
+    /// The program of the nodes; empty for a cluster that was attached to.
+    package let executable: String
     private let wrappers: [UInt64: [String]]
     private let state: Mutex<State>
 

@@ -23,7 +23,8 @@ extension SimulatedWorld {
         self.watchers[number].credit = Int(self.draw(1...20))
         let slot = self.nodes[index].hub?.subscribe(
             to: Self.environment,
-            after: self.watchers[number].revision
+            after: self.watchers[number].revision,
+            isVerified: true
         )
         guard let slot else { preconditionFailure("a hub is full of simulated watchers") }
         self.watchers[number].slot = slot

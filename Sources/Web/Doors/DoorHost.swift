@@ -12,7 +12,7 @@ package import Service
 package protocol DoorHost: AnyObject {
     var eventLoop: any EventLoop { get }
     /// The replicated state, as of the last `collect()`.
-    var store: FlagStore { get }
+    @_borrowed var store: FlagStore { get }
     /// The cluster's time.
     var now: Timestamp { get }
 
@@ -97,6 +97,8 @@ extension MethodCall {
         case .cloneFlag(let request): !request.terms.isDryRun
         case .apply(let request): !request.terms.isDryRun
         case .undo(let request): !request.terms.isDryRun
+        // The cast would cost more than an evaluation.
+        case .evaluate, .evaluateAll: false
         default: (self.request as? any ResourceWrite)?.isDryRun == false
         }
     }

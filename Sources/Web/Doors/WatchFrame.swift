@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import BanderaCompression
 package import BanderaTransport
 internal import BanderaWire
 package import Flags
@@ -20,9 +21,12 @@ package final class WatchEncoding: Sendable {
 /// Applications receive it without the names of authors, which are often e-mail addresses.
 package final class WatchFrame {
     package let message: WatchMessage
-    private var complete: PreparedFrame?
-    private var nameless: PreparedFrame?
+    private var frames = InlineArray<4, PreparedFrame?>(repeating: nil)
+    private var compressionCount = 0
     private var encoded: [Form: ByteBuffer] = [:]
+
+    /// Smaller messages gain too little.
+    private static let compressedBytesMin = 4 << 10
 
     private struct Form: Hashable {
         let encoding: ObjectIdentifier
@@ -34,8 +38,8 @@ package final class WatchFrame {
     /// The revision that a client has after this frame.
     package var revision: Revision { self.message.event.revision ?? .zero }
 
-    /// The number of forms that ``bytes(in:of:isForPeople:)`` has made.
-    package var encodingCount: Int { self.encoded.count }
+    /// The number of forms that were made, apart from plain ones of the binary protocol.
+    package var encodingCount: Int { self.encoded.count + self.compressionCount }
 
     /// The message in a door's encoding.
     package func bytes(
@@ -52,15 +56,17 @@ package final class WatchFrame {
     }
 
     /// The message in the binary protocol, which most watches use.
-    package func frame(isForPeople: Bool) -> PreparedFrame {
-        if isForPeople {
-            let frame = self.complete ?? PreparedFrame(message: self.message.encode())
-            self.complete = frame
-            return frame
+    package func frame(isForPeople: Bool, acceptsGzip: Bool) -> PreparedFrame {
+        let form = (isForPeople ? 1 : 0) + (acceptsGzip ? 2 : 0)
+        if let known = self.frames[form] { return known }
+        var bytes = (isForPeople ? self.message : self.message.withoutNames).encode()
+        if acceptsGzip, bytes.count >= Self.compressedBytesMin {
+            bytes = Gzip.compress(bytes, level: 1) ?? bytes
+            self.compressionCount += 1
         }
-        let frame = self.nameless ?? PreparedFrame(message: self.message.withoutNames.encode())
-        self.nameless = frame
-        return frame
+        let made = PreparedFrame(message: bytes)
+        self.frames[form] = made
+        return made
     }
 }
 

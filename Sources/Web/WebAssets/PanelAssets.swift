@@ -1,3 +1,4 @@
+internal import BanderaCompression
 internal import BanderaCrypto
 internal import Gateway
 

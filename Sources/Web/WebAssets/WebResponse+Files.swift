@@ -1,3 +1,4 @@
+internal import BanderaCompression
 package import Gateway
 
 extension PanelAssets.File {

@@ -39,7 +39,11 @@ extension ClusterTests {
         }
 
         /// Writes a description of a drill; gives its path.
-        private static func file(_ faults: String, in cluster: LocalCluster) throws -> String {
+        private static func file(
+            _ faults: String,
+            load: String = "{clients: 0}",
+            in cluster: LocalCluster
+        ) throws -> String {
             let folder = try #require(cluster.certificates?.folder)
             let path = "\(folder)/drill.yaml"
             let text = """
@@ -48,7 +52,7 @@ extension ClusterTests {
                 settle: 100ms
                 faults:
                   - \(faults)
-                load: {clients: 0}
+                load: \(load)
                 """
             try Data(text.utf8).write(to: URL(filePath: path))
             return path
@@ -82,6 +86,22 @@ extension ClusterTests {
                 // Nothing of the drill stays.
                 let organizations = try await client.tenancy().organizations
                 #expect(organizations.map(\.id) == ["acme"])
+            }
+        }
+
+        @Test func applicationsLoseTheirRelayAndMissNothing() async throws {
+            try await ClusterTests.withCluster { cluster, client in
+                let load = "{clients: 1, relays: 1, writes_per_second: 10}"
+                let file = try Self.file("{kill_relay: all, for: 1s}", load: load, in: cluster)
+                let outcome = try await Program(cluster).outcome(["drill", "run", file])
+                #expect(outcome.code == 0, "\(outcome.error)")
+                let report = try Self.report(outcome)
+                #expect(report.verdict == "passed")
+                #expect(report.timeline.contains { $0.kind == "clients_back" })
+                #expect(
+                    try await client.call(RelaysRequest(organization: "", environment: "")).relays
+                        .isEmpty
+                )
             }
         }
 

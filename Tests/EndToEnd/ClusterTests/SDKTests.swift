@@ -169,7 +169,7 @@ extension BanderaClient {
     }
 
     /// The flag's text for somebody.
-    fileprivate func text(_ key: String) -> String {
+    func text(_ key: String) -> String {
         self.stringDetails(FlagKey(key), default: "nothing", context: Self.somebody).value
     }
 }

@@ -153,7 +153,9 @@ def test_a_rollback_waits_for_every_subscriber_behind_a_chain(cluster, shop):
             deliveries = rollback.result()["deliveries"]
             assert sum(each["acknowledged"] for each in deliveries) == 3
             shop.create_flag("silent")
-            assert "acknowledge" in shop.run("flag emergency-rollback silent --wait 500ms", status=5).stderr
+            wait_until(lambda: len(listed(shop)) == 2)
+            error = shop.run("flag emergency-rollback silent --wait 30s", status=5).stderr
+            assert "did not acknowledge" in error and first.name in error and second.name in error
 
 
 def test_usage_is_counted_once(cluster, shop):

@@ -91,6 +91,24 @@ import Testing
         }
     }
 
+    @Test(.timeLimit(.minutes(1))) func anUnusedStandbyMakesRoomForOthers() async throws {
+        var limits = TransportLimits()
+        limits.connectionsMax = 4
+        try await LoopbackServer.run(limits: limits) { server in
+            let used = try await server.connect(isStandby: true)
+            #expect(used.peerSettings.standby)
+            #expect(try await used.unary("echo", body: [1]) == [1])
+            let idle = try await server.connect(isStandby: true)
+            var others = [try await server.connect(), try await server.connect()]
+            _ = try await idle.closeFuture.get()
+            try await server.sees("closed")
+            others.append(try await server.connect())
+            for connection in others + [used] {
+                #expect(try await connection.unary("echo", body: [2]) == [2])
+            }
+        }
+    }
+
     /// Opens a subscription; succeeds with its messages once they are all there.
     private func subscribe(
         _ connection: TransportConnection,

@@ -73,13 +73,16 @@ final class LoopbackServer: Sendable {
         cluster: String = "north",
         limits: TransportLimits = TransportLimits(),
         resolver: (any Resolver & Sendable)? = nil,
+        isStandby: Bool = false,
         on loop: (any EventLoop)? = nil
     ) async throws -> TransportConnection {
-        try await TransportConnection.connect(
+        var settings = Settings.test(cluster: cluster)
+        settings.standby = isStandby
+        return try await TransportConnection.connect(
             host: host,
             port: self.port,
             tls: try Self.context(.client, name: .operator("ana")),
-            settings: .test(cluster: cluster),
+            settings: settings,
             limits: limits,
             resolver: resolver,
             on: loop ?? self.loop

@@ -34,6 +34,9 @@ final class FakeCluster: Sendable {
     let folder: String
     private let authority: CertificateAuthority
     private let state = Mutex(State())
+    /// The node of each standby connection that is opened, and of each watch on one.
+    let standbys = AsyncStream<UInt64>.makeStream()
+    let standbyWatches = AsyncStream<UInt64>.makeStream()
 
     init() throws {
         var template = Array("/tmp/bandera-fake-XXXXXX\0".utf8CString)
@@ -290,6 +293,10 @@ private final class FakeService: TransportService {
         cluster.listen { eventLoop.execute { bound.value.push() } }
     }
 
+    func connectionOpened(_ connection: ServerConnection) {
+        if connection.settings.standby { self.cluster.standbys.continuation.yield(self.id) }
+    }
+
     func received(call: ServerCall, request: Request) {
         call.isStale = self.cluster.isStale(self.id)
         switch ClientMethod(rawValue: request.method) {
@@ -322,6 +329,9 @@ private final class FakeService: TransportService {
             guard let watch = try? WatchRequest.decode(request.body) else { return }
             call.grantCredit(1_000)
             self.cluster.note(watch)
+            if call.connection.settings.standby {
+                self.cluster.standbyWatches.continuation.yield(self.id)
+            }
             if self.cluster.isBehind, watch.hasBasis { return call.end(Self.behind) }
             guard !self.cluster.ignoresWatches(on: self.id) else { return }
             let watcher = Watcher(call, watch)

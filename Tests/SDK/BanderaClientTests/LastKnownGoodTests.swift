@@ -128,10 +128,10 @@ import Testing
             unlink(path)
             rmdir(folder)
         }
-        #expect(try LastKnownGoodFile.load(path, environment: acme).isEmpty)
+        #expect(try LastKnownGoodFile.read(path, environment: acme).sources.isEmpty)
         try LastKnownGoodFile.save([.rules(self.makeRuleset(1))], to: path)
         try LastKnownGoodFile.save([.rules(self.makeRuleset(3))], to: path)
-        let read = try #require(try LastKnownGoodFile.load(path, environment: acme).first)
+        let read = try #require(try LastKnownGoodFile.read(path, environment: acme).sources.first)
         #expect(read.ruleset?.count == 3)
         #expect(rmdir(folder) == -1, "only the file is in the folder")
         unlink(path)
@@ -145,7 +145,7 @@ import Testing
         #expect(throws: BanderaError(.invalidConfiguration, "")) {
             try LastKnownGoodFile.save([.rules(Ruleset(environment: "acme/staging"))], to: path)
         }
-        let kept = try LastKnownGoodFile.load(path, environment: acme)
+        let kept = try LastKnownGoodFile.read(path, environment: acme).sources
         #expect(kept.first?.ruleset?.count == 3)
     }
 

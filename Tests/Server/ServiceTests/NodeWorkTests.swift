@@ -58,7 +58,7 @@ struct NodeWorkTests {
                 clientAddress: "c:1",
                 priority: 0
             ),
-            store: self.store,
+            store: SharedStore(self.store),
             now: Timestamp(milliseconds: 2_000),
             uptimeMilliseconds: 7,
             caller: Caller(actor: "ana", authority: .platform),

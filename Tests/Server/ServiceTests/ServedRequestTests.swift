@@ -41,7 +41,7 @@ struct ServedRequestTests {
         ServiceContext(
             cluster: "dev",
             local: Self.member(1),
-            store: store ?? self.store,
+            store: SharedStore(store ?? self.store),
             now: Timestamp(milliseconds: 2_000),
             uptimeMilliseconds: 7,
             caller: Caller(actor: "ana", authority: authority),

@@ -63,7 +63,7 @@ struct StaleFlagsTests {
         let context = ServiceContext(
             cluster: "",
             local: local,
-            store: store,
+            store: SharedStore(store),
             now: Timestamp(milliseconds: 40 * Self.day),
             uptimeMilliseconds: 0,
             caller: Caller(actor: "ana", authority: .platform),

@@ -1,3 +1,4 @@
+import BanderaCompression
 internal import Flags
 internal import Gateway
 internal import Markup

@@ -4,7 +4,8 @@ internal import Flags
 ///
 /// Urgent fan-outs go first. Then organizations take turns, each with one piece of work at a time,
 /// so that one with a thousand watches does not delay one with a single watch. Within an
-/// organization, changes for watches that are up to date take turns with watches that catch up.
+/// organization, watches that lack an urgent change go first; then changes for watches that are up to
+/// date take turns with watches that catch up.
 struct TurnQueue: Sendable {
     /// A piece of work.
     enum Work: Equatable, Sendable {
@@ -19,11 +20,15 @@ struct TurnQueue: Sendable {
     private struct Organization: Sendable {
         var fanOuts = WaitingLine<EnvironmentID>()
         var watches = WaitingLine<Work>()
+        var urgentWatches = WaitingLine<Work>()
         var isWatchNext = false
 
-        var isEmpty: Bool { self.fanOuts.isEmpty && self.watches.isEmpty }
+        var isEmpty: Bool {
+            self.fanOuts.isEmpty && self.watches.isEmpty && self.urgentWatches.isEmpty
+        }
 
         mutating func next() -> Work? {
+            if let watch = self.urgentWatches.next() { return watch }
             defer { self.isWatchNext.toggle() }
             if self.isWatchNext, let watch = self.watches.next() { return watch }
             return self.fanOuts.next().map { .fanOut($0) } ?? self.watches.next()
@@ -38,9 +43,10 @@ struct TurnQueue: Sendable {
     var isEmpty: Bool { self.urgent.isEmpty && self.turns.isEmpty }
 
     /// Queues a watch that is to catch up.
-    mutating func add(_ slot: WatcherSlot, _ watcher: Watcher) {
+    mutating func add(_ slot: WatcherSlot, _ watcher: Watcher, isUrgent: Bool) {
+        let work = Work.watch(slot, number: watcher.number)
         self.change(watcher.environment.organization) {
-            $0.watches.add(.watch(slot, number: watcher.number))
+            if isUrgent { $0.urgentWatches.add(work) } else { $0.watches.add(work) }
         }
     }
 

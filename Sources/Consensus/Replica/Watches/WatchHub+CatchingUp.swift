@@ -77,15 +77,10 @@ extension WatchHub {
         }
         guard !watcher.isSynced else { return WatchWork.visit }
         guard !self.isUpToDate(watcher) else { return self.becomeSynced(slot, watcher, to: &sink) }
-        let looked = min(
-            UInt64(self.recent.count),
-            self.store.applied.rawValue - min(watcher.sent.rawValue, self.store.applied.rawValue)
-        )
-        let work = Int(looked / WatchWork.changesPerUnit)
-        guard
-            let missing = self.recent.coalesced(watcher.environment, after: watcher.sent),
-            missing.changes.count <= ReplicaLimits.coalescedFlagsMax
-        else { return work + self.resync(slot, to: &sink) }
+        let (missing, work) = self.missing(of: watcher)
+        guard let missing, missing.changes.count <= ReplicaLimits.coalescedFlagsMax else {
+            return work + self.resync(slot, to: &sink)
+        }
         guard !missing.changes.isEmpty else {
             return work + self.becomeSynced(slot, watcher, to: &sink)
         }
@@ -94,6 +89,26 @@ extension WatchHub {
             return work + missing.changes.count
         }
         return work + self.deliverMissing(missing, watcher, slot, to: &sink)
+    }
+
+    /// What a watch lacks: from the recent changes, or else from the state; `nil` if neither tells.
+    private func missing(
+        of watcher: Watcher
+    ) -> (missing: (changes: [Change], droppedAny: Bool)?, work: Int) {
+        let (environment, sent) = (watcher.environment, watcher.sent)
+        guard sent < self.recent.floor, watcher.isVerified else {
+            let applied = self.store.applied.rawValue
+            let looked = min(UInt64(self.recent.count), applied - min(sent.rawValue, applied))
+            let work = Int(looked / WatchWork.changesPerUnit)
+            return (self.recent.coalesced(environment, after: sent), work)
+        }
+        let changes = self.store.changes(
+            in: environment,
+            after: sent,
+            countMax: ReplicaLimits.coalescedFlagsMax
+        )
+        let looked = self.store.view(of: environment)?.flagCount ?? 0
+        return (changes.map { ($0, true) }, looked / Int(WatchWork.changesPerUnit))
     }
 
     /// The changes that the watch lacks are not kept any more: it gets a snapshot.

@@ -54,6 +54,7 @@ extension WatchHub {
         let revision = self.store.applied
         self.startedAt = revision
         self.lastChanged = [:]
+        self.lastUrgent = [:]
         self.recent = RecentChanges(
             after: revision,
             capacity: ReplicaLimits.recentChangesMax
@@ -68,6 +69,7 @@ extension WatchHub {
 
     /// Awaits the acknowledgements of an urgent change.
     private mutating func begin(measuring change: Change) {
+        self.lastUrgent[change.environment] = change.revision
         self.deliveries.began(
             change.revision,
             self.slots[change.environment] ?? [],

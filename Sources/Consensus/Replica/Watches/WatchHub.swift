@@ -26,6 +26,8 @@ package struct WatchHub<Frame> {
     var recent: RecentChanges
     /// The latest change of each environment since `startedAt`.
     var lastChanged: [EnvironmentID: Revision] = [:]
+    /// The same for urgent changes.
+    var lastUrgent: [EnvironmentID: Revision] = [:]
     /// What changed before is not known here: the state came from the disk or from a snapshot.
     var startedAt: Revision
     /// Changes on their way to the watches that are up to date.
@@ -74,11 +76,13 @@ package struct WatchHub<Frame> {
     /// - Parameters:
     ///   - basis: the revision that the watcher has seen everything up to; `nil` asks for a
     ///     snapshot. A watch for values always begins with one.
+    ///   - isVerified: whether the epoch of `basis` was found to be this cluster's.
     ///   - context: whose values are wanted; `nil` asks for rules.
     /// - Returns: `nil` when this loop serves as many watches as it may.
     package mutating func subscribe(
         to environment: EnvironmentID,
         after basis: Revision?,
+        isVerified: Bool = false,
         context: EvaluationContext? = nil
     ) -> WatcherSlot? {
         guard self.count < ReplicaLimits.watchersPerLoopMax else { return nil }
@@ -89,7 +93,8 @@ package struct WatchHub<Frame> {
             environment: environment,
             sent: basis ?? .zero,
             acknowledged: basis ?? .zero,
-            isUngreeted: basis != nil
+            isUngreeted: basis != nil,
+            isVerified: isVerified && basis != nil
         )
         let slot: WatcherSlot
         if let index = self.vacant.popLast() {
@@ -195,7 +200,11 @@ extension WatchHub {
     mutating func enqueue(_ slot: WatcherSlot) {
         guard let watcher = self.watcher(slot), !watcher.isQueued else { return }
         self.watchers[slot.rawValue]?.isQueued = true
-        self.queue.add(slot, watcher)
+        // A snapshot is no part of it: it takes too long to go first.
+        let isUrgent =
+            self.cursors[slot.rawValue] == nil && !self.lastUrgent.isEmpty
+            && watcher.sent < self.lastUrgent[watcher.environment] ?? .zero
+        self.queue.add(slot, watcher, isUrgent: isUrgent)
     }
 
     /// The watch must catch up by itself, when its turn comes.

@@ -24,6 +24,8 @@ struct Watcher: Sendable {
     /// Whether it must be told that it lacks nothing, because it has heard nothing yet, or only of an
     /// earlier revision than this node had when it came.
     var isUngreeted: Bool
+    /// Whether its basis is known to be of this cluster's history, however old it is.
+    let isVerified: Bool
     /// Whether it has a place in the queue.
     var isQueued = false
 }

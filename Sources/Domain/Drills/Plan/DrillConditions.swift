@@ -46,6 +46,11 @@ package struct DrillConditions: Sendable {
         problems += self.brokenLinks.map {
             "the link between nodes \($0.first) and \($0.second) is broken: see 'bandera cluster status'"
         }
+        if plan.load.relays > 0, !self.hasAuthority {
+            problems.append(
+                "the drill issues certificates for its relays: give the key of the CA with --ca-key"
+            )
+        }
         guard plan.needsPermission else { return problems }
         let silent = self.nodes.filter { $0.isHealthy && $0.allowsDrills == nil }.map(\.node.name)
         if !silent.isEmpty {

@@ -26,11 +26,13 @@ package enum DrillFault: String, CaseIterable, Codable, Sendable {
     case corruptLog = "corrupt_log"
     /// The certificate expires while the node runs.
     case expireCertificate = "expire_certificate"
+    /// One of the drill's relays in the region of each node ends at once.
+    case killRelay = "kill_relay"
     /// Nothing but what the load does.
     case nothing
 
     /// Whether the node must allow drills: it is asked to fail.
-    package var needsPermission: Bool { self != .transfer && self != .nothing }
+    package var needsPermission: Bool { ![.transfer, .killRelay, .nothing].contains(self) }
 
     /// Whether it affects links, which have a node at the other end.
     package var concernsLinks: Bool { self == .cutLink || self == .delay || self == .loss }
@@ -39,7 +41,7 @@ package enum DrillFault: String, CaseIterable, Codable, Sendable {
     package var removesNode: Bool {
         switch self {
         case .kill, .pause, .restart, .isolate, .fullDisk, .corruptLog, .expireCertificate: true
-        case .transfer, .cutLink, .delay, .loss, .slowDisk, .clock, .nothing: false
+        case .transfer, .cutLink, .delay, .loss, .slowDisk, .clock, .killRelay, .nothing: false
         }
     }
 }

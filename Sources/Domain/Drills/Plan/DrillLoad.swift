@@ -7,6 +7,8 @@ package struct DrillLoad: Hashable, Sendable {
     package var writesPerSecond = 50
     /// Applications: SDK clients that receive every change and evaluate.
     package var clients = 3
+    /// Relays, which serve the applications in place of the nodes.
+    package var relays = 0
     /// Thin clients that let a node evaluate, and how often each asks in a second.
     package var evaluators = 1
     package var evaluationsPerSecond = 50
@@ -21,7 +23,7 @@ package struct DrillLoad: Hashable, Sendable {
 
     private static let names = [
         "writers", "writes_per_second", "clients", "evaluators", "evaluations_per_second",
-        "watchers", "slow_watchers", "megabytes",
+        "watchers", "slow_watchers", "megabytes", "relays",
     ]
 
     init(_ name: String, of reader: DocumentReader) throws(FlagsError) {
@@ -47,6 +49,7 @@ package struct DrillLoad: Hashable, Sendable {
         self.writers = try number("writers", self.writers, 1...50)
         self.writesPerSecond = try number("writes_per_second", self.writesPerSecond, 1...1_000)
         self.clients = try number("clients", self.clients, 0...100)
+        self.relays = try number("relays", self.relays, 0...10)
         self.evaluators = try number("evaluators", self.evaluators, 0...50)
         self.evaluationsPerSecond = try number(
             "evaluations_per_second",

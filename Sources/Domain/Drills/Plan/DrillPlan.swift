@@ -93,6 +93,13 @@ package struct DrillPlan: Sendable {
         }
         self.distances = try RegionDistances("round_trips", of: reader)
         self.load = try DrillLoad("load", of: reader)
+        guard self.load.relays > 0 || !self.steps.contains(where: { $0.fault == .killRelay }) else {
+            throw FlagsError(
+                .invalidDocument,
+                "'kill_relay' needs relays: set 'relays' in 'load'",
+                member: "faults"
+            )
+        }
         self.objectives = standard
         try self.objectives.change(by: "objectives", of: reader)
         try self.stopWhen.change(by: "stop_when", of: reader, measures: DrillMeasure.live)

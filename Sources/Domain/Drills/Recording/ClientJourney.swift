@@ -9,7 +9,9 @@ package struct ClientJourney: Sendable {
     }
 
     package let region: String
+    /// `nil` before the first connection, and at a relay.
     private var node: UInt64?
+    private var hasConnected = false
     private var isInRegion = false
     private var lostAt: UInt64?
     private var legs: [Leg] = []
@@ -22,29 +24,29 @@ package struct ClientJourney: Sendable {
     package init(region: String) { self.region = region }
 
     /// Whether the client has a connection now.
-    package var isConnected: Bool { self.node != nil && self.lostAt == nil }
+    package var isConnected: Bool { self.hasConnected && self.lostAt == nil }
 
     /// Whether the client is connected to a node of its region.
     package var isHome: Bool { self.isConnected && self.isInRegion }
 
     /// The connection ended.
     package mutating func lost(at moment: UInt64) {
-        if self.lostAt == nil, self.node != nil { self.lostAt = moment }
+        if self.lostAt == nil, self.hasConnected { self.lostAt = moment }
     }
 
-    /// The client is connected to a node of some region.
-    package mutating func connected(to node: UInt64, in region: String, at moment: UInt64) {
+    /// The client is connected to a node of some region, or with `nil` to a relay.
+    package mutating func connected(to node: UInt64?, in region: String, at moment: UInt64) {
         self.isInRegion = region == self.region
         defer {
             self.node = node
+            self.hasConnected = true
             self.lostAt = nil
         }
-        guard let before = self.node else { return }
         // A client that moves while its old connection still works has no downtime.
         let downtime = self.lostAt.map { moment - $0 } ?? 0
         self.longestDowntime = max(self.longestDowntime, downtime)
         if self.lostAt != nil { self.reconnectedAt = moment }
-        if node != before, !self.isInRegion || self.legs.isEmpty {
+        if let before = self.node, let node, node != before, !self.isInRegion || self.legs.isEmpty {
             self.legs.append(Leg(from: before, to: node, downtime: downtime, at: moment))
         }
         guard self.isInRegion else { return }

@@ -121,25 +121,26 @@ extension Audience: Documented {
 /// The storage is copy-on-write: a copy costs one reference.
 public struct FlagDefinition: Hashable, Sendable {
     /// `@unchecked Sendable`: they change only while a single value holds them.
+    /// No access outlasts one accessor, so none can overlap another.
     private final class Parts: @unchecked Sendable {
-        var numberType: String
-        var clientSide: Bool
-        var targeting: Targeting
-        var labels: FlagLabels
-        var bucketBy: String
-        var salt: String
-        var offVariation: String
-        var onVariation: String
-        var variations: [Variation]
-        var end: Timestamp?
-        var start: Timestamp?
-        var audience: Audience
-        var rollout: RolloutPercentage
-        var status: FlagStatus
-        var enabled: Bool
-        var description: String
-        var name: String
-        var key: FlagKey
+        @safe @exclusivity(unchecked) var numberType: String
+        @safe @exclusivity(unchecked) var clientSide: Bool
+        @safe @exclusivity(unchecked) var targeting: Targeting
+        @safe @exclusivity(unchecked) var labels: FlagLabels
+        @safe @exclusivity(unchecked) var bucketBy: String
+        @safe @exclusivity(unchecked) var salt: String
+        @safe @exclusivity(unchecked) var offVariation: String
+        @safe @exclusivity(unchecked) var onVariation: String
+        @safe @exclusivity(unchecked) var variations: [Variation]
+        @safe @exclusivity(unchecked) var end: Timestamp?
+        @safe @exclusivity(unchecked) var start: Timestamp?
+        @safe @exclusivity(unchecked) var audience: Audience
+        @safe @exclusivity(unchecked) var rollout: RolloutPercentage
+        @safe @exclusivity(unchecked) var status: FlagStatus
+        @safe @exclusivity(unchecked) var enabled: Bool
+        @safe @exclusivity(unchecked) var description: String
+        @safe @exclusivity(unchecked) var name: String
+        @safe @exclusivity(unchecked) var key: FlagKey
 
         init(
             numberType: String,
@@ -723,19 +724,20 @@ extension FlagDefinition: Packed {
 /// The storage is copy-on-write: a copy costs one reference.
 public struct Flag: Hashable, Sendable {
     /// `@unchecked Sendable`: they change only while a single value holds them.
+    /// No access outlasts one accessor, so none can overlap another.
     private final class Parts: @unchecked Sendable {
-        var phase: ExperimentPhase?
-        var release: Revision?
-        var recordedEnd: Timestamp?
-        var recordedStart: Timestamp?
-        var createdRevision: Revision
-        var revision: Revision
-        var updatedBy: String
-        var updatedAt: Timestamp
-        var createdBy: String
-        var createdAt: Timestamp
-        var isArchived: Bool
-        var definition: FlagDefinition
+        @safe @exclusivity(unchecked) var phase: ExperimentPhase?
+        @safe @exclusivity(unchecked) var release: Revision?
+        @safe @exclusivity(unchecked) var recordedEnd: Timestamp?
+        @safe @exclusivity(unchecked) var recordedStart: Timestamp?
+        @safe @exclusivity(unchecked) var createdRevision: Revision
+        @safe @exclusivity(unchecked) var revision: Revision
+        @safe @exclusivity(unchecked) var updatedBy: String
+        @safe @exclusivity(unchecked) var updatedAt: Timestamp
+        @safe @exclusivity(unchecked) var createdBy: String
+        @safe @exclusivity(unchecked) var createdAt: Timestamp
+        @safe @exclusivity(unchecked) var isArchived: Bool
+        @safe @exclusivity(unchecked) var definition: FlagDefinition
 
         init(
             phase: ExperimentPhase?,

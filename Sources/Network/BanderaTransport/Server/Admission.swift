@@ -3,13 +3,19 @@ internal import Synchronization
 /// Counts the open connections of one listener, over all of its loops, and numbers them.
 final class Admission: Sendable {
     private let connectionsMax: Int
+    private let roomyMax: Int
     private let open = Atomic<Int>(0)
     /// Ids are unique in the process, so that two listeners can share a table or a log.
     private static let lastID = Atomic<Int>(0)
 
-    init(connectionsMax: Int) {
+    /// - Parameter filesMax: how many files the process may open, for this listener and all else.
+    init(connectionsMax: Int, filesMax: Int = .max) {
         self.connectionsMax = connectionsMax
+        self.roomyMax = min(connectionsMax * 3 / 4, filesMax / 2)
     }
+
+    /// Whether there are so many connections that standbys must make room.
+    var isCrowded: Bool { self.open.load(ordering: .relaxed) > self.roomyMax }
 
     /// Admits one more connection and returns its id, or nil when there are too many.
     func enter() -> Int? {

@@ -67,6 +67,7 @@ extension ServerConnection: FrameReceiver {
         )
         switch action {
         case .open:
+            if self.settings.standby { self.server.promote(self) }
             let call = ServerCall(
                 stream: header.stream,
                 connection: self,

@@ -8,11 +8,20 @@ final class ServerLoop {
     let profile: ConnectionProfile
     let service: any TransportService
 
+    private let admission: Admission
     private var connections: [Int: ServerConnection] = [:]
+    /// The IDs of the standby connections that have had no call.
+    private var standbys: Set<Int> = []
     private var drained: EventLoopPromise<Void>?
     private var goaway: Goaway?
 
-    init(loop: TransportLoop, profile: ConnectionProfile, service: any TransportService) {
+    init(
+        loop: TransportLoop,
+        profile: ConnectionProfile,
+        admission: Admission,
+        service: any TransportService
+    ) {
+        self.admission = admission
         self.loop = loop
         self.profile = profile
         self.service = service
@@ -21,12 +30,22 @@ final class ServerLoop {
     /// Notes a connection whose peer is known.
     func add(_ connection: ServerConnection) {
         self.connections[connection.id] = connection
-        if let goaway = self.goaway { connection.drain(goaway) }
+        if let goaway = self.goaway { return connection.drain(goaway) }
+        if connection.settings.standby { self.standbys.insert(connection.id) }
+        // Each new connection takes the place of a standby, which may be itself.
+        guard self.admission.isCrowded, let id = self.standbys.popFirst() else { return }
+        self.connections[id]?.close(
+            Status(code: .resourceExhausted, message: "there is no room for a standby connection")
+        )
     }
+
+    /// Notes that a standby connection is in use.
+    func promote(_ connection: ServerConnection) { self.standbys.remove(connection.id) }
 
     /// Forgets a connection that is gone.
     func remove(_ connection: ServerConnection) {
         self.connections[connection.id] = nil
+        self.standbys.remove(connection.id)
         self.finishIfDrained()
     }
 
@@ -63,7 +82,8 @@ extension ServerLoop: Sendable {}
 
 extension ServerLoop {
     /// Puts TLS and frames on an accepted channel, or refuses it when there are too many.
-    func accept(_ channel: any Channel, tls: TLSContext, admission: Admission) throws {
+    func accept(_ channel: any Channel, tls: TLSContext) throws {
+        let admission = self.admission
         guard let id = admission.enter() else {
             throw TransportError(.closed, "too many connections")
         }

@@ -38,16 +38,21 @@ package final class TransportServer: Sendable {
         service: @escaping @Sendable (any EventLoop) -> any TransportService
     ) async throws(TransportError) -> TransportServer {
         let limits = try limits.validated()
+        var hello = hello
+        hello.standby = true
         let profile = ConnectionProfile(side: .server, limits: limits, settings: hello)
         do {
-            let loops = try await Self.makeLoops(of: group, profile: profile, service: service)
-            let admission = Admission(connectionsMax: limits.connectionsMax)
+            let admission = Admission(
+                connectionsMax: limits.connectionsMax,
+                filesMax: sysconf(Int32(_SC_OPEN_MAX))
+            )
+            let loops = try await Self.makeLoops(of: group, profile, admission, service: service)
             let listener = try await Self.bootstrap(group, limits: limits)
                 .childChannelInitializer { channel in
                     channel.eventLoop.makeCompletedFuture {
                         guard let loop = loops.first(where: { $0.eventLoop === channel.eventLoop })
                         else { preconditionFailure("a connection on a loop of another group") }
-                        try loop.value.accept(channel, tls: tls.current, admission: admission)
+                        try loop.value.accept(channel, tls: tls.current)
                     }
                 }
                 .bind(host: host, port: port).get()
@@ -60,7 +65,8 @@ package final class TransportServer: Sendable {
 
     private static func makeLoops(
         of group: any EventLoopGroup,
-        profile: ConnectionProfile,
+        _ profile: ConnectionProfile,
+        _ admission: Admission,
         service: @escaping @Sendable (any EventLoop) -> any TransportService
     ) async throws -> [NIOLoopBound<ServerLoop>] {
         var loops: [NIOLoopBound<ServerLoop>] = []
@@ -69,6 +75,7 @@ package final class TransportServer: Sendable {
                 let server = ServerLoop(
                     loop: TransportLoop.shared(on: eventLoop),
                     profile: profile,
+                    admission: admission,
                     service: service(eventLoop)
                 )
                 return NIOLoopBound(server, eventLoop: eventLoop)

@@ -16,8 +16,8 @@ extension ClientLoop {
         read: (Caller) throws(Status) -> (asked: MethodCall, packed: [UInt8]),
         watch: (WatchRequest) throws(Status) -> Void
     ) {
-        let store = self.store
-        let format = store.cluster.format
+        let shared = self.watches.shared
+        let format = shared.store.cluster.format
         var known: Caller?
         var organization = ""
         var name = name
@@ -25,13 +25,13 @@ extension ClientLoop {
         self.metrics.count { $0.requests += 1 }
         call.isStale = self.isStale
         do throws(Status) {
-            let caller = try self.caller(of: call, in: store)
+            let caller = try self.caller(of: call, in: shared.store)
             known = caller
             let (asked, body) = try read(caller)
             name = type(of: asked.request).method.rawValue
             organization = asked.namedOrganization
             isChange = asked.isChange
-            try self.surroundings.access.check(caller, makes: asked, in: store)
+            try self.surroundings.access.check(caller, makes: asked, in: shared.store)
             try caller.checkContext(of: asked)
             if !call.isRepeated, let read = caller.read(by: asked, at: format) {
                 self.surroundings.usage.read(read)
@@ -44,7 +44,7 @@ extension ClientLoop {
             switch asked {
             case .watch(let request): try watch(request)
             case .evaluate(let request)
-            where self.isElsewhere(request) && !request.isHidden(from: caller, in: store):
+            where self.isElsewhere(request) && !request.isHidden(from: caller, in: shared.store):
                 self.route(request, call)
             // Found by their type, these would cost more.
             case .write(let request): self.answer(request, call, caller, packed: body)
@@ -258,7 +258,7 @@ extension ClientLoop {
         var context = ServiceContext(
             cluster: self.surroundings.cluster,
             local: self.surroundings.local,
-            store: self.store,
+            store: self.watches.shared,
             now: self.now,
             uptimeMilliseconds: UInt64(max(0, uptime.nanoseconds / 1_000_000)),
             caller: caller,

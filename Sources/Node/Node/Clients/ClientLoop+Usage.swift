@@ -46,7 +46,7 @@ extension ClientLoop {
         if let report = try relayed.unpackedReport() {
             return try self.count(report, for: call, relayed.caller)
         }
-        let (usage, store, now) = (self.surroundings.usage, self.store, self.now)
+        let (usage, store, now) = (self.surroundings.usage, self.watches.shared, self.now)
         self.compute(call, for: relayed.environment.organization) { () -> UsageReceipt in
             for served in relayed.evaluations {
                 guard let report = EventIntake.read(served, of: relayed, store, now: now) else {
@@ -61,7 +61,7 @@ extension ClientLoop {
     /// Counts an application's evaluation of one flag, if its door asks for that.
     func count(_ request: EvaluateRequest, for call: any ServiceCall, _ caller: Caller) {
         guard call.countsEvaluation, !caller.authority.role.isHuman,
-            let report = EventIntake.read(request, from: caller, self.store, now: self.now)
+            let report = EventIntake.read(request, from: caller, self.watches.shared, now: self.now)
         else { return }
         self.surroundings.usage.queue(for: report).add(served: report)
     }

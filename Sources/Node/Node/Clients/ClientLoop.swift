@@ -105,7 +105,7 @@ final class ClientLoop: DoorHost {
     var now: Timestamp { self.surroundings.time.now }
 
     /// What this node has applied, as far as this loop was told.
-    var store: FlagStore { self.watches.store }
+    var store: FlagStore { _read { yield self.watches.store } }
 
     /// Begins to tell quiet watches how far the log has got.
     func start() -> ClientPort {

@@ -74,7 +74,8 @@ extension ServerCall: WatchClient {
 
     package func take(_ frame: WatchFrame, isForPeople: Bool) -> Bool {
         guard self.connection.isWritable else { return false }
-        return self.sendPreparedFrame(frame.frame(isForPeople: isForPeople))
+        let gzip = self.connection.settings.acceptsGzip
+        return self.sendPreparedFrame(frame.frame(isForPeople: isForPeople, acceptsGzip: gzip))
     }
 }
 

@@ -31,7 +31,7 @@ extension RelayFeed {
 
     /// Goes on with those whose revision the watch has reached.
     func settleConfirmations() {
-        guard let answer = self.confirmations.answer, self.store.hasEnvironment(self.environment),
+        guard let answer = self.confirmations.answer, self.hasFlags,
             self.store.applied >= answer.changed
         else { return }
         self.advance(to: answer.revision, epoch: answer.epoch)

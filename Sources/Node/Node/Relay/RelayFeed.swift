@@ -27,8 +27,6 @@ final class RelayFeed: WatchTap {
     var usedTokens: Set<String> = []
     var confirmations = Confirmations()
     private(set) var topology: TopologyResponse?
-    /// Not read from the store: streams ask while the hub, which holds it, sends to them.
-    private var hasFlags = false
     private var freshness = Currency.cached
     private var staleness = StalenessWatch(hasState: true, now: .now())
     /// The last acknowledgement that was sent on this connection.
@@ -58,7 +56,9 @@ final class RelayFeed: WatchTap {
         self.watches.onProgress = { [unowned self] in self.reportFinishedDeliveries() }
     }
 
-    var store: FlagStore { self.watches.store }
+    var store: FlagStore { _read { yield self.watches.store } }
+
+    var hasFlags: Bool { self.store.hasEnvironment(self.environment) }
 
     var isServing: Bool { self.grant != nil && self.hasFlags }
 
@@ -96,10 +96,7 @@ final class RelayFeed: WatchTap {
         var hidesChanges = isCoalesced
         switch outcome {
         case .replaced:
-            self.watches.hub.now = self.relay.now
-            self.watches.hub.replace(by: FlagStore(mirroring: ruleset, epoch: epoch))
-            self.hasFlags = true
-            self.watches.scheduleTurn()
+            self.watches.replace(by: FlagStore(mirroring: ruleset, epoch: epoch))
             hidesChanges = true
         case .changed(let changes):
             var store = self.store

@@ -50,7 +50,7 @@ extension RelayLoop {
             case .whoAmI(let request):
                 call.isStale = self.isStale
                 try self.finish(
-                    try request.answer(in: self.context(of: call, caller, self.store)),
+                    try request.answer(in: self.context(of: call, caller, SharedStore(self.store))),
                     nil,
                     call,
                     caller
@@ -122,7 +122,7 @@ extension RelayLoop {
         self.whenReadable(freshness.atLeast, freshness.isLinearizable, in: feed, for: call) {
             () throws(Status) in
             call.isStale = feed.isStale && !freshness.isLinearizable
-            let source = try request.answer(in: self.context(of: call, caller, feed.store))
+            let source = try request.answer(in: self.context(of: call, caller, feed.watches.shared))
             if case .state(let answer) = source { served(feed, answer) }
             try self.finish(source, feed, call, caller)
         }
@@ -188,7 +188,7 @@ extension RelayLoop {
     private func context(
         of call: any ServiceCall,
         _ caller: Caller,
-        _ store: FlagStore
+        _ store: SharedStore
     ) -> ServiceContext {
         var context = ServiceContext(
             cluster: self.configuration.identity?.cluster ?? "",
@@ -215,7 +215,13 @@ extension RelayLoop {
         let feed = request.relayedEnvironment(for: caller).flatMap { self.feeds[$0] }
         let told = feed?.topology ?? self.feeds.values.lazy.compactMap(\.topology).first
         var topology = told ?? TopologyResponse(nodes: [], roundTrips: [], answeredBy: 0)
-        let relays = feed?.topology?.nodes.filter(\.isRelay) ?? []
+        var relays = feed?.topology?.nodes.filter(\.isRelay) ?? []
+        // The list can be older than this relay's announcement.
+        if let feed, feed.isServing, self.configuration.identity != nil,
+            !relays.contains(where: { $0.id == self.configuration.id })
+        {
+            relays.append(TopologyNode(self.status(of: feed)))
+        }
         topology.nodes =
             request.choose(among: relays, regionMap: topology.regionMap)
             + topology.nodes.filter { !$0.isRelay }

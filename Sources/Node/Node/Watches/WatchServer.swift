@@ -17,6 +17,8 @@ final class WatchServer {
     /// Sends the frames of one turn of the hub; `nil` where each needs its own system call.
     let ring: SendRing?
     var hub: WatchHub<WatchFrame>
+    /// The state that the hub has.
+    private(set) var shared: SharedStore
     var sink = WatchConnections()
     /// Whether the hub gets a turn by itself.
     var isTurnScheduled = false
@@ -37,6 +39,7 @@ final class WatchServer {
         levels: ClientLevels
     ) {
         self.hub = WatchHub(store: store)
+        self.shared = SharedStore(store)
         self.eventLoop = eventLoop
         self.ring = ring
         self.time = time
@@ -44,7 +47,13 @@ final class WatchServer {
         self.levels = levels
     }
 
-    var store: FlagStore { self.hub.store }
+    var store: FlagStore {
+        _read {
+            // Its own reference: the state can be replaced while it is borrowed.
+            let shared = self.shared
+            yield shared.store
+        }
+    }
 
     var count: Int { inPlace(&self.hub) { $0.count } }
 
@@ -53,6 +62,7 @@ final class WatchServer {
     /// - Parameter committedAt: when the oldest of them arrived, by `DurationRecorder.now`.
     func adopt(_ publication: Publication, committedAt: UInt64?) {
         self.hub.now = self.time.now
+        self.shared = SharedStore(publication.store)
         self.hub.adopt(publication)
         if let committedAt { self.commitTimes.record(publication.changes, at: committedAt) }
         // The answers of this turn go out before the fan-out, which may take long.
@@ -61,6 +71,14 @@ final class WatchServer {
         } else {
             self.scheduleTurn()
         }
+    }
+
+    /// Takes over a state that may be of another history, and sends every watch a snapshot.
+    func replace(by store: FlagStore) {
+        self.hub.now = self.time.now
+        self.shared = SharedStore(store)
+        self.hub.replace(by: store)
+        self.scheduleTurn()
     }
 
     // MARK: Watches
@@ -78,6 +96,7 @@ final class WatchServer {
         let slot = self.hub.subscribe(
             to: request.environment,
             after: basis,
+            isVerified: request.epoch != 0 && request.from <= self.store.applied,
             context: request.context
         )
         guard let slot else {

@@ -130,7 +130,9 @@ private final class WatchFlow: Sendable {
             message: { call, message in
                 begun.succeed()
                 do throws(WireError) {
-                    continuation.yield(try WatchMessage.decode(Array(message.readableBytesView)))
+                    continuation.yield(
+                        try WatchMessage.decode(received: Array(message.readableBytesView))
+                    )
                 } catch {
                     let reason = BanderaError(.protocolViolation, "watch: \(error.message)")
                     continuation.finish(throwing: reason)

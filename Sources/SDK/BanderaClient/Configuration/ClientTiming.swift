@@ -20,8 +20,8 @@ public struct ClientTiming: Hashable, Sendable {
     public var homeStableFor = Duration.seconds(5)
     /// The least time after connecting before the client opens a standby connection; `nil` for none.
     ///
-    /// With one, the loss of a node costs no handshake, and the client uses two connections of the cluster.
-    public var standbyAfter: Duration?
+    /// With one, the loss of a node costs no handshake. A node closes standbys before it runs out of connections.
+    public var standbyAfter: Duration? = .seconds(20)
     /// The time without a connection after which evaluations report the reason `STALE`.
     public var staleAfter = Duration.seconds(15)
     /// The time that an acknowledgement is delayed so that it can cover several revisions.

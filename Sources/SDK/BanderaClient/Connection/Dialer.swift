@@ -100,26 +100,31 @@ struct Dialer: Sendable {
     func dial(
         _ endpoint: Endpoint,
         on eventLoop: any EventLoop,
-        isLook: Bool = false
+        isLook: Bool = false,
+        isStandby: Bool = false
     ) -> EventLoopFuture<TransportConnection> {
-        guard let source = self.options.tokenSource else {
-            return self.dial(endpoint, showing: self.token, on: eventLoop)
+        let dial = { @Sendable (token: String) in
+            self.dial(endpoint, showing: token, isStandby: isStandby, on: eventLoop)
         }
+        guard let source = self.options.tokenSource else { return dial(self.token) }
         let last = isLook ? self.lastToken.text.withLock { $0 } : ""
-        guard last.isEmpty else { return self.dial(endpoint, showing: last, on: eventLoop) }
+        guard last.isEmpty else { return dial(last) }
         return source.token(on: eventLoop, within: self.limits.connectTimeout).flatMap { token in
             self.lastToken.text.withLock { $0 = token }
-            return self.dial(endpoint, showing: token, on: eventLoop)
+            return dial(token)
         }
     }
 
     private func dial(
         _ endpoint: Endpoint,
         showing token: String,
+        isStandby: Bool,
         on eventLoop: any EventLoop
     ) -> EventLoopFuture<TransportConnection> {
         var settings = self.settings
         settings.sessionToken = Array(token.utf8)
+        settings.acceptsGzip = true
+        settings.standby = isStandby
         return TransportConnection.dial(
             host: endpoint.host,
             port: endpoint.port,

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaTLS
 internal import BanderaTransport
 internal import BanderaWire
 internal import NIOCore
@@ -135,7 +136,10 @@ extension ClientDriver {
                     at: CoarseSystemClock.now,
                     roundTripMicroseconds: elapsed
                 )
-                self.plan.learned(topology, in: self.configuration.region)
+                // A relay's list is older than a node's, and may lack the relay itself.
+                if self.watch?.connection === connection || connection.identity?.isRelay != true {
+                    self.plan.learned(topology, in: self.configuration.region)
+                }
                 self.plan.probed(address, roundTrip: elapsed, now: .now)
             } else {
                 self.plan.probed(address, roundTrip: nil, now: .now)

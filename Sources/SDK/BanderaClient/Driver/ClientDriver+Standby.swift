@@ -1,4 +1,5 @@
 internal import BanderaTransport
+internal import BanderaWire
 internal import NIOCore
 
 /// The idle connection to the node that the watch would move to.
@@ -13,7 +14,8 @@ extension ClientDriver {
     func keepStandby() {
         guard let delay = self.configuration.timing.standbyAfter?.wholeMilliseconds, !self.isStopped
         else { return }
-        let least = max(1, delay)
+        // A node that has no room for it must not pay for a handshake again and again.
+        let least = max(1, min(delay, .max >> 16)) << min(self.standbyAttempts, 5)
         self.timers.standby?.cancel()
         self.timers.standby = self.schedule(
             at: .now + Int64.random(in: least...3 * least, using: &self.generator)
@@ -37,19 +39,26 @@ extension ClientDriver {
     }
 
     private func renewStandby() {
-        guard let successor = self.plan.successor(.now), let dialer = self.dialer else { return }
+        // Nodes of earlier releases would turn away other clients in favor of standbys.
+        guard self.watch?.connection.peerSettings.standby == true,
+            let successor = self.plan.successor(.now), let dialer = self.dialer
+        else { return }
         switch self.standby {
-        case .dialing, .open(successor.address, _): return
+        case .dialing: return
+        case .open(successor.address, _):
+            self.standbyAttempts = 0
+            return
         case .none, .open: self.closeStandby()
         }
         self.standby = .dialing
-        let future = dialer.dial(successor, on: self.eventLoop, isLook: true).hop(
-            to: self.eventLoop
-        )
-        future.assumeIsolated().whenComplete { result in
+        self.standbyAttempts += 1
+        let future = dialer.dial(successor, on: self.eventLoop, isLook: true, isStandby: true)
+        future.hop(to: self.eventLoop).assumeIsolated().whenComplete { result in
             self.standby = .none
             guard case .success(let connection) = result else { return }
-            guard !self.isStopped else { return connection.close() }
+            guard !self.isStopped, connection.peerSettings.standby else {
+                return connection.close()
+            }
             self.standby = .open(address: successor.address, connection)
             let drop = {
                 if case .open(_, let open) = self.standby, open === connection {

@@ -61,7 +61,7 @@ extension ClientDriver {
         self.giveCredit()
         let event: WatchMessage
         do throws(WireError) {
-            event = try WatchMessage.decode(Array(message.readableBytesView))
+            event = try WatchMessage.decode(received: Array(message.readableBytesView))
         } catch {
             return self.giveUp(connection, "cannot read an event of the watch: \(error.message)")
         }

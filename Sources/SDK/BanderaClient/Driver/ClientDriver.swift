@@ -48,6 +48,8 @@ final class ClientDriver {
     /// Open connections by address: the current one, and those that are about to be replaced.
     var connections: [String: TransportConnection] = [:]
     var standby = Standby.none
+    /// Standby connections that were dialed since the last one that stayed open.
+    var standbyAttempts = 0
     var timers = Timers()
     /// Events to tell once the ruleset that they lead to is published.
     var untold: [FlagEvent] = []

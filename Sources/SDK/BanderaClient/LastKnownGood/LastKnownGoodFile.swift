@@ -6,16 +6,9 @@ internal import Flags
 package enum LastKnownGoodFile {
     /// The file's rules, or its values for several contexts; nothing when there is no file.
     ///
-    /// Throws ``BanderaError`` when it is unusable.
-    package static func load(
-        _ path: String,
-        environment: EnvironmentID
-    ) throws(BanderaError) -> [FlagSource] {
-        try self.read(path, environment: environment).sources
-    }
-
-    /// The same with the epoch of the rules; 0 if no watch may continue from them.
-    static func read(
+    /// The epoch is that of the rules, and 0 if no watch may continue from them. Throws ``BanderaError``
+    /// when the file is unusable.
+    package static func read(
         _ path: String,
         environment: EnvironmentID
     ) throws(BanderaError) -> (sources: [FlagSource], epoch: UInt64) {

@@ -11,7 +11,8 @@ package import Flags
 package struct EventIntake {
     typealias Assignment = (evaluation: Evaluation, arm: Int?)
 
-    let store: FlagStore
+    private let shared: SharedStore
+    var store: FlagStore { _read { yield self.shared.store } }
     let view: EnvironmentView
     let caller: Caller
     let now: Timestamp
@@ -39,7 +40,7 @@ package struct EventIntake {
         now: Timestamp
     ) -> CountedReport? {
         guard let view = store.view(of: report.environment) else { return nil }
-        var intake = Self(report.environment, view, caller, store, now)
+        var intake = Self(report.environment, view, caller, SharedStore(store), now)
         intake.countsUnits = report.countsUnits
         if report.client != 0 {
             // Applications choose their ids, such as 1. Those of an SDK are random, and outlive its token.
@@ -59,7 +60,7 @@ package struct EventIntake {
     package static func read(
         _ request: EvaluateRequest,
         from caller: Caller,
-        _ store: FlagStore,
+        _ store: SharedStore,
         now: Timestamp
     ) -> CountedReport? {
         let event = UnitEvent(exposureTo: request.key.rawValue)
@@ -70,7 +71,7 @@ package struct EventIntake {
     package static func read(
         _ served: ServedEvaluation,
         of usage: RelayedUsage,
-        _ store: FlagStore,
+        _ store: SharedStore,
         now: Timestamp
     ) -> CountedReport? {
         var event = UnitEvent(exposureTo: served.flag, variant: served.variation)
@@ -83,11 +84,11 @@ package struct EventIntake {
         of context: EvaluationContext,
         in environment: EnvironmentID,
         _ caller: Caller,
-        _ store: FlagStore,
+        _ shared: SharedStore,
         _ now: Timestamp
     ) -> CountedReport? {
-        guard let view = store.view(of: environment) else { return nil }
-        var intake = Self(environment, view, caller, store, now)
+        guard let view = shared.store.view(of: environment) else { return nil }
+        var intake = Self(environment, view, caller, shared, now)
         guard let flag = intake.flag(FlagKey(event.flag)), !flag.flag.isArchived else { return nil }
         intake.lead = ServiceLimits.servedLeadMilliseconds
         let assignment = flag.assign(context, now: now, in: intake.view)
@@ -100,15 +101,15 @@ package struct EventIntake {
         _ environment: EnvironmentID,
         _ view: EnvironmentView,
         _ caller: Caller,
-        _ store: FlagStore,
+        _ shared: SharedStore,
         _ now: Timestamp
     ) {
-        (self.store, self.view, self.caller, self.now) = (store, view, caller, now)
+        (self.shared, self.view, self.caller, self.now) = (shared, view, caller, now)
         self.report = CountedReport(
             environment: environment,
             isPublic: caller.authority.role == .clientSDK
         )
-        self.report.stream = store.keptStream(in: environment)
+        self.report.stream = shared.store.keptStream(in: environment)
         self.report.receipt.keepsEvents = self.report.stream != nil
     }
 

@@ -19,6 +19,8 @@ struct DeliverySummary: Equatable, Sendable {
     let missing: [TopologyNode]
     /// Whether every member has reported, so that waiting changes nothing.
     let isFinal: Bool
+    /// The relays of the environment, whose subscribers count as clients of the node that feeds them.
+    var relays: [RelayStatus] = []
 
     /// Creates a summary; `members` is `nil` if no node reported them.
     init(revision: Revision, deliveries: [Alert.Delivery], members: [TopologyNode]?) {
@@ -66,6 +68,7 @@ struct DeliverySummary: Equatable, Sendable {
                 "the flag was rolled back, but \(Self.clients(missingFrom: timedOut)) did not "
                     + "acknowledge the change within \(Self.wait)",
                 next: "they may still use the old value: look for frozen or overloaded programs"
+                    + self.suspects(behind: timedOut)
             )
         }
         return CommandFailure(
@@ -79,6 +82,16 @@ struct DeliverySummary: Equatable, Sendable {
                 + "clients of an unconfirmed node may still use the old value: check the nodes "
                 + "with 'bandera cluster status', and later confirmations with 'bandera alert list'"
         )
+    }
+
+    /// Names some of the relays that these nodes feed; empty if there are none.
+    private func suspects(behind deliveries: [Alert.Delivery]) -> String {
+        let names = self.relays.filter { relay in deliveries.contains { $0.node == relay.node } }
+            .map { Table.printable($0.name) }
+        guard !names.isEmpty else { return "" }
+        let more = names.count > 5 ? " and \(names.count - 5) more" : ""
+        return "; the count includes the subscribers behind relays, so also check "
+            + "\(names.prefix(5).joined(separator: ", "))\(more) with 'bandera cluster relays'"
     }
 
     private static let wait = "\(Alert.Delivery.waitMilliseconds / 1_000) s"

@@ -28,7 +28,7 @@ extension Mutation {
                 AlertRendering.document(RollbackAnswer(change: change, summary: summary))
             )
         }
-        let summary: DeliverySummary
+        var summary: DeliverySummary
         do throws(BanderaError) {
             summary = try await self.deliveries(
                 of: revision,
@@ -45,6 +45,13 @@ extension Mutation {
             return
         }
         answer(summary)
+        if summary.deliveries.contains(where: \.isTimedOut) {
+            let request = RelaysRequest(
+                organization: environment.organization,
+                environment: environment.environment
+            )
+            summary.relays = (try? await session.client.call(request).relays) ?? []
+        }
         if let warning = summary.warning { StandardStreams.warn(warning) }
         if let failure = summary.failure { throw failure }
     }

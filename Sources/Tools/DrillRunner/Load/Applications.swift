@@ -14,7 +14,8 @@ final class Applications: Sendable {
 
     private let configurations: [ClientConfiguration]
     private let state = Mutex(State())
-    private let nodes: [String: DrillNode]
+    /// The nodes and relays, by their addresses.
+    private let servers: [String: (node: UInt64?, region: String)]
     private let recorder: DrillRecorder
     private let written: WrittenFlags
 
@@ -22,24 +23,27 @@ final class Applications: Sendable {
     init(
         _ count: Int,
         of site: DrillSite,
+        _ relays: DrillRelays,
         _ environment: EnvironmentID,
         _ recorder: DrillRecorder,
         _ written: WrittenFlags
     ) {
         self.configurations = site.regions.flatMap { region in
             var configuration = ClientConfiguration(
-                endpoints: site.endpoints,
+                endpoints: relays.endpoints(in: region),
                 region: region,
                 environment: environment,
-                credentials: site.access.credentials,
+                credentials: relays.access.credentials,
                 cluster: site.access.cluster,
                 usage: .off
             )
             configuration.logger.logLevel = .critical
             return Array(repeating: configuration, count: count)
         }
-        self.nodes = Dictionary(
-            zip(site.endpoints.map(\.address), site.nodes),
+        self.servers = Dictionary(
+            (site.endpoints + relays.all.map(\.endpoint)).map {
+                ($0.address, ($0.node, $0.region))
+            },
             uniquingKeysWith: { first, _ in first }
         )
         self.recorder = recorder
@@ -70,9 +74,9 @@ final class Applications: Sendable {
             let now = DrillRecorder.now
             switch event {
             case .connected(let endpoint):
-                guard let node = self.nodes[endpoint.address] else { continue }
+                guard let server = self.servers[endpoint.address] else { continue }
                 self.state.withLock { state in
-                    state.journeys[index].connected(to: node.id, in: node.region, at: now)
+                    state.journeys[index].connected(to: server.node, in: server.region, at: now)
                 }
             case .disconnected:
                 self.state.withLock { $0.journeys[index].lost(at: now) }

@@ -14,7 +14,11 @@ package struct LoadDialer {
     private let limits: TransportLimits
     private let eventLoop: any EventLoop
 
-    package init(_ access: ClusterAccess, on eventLoop: any EventLoop) throws {
+    package init(
+        _ access: ClusterAccess,
+        acceptsGzip: Bool = false,
+        on eventLoop: any EventLoop
+    ) throws {
         var certificate: TLSConfiguration.PEM?
         var key: TLSConfiguration.PEM?
         var token: [UInt8] = []
@@ -36,10 +40,12 @@ package struct LoadDialer {
                 key: key,
                 authority: .file(authority),
                 peers: access.cluster.isEmpty
-                    ? .anyNodeOfAuthority : .anyNode(cluster: access.cluster)
+                    ? .anyNodeOfAuthority : .server(cluster: access.cluster)
             )
         )
-        self.settings = Settings(limits: .client, cluster: access.cluster, sessionToken: token)
+        var settings = Settings(limits: .client, cluster: access.cluster, sessionToken: token)
+        settings.acceptsGzip = acceptsGzip
+        self.settings = settings
         var limits = TransportLimits()
         // Thousands of handshakes share two cores with the servers that they are with.
         limits.connectTimeout = .seconds(30)
@@ -51,12 +57,17 @@ package struct LoadDialer {
     }
 
     /// Dials one connection.
-    package func dial(_ endpoint: Endpoint) -> EventLoopFuture<TransportConnection> {
-        TransportConnection.dial(
+    package func dial(
+        _ endpoint: Endpoint,
+        isStandby: Bool = false
+    ) -> EventLoopFuture<TransportConnection> {
+        var settings = self.settings
+        settings.standby = isStandby
+        return TransportConnection.dial(
             host: endpoint.host,
             port: endpoint.port,
             tls: self.tls,
-            settings: self.settings,
+            settings: settings,
             limits: self.limits,
             on: self.eventLoop
         )

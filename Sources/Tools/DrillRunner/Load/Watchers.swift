@@ -57,7 +57,8 @@ final class Watchers {
     /// Opens a standby connection for each of these subscribers.
     func standBy(_ indices: Range<Int>) -> EventLoopFuture<Void> {
         let dials = indices.map { index in
-            self.dialer.dial(self.endpoints[self.refuge(of: index)]).assumeIsolated()
+            self.dialer.dial(self.endpoints[self.refuge(of: index)], isStandby: true)
+                .assumeIsolated()
                 .map { self.standbys[index] = $0 }.nonisolated()
         }
         return .andAllSucceed(dials, on: self.eventLoop)

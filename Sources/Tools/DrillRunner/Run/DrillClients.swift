@@ -24,6 +24,7 @@ final class DrillClients: Sendable {
 
     let written = WrittenFlags()
     let applications: Applications
+    let relays: DrillRelays
     private let site: DrillSite
     private let load: DrillLoad
     private let tenant: DrillTenant
@@ -37,15 +38,18 @@ final class DrillClients: Sendable {
         _ site: DrillSite,
         _ load: DrillLoad,
         _ tenant: DrillTenant,
+        _ relays: DrillRelays,
         _ recorder: DrillRecorder
     ) async throws {
         self.site = site
         self.load = load
         self.tenant = tenant
+        self.relays = relays
         self.recorder = recorder
         self.applications = Applications(
             load.clients,
             of: site,
+            relays,
             tenant.environment,
             recorder,
             self.written
@@ -162,6 +166,7 @@ final class DrillClients: Sendable {
             loop.links.stop()
         }
         await self.applications.shutdown()
+        await self.relays.destroy()
         try? await self.group.shutdownGracefully()
     }
 }

@@ -2,6 +2,7 @@ internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Drills
 internal import Flags
+internal import LocalCluster
 
 /// The course of one drill, from the first write to the report.
 struct DrillCourse: Sendable {
@@ -190,6 +191,7 @@ struct DrillCourse: Sendable {
         var moment: UInt64
         do {
             moment = try await self.faults.begin(step, on: nodes, to: peers)
+            for relay in self.relays(of: step, beside: nodes) { await relay.kill() }
         } catch {
             return "cannot begin '\(step.fault.rawValue)': \(error)"
         }
@@ -213,6 +215,7 @@ struct DrillCourse: Sendable {
         _ fault: FaultSchedule.Active,
         _ schedule: inout FaultSchedule
     ) async throws -> String? {
+        for relay in self.relays(of: fault.step, beside: fault.nodes) { try relay.start() }
         let isFailing = schedule.isFailing
         self.recorder.record { recording, now in
             for node in fault.nodes where fault.step.fault != .transfer {
@@ -233,6 +236,11 @@ struct DrillCourse: Sendable {
             then: Array(fault.next.dropFirst()),
             &schedule
         )
+    }
+
+    /// The relays that a step lets fail.
+    private func relays(of step: DrillStep, beside nodes: [DrillNode]) -> [LocalRelay] {
+        step.fault == .killRelay ? self.clients.relays.first(beside: nodes) : []
     }
 
     /// Waits until all nodes are well; gives the moment, or `nil` when it takes too long.

@@ -9,7 +9,7 @@ internal import LocalCluster
 package struct DrillRun: Sendable {
     package let plan: DrillPlan
     package let site: DrillSite
-    /// Issues the certificates that a drill lets expire.
+    /// Issues the certificates that a drill lets expire, and those of its relays.
     package var authority: CertificateAuthority?
     /// Whether a person wants the drill to stop.
     package var isInterrupted: @Sendable () -> Bool = { false }
@@ -36,16 +36,22 @@ package struct DrillRun: Sendable {
         let tenant = DrillTenant(startedAt: now)
         try await tenant.prepare(client, now: now)
         let recorder = DrillRecorder()
-        let clients = try await DrillClients(self.site, self.plan.load, tenant, recorder)
-        let course = DrillCourse(
-            run: self,
-            faults: faults,
-            clients: clients,
-            recorder: recorder,
-            client: client,
-            tenant: tenant
-        )
         do {
+            let (site, load) = (self.site, self.plan.load)
+            let relays = try await DrillRelays(
+                load.relays,
+                of: site,
+                tenant.environment,
+                authority: self.authority
+            )
+            let course = DrillCourse(
+                run: self,
+                faults: faults,
+                clients: try await DrillClients(site, load, tenant, relays, recorder),
+                recorder: recorder,
+                client: client,
+                tenant: tenant
+            )
             let report = try await faults.keeping(self.plan.distances) {
                 try await course.run(actor: actor)
             }

@@ -1,3 +1,4 @@
+internal import BanderaCompression
 internal import BanderaValues
 internal import Synchronization
 

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaCompression
 internal import BanderaWire
 internal import Doors
 internal import Flags

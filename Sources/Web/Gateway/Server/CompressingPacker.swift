@@ -1,3 +1,4 @@
+internal import BanderaCompression
 internal import BanderaWire
 internal import NIOPosix
 internal import Service

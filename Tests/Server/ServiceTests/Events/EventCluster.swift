@@ -75,7 +75,14 @@ struct EventCluster {
             key: "menu",
             context: EvaluationContext(targetingKey: user, company: company)
         )
-        guard let report = EventIntake.read(request, from: caller, self.store, now: self.now) else {
+        guard
+            let report = EventIntake.read(
+                request,
+                from: caller,
+                SharedStore(self.store),
+                now: self.now
+            )
+        else {
             return
         }
         self.batchers[node + (report.isPublic ? 3 : 0)].queue.add(served: report)

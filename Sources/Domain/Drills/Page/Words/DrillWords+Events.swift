@@ -48,7 +48,7 @@ extension DrillWords {
     /// What else is to be said about an event; empty as a rule.
     package func detail(of event: DrillReport.Event, in report: DrillReport) -> String {
         switch event.kind {
-        case .injected:
+        case .injected where event.text != DrillFault.killRelay.rawValue:
             let wasLeader = event.node != nil && event.node == self.leader(at: event.at, in: report)
             return wasLeader ? self.either("It was the leader.", "Era el líder.") : ""
         case .stopped: return self.reason(event.text)
@@ -85,6 +85,11 @@ extension DrillWords {
         case .corruptLog: self.either("Log of \(node) damaged", "Log de \(node) dañado")
         case .expireCertificate:
             self.either("Certificate of \(node) expired", "Certificado de \(node) vencido")
+        case .killRelay:
+            self.either(
+                "Relay in the region of \(node) killed",
+                "Relay de la región de \(node) detenido"
+            )
         case .nothing: self.either("No fault, only load", "Sin falla, solo carga")
         case nil: self.either("Fault on \(node): ", "Falla en \(node): ") + Self.line(event.text)
         }
@@ -110,6 +115,11 @@ extension DrillWords {
         case .clock: self.either("Clock of \(node) corrected", "Reloj de \(node) corregido")
         case .expireCertificate:
             self.either("Certificate of \(node) renewed", "Certificado de \(node) renovado")
+        case .killRelay:
+            self.either(
+                "Relay in the region of \(node) restarted",
+                "Relay de la región de \(node) reiniciado"
+            )
         case .transfer, .nothing, nil:
             self.either("Fault on \(node) ended", "Terminó la falla de \(node)")
         }

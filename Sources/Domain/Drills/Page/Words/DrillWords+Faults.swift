@@ -76,6 +76,11 @@ extension DrillWords {
         case (.corruptLog, _): self.either("damaged the log of \(of)", "dañó el log \(of)")
         case (.expireCertificate, _):
             self.either("expired the certificate of \(of)", "hizo vencer el certificado \(of)")
+        case (.killRelay, _):
+            self.either(
+                "killed a relay in the region of \(of)",
+                "detuvo un relay de la región \(of)"
+            )
         case (.nothing, _):
             self.either("ran its load without a fault", "ejecutó su carga sin fallas")
         }

@@ -57,6 +57,7 @@ extension DrillWords {
         case (.clock, _): self.either("Clock skew", "Reloj adelantado")
         case (.corruptLog, _): self.either("Damaged log", "Log dañado")
         case (.expireCertificate, _): self.either("Expired certificate", "Certificado vencido")
+        case (.killRelay, _): self.either("Relay killed", "Relay terminado")
         case (.nothing, _): self.either("No fault", "Sin falla")
         }
     }

@@ -25,6 +25,7 @@ enum DrillFiles {
         PackageResources.wrong_clock_yaml,
         PackageResources.certificate_expiry_yaml,
         PackageResources.reconnect_storm_yaml,
+        PackageResources.relay_kill_yaml,
         PackageResources.slow_watchers_yaml,
         PackageResources.snapshot_rejoin_yaml,
         PackageResources.corrupt_log_yaml,

@@ -197,10 +197,7 @@ struct DrillRunCommand: AsyncParsableCommand {
     private func authority(
         _ access: ClusterAccess
     ) throws(CommandFailure) -> CertificateAuthority? {
-        let certificate: String
-        switch access.credentials {
-        case .certificate(let authority, _, _), .token(_, let authority): certificate = authority
-        }
+        let certificate = access.authorityPath
         let folder = certificate.lastIndex(of: "/").map { certificate[...$0] } ?? ""
         let beside = ["ca-key.pem", "ca.key"].map { folder + $0 }.first(where: Files.exist)
         guard let key = self.authorityKey ?? beside else { return nil }

@@ -367,7 +367,7 @@ void   bandera__wire__v1__goaway__free_unpacked
   assert(message->base.descriptor == &bandera__wire__v1__goaway__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__wire__v1__settings__field_descriptors[11] =
+static const ProtobufCFieldDescriptor bandera__wire__v1__settings__field_descriptors[13] =
 {
   {
     "protocol_major",
@@ -501,8 +501,33 @@ static const ProtobufCFieldDescriptor bandera__wire__v1__settings__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "accepts_gzip",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Wire__V1__Settings, accepts_gzip),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "standby",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Wire__V1__Settings, standby),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__wire__v1__settings__field_indices_by_name[] = {
+  11,   /* field[11] = accepts_gzip */
   5,   /* field[5] = cluster */
   10,   /* field[10] = format */
   2,   /* field[2] = frame_bytes_max */
@@ -513,12 +538,13 @@ static const unsigned bandera__wire__v1__settings__field_indices_by_name[] = {
   1,   /* field[1] = protocol_minor */
   7,   /* field[7] = region */
   8,   /* field[8] = session_token */
+  12,   /* field[12] = standby */
   3,   /* field[3] = streams_max */
 };
 static const ProtobufCIntRange bandera__wire__v1__settings__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor bandera__wire__v1__settings__descriptor =
 {
@@ -528,7 +554,7 @@ const ProtobufCMessageDescriptor bandera__wire__v1__settings__descriptor =
   "Bandera__Wire__V1__Settings",
   "bandera.wire.v1",
   sizeof(Bandera__Wire__V1__Settings),
-  11,
+  13,
   bandera__wire__v1__settings__field_descriptors,
   bandera__wire__v1__settings__field_indices_by_name,
   1,  bandera__wire__v1__settings__number_ranges,

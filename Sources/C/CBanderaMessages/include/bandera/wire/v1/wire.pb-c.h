@@ -82,10 +82,19 @@ struct  Bandera__Wire__V1__Settings
    * The highest format level that the sender's build knows, if it is a node. 0 = 1.
    */
   uint32_t format;
+  /*
+   * Whether the sender reads messages of watches that are compressed with gzip. Only a client's matters.
+   */
+  protobuf_c_boolean accepts_gzip;
+  /*
+   * From a client: the connection is a standby, which the server may close until its first call.
+   * From a server: it closes those before it runs out of connections.
+   */
+  protobuf_c_boolean standby;
 };
 #define BANDERA__WIRE__V1__SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__wire__v1__settings__descriptor) \
-    , 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0, 0 }
+    , 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0, 0, 0, 0 }
 
 
 /*
