@@ -16,7 +16,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         ),
         system("CCurl", "libcurl", [.apt(["libcurl4-openssl-dev"]), .brew(["curl"])]),
         system("CPostgres", "libpq", [.apt(["libpq-dev"]), .brew(["libpq"])]),
-        system("CZlib", "zlib", [.apt(["zlib1g-dev"]), .brew(["zlib"])]),
+        system("CBanderaZlib", "zlib", [.apt(["zlib1g-dev"]), .brew(["zlib"])]),
         .target(name: "CBanderaMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CGRPCMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CBanderaPatterns", dependencies: ["CBanderaPCRE2"]),
@@ -29,7 +29,7 @@ let layers: KeyValuePairs<String, [Target]> = [
     "Base": [
         library("BanderaPlatform", safe: false),
         library("BanderaChecksum"),
-        library("BanderaCompression", "CZlib", safe: false),
+        library("BanderaCompression", "CBanderaZlib", safe: false),
         library("BanderaPatterns", "CBanderaPatterns", safe: false),
         library("BanderaValues"),
         library("Markup", "BanderaValues"),
@@ -97,6 +97,10 @@ let layers: KeyValuePairs<String, [Target]> = [
             safe: false
         ),
         library(
+            "Importing",
+            "BanderaClientProtocol BanderaCrypto BanderaPatterns Declarative Flags"
+        ),
+        library(
             "Events",
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto CPostgres Experiments FlagStore Flags
@@ -108,8 +112,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Service",
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire Declarative Events Experiments FlagStore Flags Ledger
-            Notifications PeerProtocol Raft Replica Spreadsheets TimeZones
+            BanderaUsage BanderaWire Declarative Events Experiments FlagStore Flags Importing
+            Ledger Notifications PeerProtocol Raft Replica Spreadsheets TimeZones
             """
         ),
         library(
@@ -141,7 +145,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Gateway",
             """
             BanderaClientProtocol BanderaCompression BanderaCrypto BanderaPlatform BanderaReleases
-            BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire CZlib Doors FlagStore
+            BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire CBanderaZlib Doors FlagStore
             Flags GRPCProtocol NIOCore NIOHPACK NIOHTTP1 NIOHTTP2 NIOPosix Service
             """
         ),
@@ -155,8 +159,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Panel",
             """
             BanderaClientProtocol BanderaCompression BanderaCrypto BanderaReleases BanderaUsage
-            BanderaValues BanderaWire Declarative Drills Experiments FlagStore Flags Gateway Ledger
-            Markup Notifications OpenID Service Spreadsheets TimeZones WebAssets
+            BanderaValues BanderaWire Declarative Drills Experiments FlagStore Flags Gateway
+            Importing Ledger Markup Notifications OpenID Service Spreadsheets TimeZones WebAssets
             """
         ),
     ],
@@ -200,8 +204,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
             BanderaReleases BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire
-            Declarative DrillRunner Drills Experiments FlagStore Flags Gateway LocalCluster Logging
-            MCP Markup NIOCore NIOPosix Node Notifications PeerProtocol Raft Service
+            Declarative DrillRunner Drills Experiments FlagStore Flags Gateway Importing LocalCluster
+            Logging MCP Markup NIOCore NIOPosix Node Notifications PeerProtocol Raft Service
             ServiceLifecycle Spreadsheets TimeZones UnixSignals
             """,
             embeds: "drills"
@@ -225,9 +229,9 @@ let layers: KeyValuePairs<String, [Target]> = [
         program(
             "bandera-fuzz",
             """
-            Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire Experiments
-            FlagStore Flags GRPCProtocol Gateway Ledger Linearizability MCP Panel PeerProtocol Raft
-            RaftStorage Replica Simulation
+            Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire Declarative
+            Experiments FlagStore Flags GRPCProtocol Gateway Importing Ledger Linearizability MCP
+            Panel PeerProtocol Raft RaftStorage Replica Simulation
             """
         ),
     ],
@@ -325,11 +329,11 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "GatewayTests",
             """
-            BanderaClient BanderaClientProtocol BanderaValues BanderaWire CZlib Doors FlagStore
+            BanderaClient BanderaClientProtocol BanderaValues BanderaWire CBanderaZlib Doors FlagStore
             Flags Gateway NIOCore NIOEmbedded NIOHTTP1 PropertyTestKit RepositoryTestKit Service
             """
         ),
-        tests("GRPCProtocolTests", "BanderaClientProtocol BanderaWire CZlib GRPCProtocol"),
+        tests("GRPCProtocolTests", "BanderaClientProtocol BanderaWire CBanderaZlib GRPCProtocol"),
         tests("MCPTests", "Flags MCP"),
         tests(
             "PanelTests",

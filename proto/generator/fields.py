@@ -278,8 +278,8 @@ def storage(parts: list[Property]) -> list[str]:
     copies = ", ".join(f"{one.name}: self.parts.{one.name}" for one in parts)
     tests = [same(one.type, f"lhs.parts.{one.name}", f"rhs.parts.{one.name}") for one in parts]
     return [
-        "/// `@unchecked Sendable`: they change only while a single value holds them.",
-        "/// No access outlasts one accessor, so none can overlap another.",
+        "/// `@unchecked Sendable`: they change only while a single value holds them,",
+        "/// and no access outlasts one accessor, so none can overlap another.",
         "private final class Parts: @unchecked Sendable {",
         *(f"@safe @exclusivity(unchecked) var {one.name}: {one.type}" for one in parts),
         "",

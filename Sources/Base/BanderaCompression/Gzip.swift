@@ -1,4 +1,4 @@
-internal import CZlib
+internal import CBanderaZlib
 
 /// The gzip format (RFC 1952).
 package enum Gzip {

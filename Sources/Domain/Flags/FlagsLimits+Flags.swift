@@ -44,7 +44,7 @@ extension FlagsLimits {
     /// The maximum size of the prefix and of the suffix of a hashing, in UTF-8 bytes.
     static let affixBytesMax = 1_024
     /// The maximum number of ranges in a clause with `position`, each of which hashes the unit.
-    static let rangesPerClauseMax = 16
+    package static let rangesPerClauseMax = 16
     /// The maximum size of a text that a lenient clause reads as a number, in UTF-8 bytes.
     static let numberTextBytesMax = 256
     /// The maximum size of an attribute's name, such as the bucketing attribute, in UTF-8 bytes.

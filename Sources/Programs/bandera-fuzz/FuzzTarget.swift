@@ -49,6 +49,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("mcp") { MCPFuzz.run($0) },
         FuzzTarget("guardrail") { GuardrailFuzz.run($0) },
         FuzzTarget("form") { FormFuzz.run($0) },
+        FuzzTarget("import", bytesMax: 16 << 10) { ImportFuzz.run($0) },
         FuzzTarget("pattern", bytesMax: 1_024) { PatternFuzz.run($0) },
     ]
 

@@ -10,6 +10,8 @@ package struct FileLimits: Sendable {
 
     /// Those of the command line.
     package static let local = FileLimits(files: 20_000, bytes: 64 << 20, values: 2_000_000)
+    /// Those of the command line for another product's files, which have much that is not imported.
+    package static let imported = FileLimits(files: 20_000, bytes: 64 << 20, values: 8_000_000)
     /// Those of a node, which reads the files of all tenants.
     package static let node = FileLimits(files: 1_000, bytes: 8 << 20, values: 1_000_000)
 

@@ -29,7 +29,7 @@ struct Bandera: AsyncParsableCommand {
             AlertCommand.self, OrganizationCommand.self, EnvironmentCommand.self,
             PlanCommand.self, CompanyCommand.self, MemberCommand.self, TokenCommand.self,
             WhoAmICommand.self, ApplyCommand.self, DiffCommand.self, ExportCommand.self,
-            ValidateCommand.self,
+            ValidateCommand.self, ImportCommand.self,
             HistoryCommand.self, AuditCommand.self, UsageCommand.self, MetricsCommand.self,
             EventsCommand.self, MetricCommand.self,
             OverviewCommand.self, PanelCommand.self, MCPCommand.self,

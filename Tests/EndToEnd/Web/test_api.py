@@ -600,3 +600,15 @@ def test_others_are_served_while_a_slow_request_gets_408(operator, organization,
 
 def test_slow_headers_get_408(slow_answers):
     assert slow_answers["head"].result().startswith(b"HTTP/1.1 408 ")
+
+
+@pytest.mark.parametrize("earlier", [0, 2])
+def test_a_client_that_closes_its_side_gets_an_immediate_answer(earlier):
+    request = f"GET /api/v1/nothing HTTP/1.1\r\nHost: {HOST}\r\n\r\n".encode()
+    for _ in range(50):
+        with socket.create_connection((HOST, PORT_BASE + 201), timeout=10) as connection:
+            for number in range(earlier + 1):
+                connection.sendall(request)
+                if number == earlier:
+                    connection.shutdown(socket.SHUT_WR)
+                assert connection.recv(4096).startswith(b"HTTP/1.1 4")

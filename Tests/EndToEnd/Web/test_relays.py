@@ -156,6 +156,8 @@ def test_a_rollback_waits_for_every_subscriber_behind_a_chain(cluster, shop):
             wait_until(lambda: len(listed(shop)) == 2)
             error = shop.run("flag emergency-rollback silent --wait 30s", status=5).stderr
             assert "did not acknowledge" in error and first.name in error and second.name in error
+            shop.create_flag("hurried")
+            assert f"{first.name} (PE)" in shop.run("flag emergency-rollback hurried --wait 1s", status=5).stderr
 
 
 def test_usage_is_counted_once(cluster, shop):

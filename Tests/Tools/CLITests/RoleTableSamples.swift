@@ -238,7 +238,7 @@ struct RoleTableSamples {
         "segment put": Self.write { .putSegment($0, SegmentDefinition(key: "new")) },
         "segment remove": Self.write { .removeSegment($0, key: "beta") },
         "apply": Self.write { .createFlag($0, FlagDefinition(key: FlagKey("new"))) },
-        "flag promote": Self.draftFlag, "flag clone": Self.draftFlag,
+        "import": Self.draftFlag, "flag promote": Self.draftFlag, "flag clone": Self.draftFlag,
         "undo": Self.write { .archiveFlag($0, Self.draft) },
         "schedule cancel": Self.decide(false),
         "proposal comment": Self.tenancy { .commentOnProposal($0, Revision(1), "why?") },

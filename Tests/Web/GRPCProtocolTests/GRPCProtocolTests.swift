@@ -1,6 +1,6 @@
 import BanderaClientProtocol
 import BanderaWire
-import CZlib
+import CBanderaZlib
 import GRPCProtocol
 import Testing
 

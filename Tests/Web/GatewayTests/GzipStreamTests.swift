@@ -1,4 +1,4 @@
-import CZlib
+import CBanderaZlib
 import Gateway
 import NIOCore
 import PropertyTestKit
@@ -31,7 +31,7 @@ import Testing
             [UInt8](unsafeUninitializedCapacity: 1 << 20) { output, count in
                 (stream.next_in, stream.avail_in) = (input.baseAddress, uInt(input.count))
                 (stream.next_out, stream.avail_out) = (output.baseAddress, uInt(output.count))
-                status = CZlib.inflate(&stream, Z_NO_FLUSH)
+                status = CBanderaZlib.inflate(&stream, Z_NO_FLUSH)
                 count = Int(stream.total_out)
             }
         }

@@ -51,7 +51,11 @@ package struct DrillConditions: Sendable {
                 "the drill issues certificates for its relays: give the key of the CA with --ca-key"
             )
         }
-        guard plan.needsPermission else { return problems }
+        return problems + (plan.needsPermission ? self.faultProblems(for: plan) : [])
+    }
+
+    private func faultProblems(for plan: DrillPlan) -> [String] {
+        var problems: [String] = []
         let silent = self.nodes.filter { $0.isHealthy && $0.allowsDrills == nil }.map(\.node.name)
         if !silent.isEmpty {
             problems.append(

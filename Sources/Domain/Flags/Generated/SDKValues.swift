@@ -120,8 +120,8 @@ extension Audience: Documented {
 ///
 /// The storage is copy-on-write: a copy costs one reference.
 public struct FlagDefinition: Hashable, Sendable {
-    /// `@unchecked Sendable`: they change only while a single value holds them.
-    /// No access outlasts one accessor, so none can overlap another.
+    /// `@unchecked Sendable`: they change only while a single value holds them,
+    /// and no access outlasts one accessor, so none can overlap another.
     private final class Parts: @unchecked Sendable {
         @safe @exclusivity(unchecked) var numberType: String
         @safe @exclusivity(unchecked) var clientSide: Bool
@@ -723,8 +723,8 @@ extension FlagDefinition: Packed {
 ///
 /// The storage is copy-on-write: a copy costs one reference.
 public struct Flag: Hashable, Sendable {
-    /// `@unchecked Sendable`: they change only while a single value holds them.
-    /// No access outlasts one accessor, so none can overlap another.
+    /// `@unchecked Sendable`: they change only while a single value holds them,
+    /// and no access outlasts one accessor, so none can overlap another.
     private final class Parts: @unchecked Sendable {
         @safe @exclusivity(unchecked) var phase: ExperimentPhase?
         @safe @exclusivity(unchecked) var release: Revision?

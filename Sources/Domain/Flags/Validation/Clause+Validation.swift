@@ -146,7 +146,7 @@ extension Clause {
     }
 
     /// About the bytes that it takes on the wire.
-    var sizeInBytes: Int {
+    package var sizeInBytes: Int {
         self.values.reduce(self.attribute.utf8.count + self.comparison.rawValue.utf8.count + 8) {
             $0 + $1.sizeInBytes
         }

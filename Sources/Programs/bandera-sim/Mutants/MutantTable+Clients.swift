@@ -145,13 +145,11 @@ extension MutantTable {
             "A watch that resumes misses the change after the one it knows.",
             .init(
                 catchingUp,
-                "let missing = self.recent.coalesced(watcher.environment, after: watcher.sent),",
+                "let (environment, sent) = (watcher.environment, watcher.sent)",
                 """
-                let missing = self.recent.coalesced(
-                    watcher.environment,
-                    after: Mutation.is(.watchResumesTooLate)
-                        ? Revision(watcher.sent.rawValue + 1) : watcher.sent
-                ),
+                let environment = watcher.environment
+                let sent = Mutation.is(.watchResumesTooLate)
+                    ? Revision(watcher.sent.rawValue + 1) : watcher.sent
                 """
             )
         ),

@@ -264,6 +264,29 @@ package struct ApplyRequest: Hashable, Sendable {
     package var comparesOnly: Bool
     /// The options.
     package var terms: ChangeTerms
+    /// The files are an import: it leaves alone existing environments, and what was edited
+    /// since an earlier import.
+    package var isImport: Bool
+    /// An import also replaces what was edited.
+    package var overwrites: Bool
+    /// Import files of `launchdarkly`, `unleash`, `growthbook` or `flagd`.
+    ///
+    /// Empty = they are in Bandera's format.
+    package var system: String
+    /// The environment of that system.
+    ///
+    /// Empty = the one with the name of `environment`, or the only one.
+    package var source: String
+    /// The generation of flagd's hash, from 1 to 3.
+    package var flagdHash: UInt32
+    /// Import the other flags if some cannot be imported.
+    package var partial: Bool
+    /// GrowthBook's SDK includes the users whose position equals a rollout's coverage.
+    package var inclusiveCoverage: Bool
+    /// Flags that are off in the source of an import, as `ORGANIZATION/ENVIRONMENT/KEY`.
+    ///
+    /// Those of an earlier import are disabled.
+    package var disabled: [String]
 
     package init(
         organization: String = "",
@@ -272,7 +295,15 @@ package struct ApplyRequest: Hashable, Sendable {
         checksEnvironment: Bool = false,
         prune: Bool = false,
         comparesOnly: Bool = false,
-        terms: ChangeTerms
+        terms: ChangeTerms,
+        isImport: Bool = false,
+        overwrites: Bool = false,
+        system: String = "",
+        source: String = "",
+        flagdHash: UInt32 = 0,
+        partial: Bool = false,
+        inclusiveCoverage: Bool = false,
+        disabled: [String] = []
     ) {
         self.organization = organization
         self.files = files
@@ -281,6 +312,14 @@ package struct ApplyRequest: Hashable, Sendable {
         self.prune = prune
         self.comparesOnly = comparesOnly
         self.terms = terms
+        self.isImport = isImport
+        self.overwrites = overwrites
+        self.system = system
+        self.source = source
+        self.flagdHash = flagdHash
+        self.partial = partial
+        self.inclusiveCoverage = inclusiveCoverage
+        self.disabled = disabled
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -289,6 +328,11 @@ package struct ApplyRequest: Hashable, Sendable {
             && lhs.environment.isSame(as: rhs.environment)
             && lhs.checksEnvironment == rhs.checksEnvironment && lhs.prune == rhs.prune
             && lhs.comparesOnly == rhs.comparesOnly && lhs.terms == rhs.terms
+            && lhs.isImport == rhs.isImport && lhs.overwrites == rhs.overwrites
+            && lhs.system.isSame(as: rhs.system) && lhs.source.isSame(as: rhs.source)
+            && lhs.flagdHash == rhs.flagdHash && lhs.partial == rhs.partial
+            && lhs.inclusiveCoverage == rhs.inclusiveCoverage
+            && lhs.disabled.isSame(as: rhs.disabled)
     }
 }
 
@@ -306,6 +350,15 @@ extension ApplyRequest: WireStruct {
         message.prune = self.prune ? 1 : 0
         message.compares_only = self.comparesOnly ? 1 : 0
         message.terms = self.terms.build(in: arena)
+        message.is_import = self.isImport ? 1 : 0
+        message.overwrites = self.overwrites ? 1 : 0
+        message.system = arena.bytes(self.system)
+        message.source = arena.bytes(self.source)
+        message.flagd_hash = self.flagdHash
+        message.partial = self.partial ? 1 : 0
+        message.inclusive_coverage = self.inclusiveCoverage ? 1 : 0
+        message.n_disabled = self.disabled.count
+        message.disabled = arena.strings(self.disabled)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ApplyRequest>) throws(WireError) {
@@ -317,7 +370,15 @@ extension ApplyRequest: WireStruct {
             checksEnvironment: raw.checks_environment != 0,
             prune: raw.prune != 0,
             comparesOnly: raw.compares_only != 0,
-            terms: try readMessage(raw.terms, "terms")
+            terms: try readMessage(raw.terms, "terms"),
+            isImport: raw.is_import != 0,
+            overwrites: raw.overwrites != 0,
+            system: try raw.system.identifier("system"),
+            source: try raw.source.identifier("source"),
+            flagdHash: raw.flagd_hash,
+            partial: raw.partial != 0,
+            inclusiveCoverage: raw.inclusive_coverage != 0,
+            disabled: try readTexts(raw.n_disabled, raw.disabled, max: 200000, "disabled")
         )
     }
 }

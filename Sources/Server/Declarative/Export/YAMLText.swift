@@ -1,9 +1,9 @@
-internal import Flags
+package import Flags
 
 /// Values as YAML that people read and change, and that reads back the same.
-enum YAMLText {
+package enum YAMLText {
     /// One document, in block style, with its line end.
-    static func text(_ value: Value) -> String {
+    package static func text(_ value: Value) -> String {
         var text = ""
         self.write(value, indent: 0, isInline: false, to: &text)
         return text

@@ -26,7 +26,9 @@ package enum ClauseWarnings {
 
     private static func warnings(about clauses: [Clause], of place: String) -> [String] {
         clauses.compactMap { clause in
-            guard clause.comparison == .isIn, !self.strings.contains(clause.attribute) else {
+            guard clause.comparison == .isIn, !clause.isLenient,
+                !self.strings.contains(clause.attribute)
+            else {
                 return nil
             }
             let number = clause.values.lazy.compactMap(self.number).first

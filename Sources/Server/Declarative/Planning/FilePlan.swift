@@ -1,3 +1,4 @@
+package import BanderaClientProtocol
 package import Flags
 
 /// The steps from the current state to the one that files describe.
@@ -13,13 +14,18 @@ package struct FilePlan: Sendable {
     package init(
         _ files: DesiredFiles,
         from current: CurrentState,
-        isPruning: Bool
+        for request: ApplyRequest
     ) throws(FileFailure) {
-        let desired = files.merged
-        let steps = try ApplyPlan.steps(from: current, to: desired, isPruning: isPruning)
+        let merge =
+            request.isImport ? try ImportMerge(files.merged, into: current, for: request) : nil
+        let (desired, kept) = (merge?.desired ?? files.merged, merge?.warnings ?? [])
+        var steps = try ApplyPlan.steps(from: current, to: desired, isPruning: request.prune)
+        if request.isImport {
+            steps = try ImportMerge.detaching(before: steps, in: current) + steps
+        }
         (self.files, self.current, self.steps) = (files, current, steps)
         self.warnings =
-            files.warnings + ApplyWarnings.missing(in: steps, from: current)
+            files.warnings + kept + ApplyWarnings.missing(in: steps, from: current)
             + ApplyWarnings.ignored(desired, current) + ApplyWarnings.lostFloats(desired, current)
             + ApplyWarnings.all(about: steps, from: current)
     }

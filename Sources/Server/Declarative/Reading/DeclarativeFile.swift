@@ -21,13 +21,25 @@ package struct DeclarativeFile: Sendable {
         var room = limits
         return try texts.map { text throws(FileFailure) in
             let (path, name) = (text.name, text.name.lowercased())
-            // YAML does not have all escapes of JSON.
-            if ![".json", ".yaml", ".yml"].contains(where: { name.hasSuffix($0) }),
-                let json = try? Self.parse(text.content, path: "input.json", &room)
-            {
-                return DeclarativeFile(path: path, root: json.root)
+            guard ![".json", ".yaml", ".yml"].contains(where: { name.hasSuffix($0) }) else {
+                return try Self.parse(
+                    text.content,
+                    path: path,
+                    isJSON: name.hasSuffix(".json"),
+                    &room
+                )
             }
-            return try Self.parse(text.content, path: path, &room)
+            // YAML does not have all escapes of JSON.
+            do throws(FileFailure) {
+                return try Self.parse(text.content, path: path, isJSON: true, &room)
+            } catch {
+                guard text.content.lazy.filter({ $0 > 0x20 }).starts(with: "{\"".utf8) else {
+                    return try Self.parse(text.content, path: path, isJSON: false, &room)
+                }
+                guard let yaml = try? Self.parse(text.content, path: path, isJSON: false, &room)
+                else { throw error }
+                return yaml
+            }
         }
     }
 
@@ -35,12 +47,18 @@ package struct DeclarativeFile: Sendable {
     package static func parse(_ bytes: [UInt8], path: String) throws(FileFailure) -> DeclarativeFile
     {
         var room = FileLimits.local
-        return try Self.parse(bytes, path: path, &room)
+        return try Self.parse(
+            bytes,
+            path: path,
+            isJSON: path.lowercased().hasSuffix(".json"),
+            &room
+        )
     }
 
     private static func parse(
         _ bytes: [UInt8],
         path: String,
+        isJSON: Bool,
         _ room: inout FileLimits
     ) throws(FileFailure) -> DeclarativeFile {
         guard let text = SavedText.utf8(bytes) else {
@@ -50,7 +68,7 @@ package struct DeclarativeFile: Sendable {
             throw .invalid(FileTexts.cannotRead(path, FileTexts.fileIsEmpty))
         }
         let root: FileNode?
-        if path.lowercased().hasSuffix(".json") {
+        if isJSON {
             do throws(FlagsError) {
                 root = try JSONFileReader.read(text, &room)
             } catch {

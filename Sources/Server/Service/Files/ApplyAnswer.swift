@@ -7,7 +7,15 @@ internal import Ledger
 internal import TimeZones
 
 /// Compares files with the state, searches the history if they are exports, and then plans a change set.
-extension ApplyRequest: ServedRequest {
+extension ApplyRequest: ChangeSetRequest {
+    /// For previews; only the answer also searches the history after an export.
+    package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
+        let (plan, _) = try self.plan(in: context)
+        var draft = ChangeDraft(plan.steps.flatMap(\.writes), source: FilePlan.source)
+        draft.warnings = plan.warnings.map(Phrase.untranslated)
+        return draft
+    }
+
     package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<ChangeResponse> {
         guard self.comparesOnly || context.store.cluster.format >= FormatLevel.events else {
             throw .formatTooLow
@@ -16,14 +24,18 @@ extension ApplyRequest: ServedRequest {
         let planning = PlanningContext(context)
         return .node(
             .files(for: context.caller.scope(self.organization) ?? "") { () throws(Status) in
-                try self.work(in: planning)
+                let (request, report) = try self.translated()
+                return try request.work(in: planning, reporting: report)
             }
         )
     }
 
-    private func work(in context: PlanningContext) throws(Status) -> NodeWork {
+    private func work(
+        in context: PlanningContext,
+        reporting report: [String]
+    ) throws(Status) -> NodeWork {
         let (plan, owner) = try self.plan(in: context)
-        let found = self.comparison(plan, of: owner, in: context)
+        let found = self.comparison(plan, of: owner, after: report, in: context)
         guard !plan.steps.isEmpty else { return .reply(found) }
         let searches = plan.searches(by: context.caller.actor, in: context.readableCluster)
         guard !self.comparesOnly else {
@@ -66,7 +78,7 @@ extension ApplyRequest: ServedRequest {
             }
         }
         let plan = try Status.declaring { () throws(FileFailure) in
-            try FilePlan(desired, from: current, isPruning: self.prune)
+            try FilePlan(desired, from: current, for: self)
         }
         return (plan, owner)
     }
@@ -110,12 +122,14 @@ extension ApplyRequest: ServedRequest {
     private func comparison(
         _ plan: FilePlan,
         of owner: String,
+        after report: [String],
         in context: PlanningContext
     ) -> ChangeResponse {
         // The plan of the change set has exact warnings of its own.
         let foretold =
             self.comparesOnly ? plan.refusals + plan.overlaps(of: owner, in: context) : []
-        let warnings = foretold + plan.supersededSets(of: owner, in: context) + plan.warnings
+        let warnings =
+            report + foretold + plan.supersededSets(of: owner, in: context) + plan.warnings
         let shown = warnings.prefix(ServiceLimits.fileWarningsMax)
         let rest = warnings.count - shown.count
         var answer = ChangeResponse(

@@ -41,7 +41,7 @@ extension ClusterSession {
         }
         if !zones.isEmpty { desired = try DesiredFiles(files, for: request, zones: zones) }
         let current = try await CurrentState(for: desired.merged, from: self.client)
-        let plan = try FilePlan(desired, from: current, isPruning: request.prune)
+        let plan = try FilePlan(desired, from: current, for: request)
         self.announce(plan.warnings, about: desired.merged.subject)
         return plan
     }

@@ -29,7 +29,7 @@ struct CommandGuess {
         (["feature", "features"], ["flag"]), (["user", "users"], ["member"]),
         (["tenant", "project"], ["organization"]), (["companies"], ["company"]),
         (["server", "serve", "start", "run"], ["node", "demo"]),
-        (["ui", "dashboard", "open"], ["panel"]), (["import", "sync"], ["apply"]),
+        (["ui", "dashboard", "open"], ["panel"]), (["sync"], ["apply"]), (["migrate"], ["import"]),
     ]
 
     /// Commands that other programs have and this one does not need.

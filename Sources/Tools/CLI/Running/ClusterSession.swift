@@ -9,6 +9,8 @@ struct ClusterSession: Sendable {
     let settings: ConnectionSettings
     let client: AdministrationClient
     let format: OutputFormat
+    /// A JSON object whose members are added to the answer; empty for none.
+    var addedJSON = ""
 
     /// Takes the settings from options, environment and profile, connects, and runs `body`.
     ///
@@ -89,6 +91,11 @@ struct ClusterSession: Sendable {
 
     /// Prints the answer of the command, with `stale` if any part of it is.
     func answer(_ document: Document, in format: OutputFormat? = nil) {
+        var document = document
+        if !self.addedJSON.isEmpty, document.json.hasPrefix("{\"") {
+            let json = "\(self.addedJSON.dropLast()),\(document.json.dropFirst())"
+            document = Document(text: document.text, jsonText: json)
+        }
         let marked = self.client.staleAnswerCount > 0 ? document.markedStale() : document
         StandardStreams.output(marked.rendered(format ?? self.format))
     }

@@ -55,7 +55,7 @@ struct DeliverySummary: Equatable, Sendable {
         let left = self.deliveries.filter { $0.acknowledged < $0.watchers && !$0.isTimedOut }
         guard !left.isEmpty else { return nil }
         return "\(Self.clients(missingFrom: left)) disconnected, and may use the old value until "
-            + "they connect again"
+            + "they connect again\(self.suspects(behind: left.map(\.node)))"
     }
 
     /// The error of a command that waited; `nil` if the delivery is complete.
@@ -68,7 +68,7 @@ struct DeliverySummary: Equatable, Sendable {
                 "the flag was rolled back, but \(Self.clients(missingFrom: timedOut)) did not "
                     + "acknowledge the change within \(Self.wait)",
                 next: "they may still use the old value: look for frozen or overloaded programs"
-                    + self.suspects(behind: timedOut)
+                    + self.suspects(behind: timedOut.map(\.node))
             )
         }
         return CommandFailure(
@@ -81,16 +81,17 @@ struct DeliverySummary: Equatable, Sendable {
                 "a node waits up to \(Self.wait) for its clients to acknowledge the change, and "
                 + "clients of an unconfirmed node may still use the old value: check the nodes "
                 + "with 'bandera cluster status', and later confirmations with 'bandera alert list'"
+                + self.suspects(behind: self.missing.map(\.id))
         )
     }
 
-    /// Names some of the relays that these nodes feed; empty if there are none.
-    private func suspects(behind deliveries: [Alert.Delivery]) -> String {
-        let names = self.relays.filter { relay in deliveries.contains { $0.node == relay.node } }
-            .map { Table.printable($0.name) }
+    /// Names some of the relays that these nodes feed, the longest silent first; empty if there are none.
+    private func suspects(behind nodes: [UInt64]) -> String {
+        let names = self.relays.filter { nodes.contains($0.node) }.sorted { $0.seenAt < $1.seenAt }
+            .map { Table.printable($0.region.isEmpty ? $0.name : "\($0.name) (\($0.region))") }
         guard !names.isEmpty else { return "" }
         let more = names.count > 5 ? " and \(names.count - 5) more" : ""
-        return "; the count includes the subscribers behind relays, so also check "
+        return "; a node's clients include those behind its relays, so also check "
             + "\(names.prefix(5).joined(separator: ", "))\(more) with 'bandera cluster relays'"
     }
 

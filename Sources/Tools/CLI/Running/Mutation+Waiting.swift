@@ -45,7 +45,7 @@ extension Mutation {
             return
         }
         answer(summary)
-        if summary.deliveries.contains(where: \.isTimedOut) {
+        if !summary.isComplete || summary.warning != nil {
             let request = RelaysRequest(
                 organization: environment.organization,
                 environment: environment.environment

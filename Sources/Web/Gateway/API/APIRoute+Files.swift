@@ -12,7 +12,10 @@ extension APIRoute {
         .post,
         [.word("environments"), .pair("environment"), .word("apply")],
         body: .none,
-        names: ["environment", "prune", "compare"] + Self.terms
+        names: [
+            "environment", "prune", "compare", "from", "source", "flagd_hash", "inclusive_coverage",
+            "partial", "overwrite",
+        ] + Self.terms
     ) { reader throws(FlagsError) in
         let environment = try reader.environment("environment")
         var request = ApplyRequest(
@@ -22,7 +25,13 @@ extension APIRoute {
             checksEnvironment: true,
             prune: try reader.bool("prune", default: false),
             comparesOnly: try reader.bool("compare", default: false),
-            terms: try ChangeTerms(reading: reader)
+            terms: try ChangeTerms(reading: reader),
+            overwrites: try reader.bool("overwrite", default: false),
+            system: try reader.text("from", default: ""),
+            source: try reader.text("source", default: ""),
+            flagdHash: UInt32(try reader.text("flagd_hash", default: "")) ?? 0,
+            partial: try reader.bool("partial", default: false),
+            inclusiveCoverage: try reader.bool("inclusive_coverage", default: false)
         )
         if request.comparesOnly { request.terms.isDryRun = true }
         return .read(request, MethodCall.apply)

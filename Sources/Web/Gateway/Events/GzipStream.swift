@@ -1,4 +1,4 @@
-internal import CZlib
+internal import CBanderaZlib
 package import NIOCore
 
 /// A gzip stream (RFC 1952) of segments that are compressed once for any number of streams.

@@ -14,6 +14,7 @@ package final class GatewayLoop {
     let proxy: ReverseProxy
     let commonHeaders: [WebResponse.Field]
     private var exchanges: [any Exchange] = []
+    private var unflushed: [WebExchange] = []
     /// Those of HTTP/2, whose streams come and go.
     private var connections: [ObjectIdentifier: any Channel] = [:]
     /// The time by the last tick: exact enough for timeouts, and cheap to ask for.
@@ -150,6 +151,17 @@ package final class GatewayLoop {
     func tell(_ news: @escaping (any GatewayService) -> Void) {
         let bound = NIOLoopBound((self.service, news), eventLoop: self.eventLoop)
         self.eventLoop.execute { bound.value.1(bound.value.0) }
+    }
+
+    /// Sends a response after the requests that are ready: a client with many connections then wakes up once.
+    func flushSoon(_ exchange: WebExchange) {
+        self.unflushed.append(exchange)
+        guard self.unflushed.count == 1 else { return }
+        self.eventLoop.assumeIsolated().execute {
+            let exchanges = self.unflushed
+            self.unflushed = []
+            for exchange in exchanges { exchange.flush() }
+        }
     }
 
     // MARK: Stopping

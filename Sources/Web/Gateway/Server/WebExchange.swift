@@ -36,6 +36,7 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     private var hasReadPart = false
     private var isHead = false
     private var hasBegunResponse = false
+    private var hasAnswered = false
     /// Whether streams end with their connection.
     private let isHTTP1: Bool
     private var knownToken = KnownToken()
@@ -101,7 +102,11 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
 
     func channelReadComplete(context: ChannelHandlerContext) {
         // Bytes came, but no request is whole enough to be one.
-        if self.state == .idle, !self.hasReadPart { self.hasPartOfHead = true }
+        if self.state == .idle, !self.hasReadPart {
+            self.hasPartOfHead = true
+            // Or the client has closed its side, and the connection is about to end.
+            context.flush()
+        }
         self.hasReadPart = false
         context.fireChannelReadComplete()
     }
@@ -226,7 +231,14 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     private func finish(_ output: WebOutput) {
         guard let context = self.context else { return }
         self.hasBegunResponse = false
-        guard !self.keepsAlive, case .idle = self.state else { return self.write(output) }
+        defer { self.hasAnswered = true }
+        guard case .idle = self.state else { return self.write(output) }
+        guard !self.keepsAlive else {
+            // A client that sends one request can close its side at once, which discards what waits.
+            guard self.isHTTP1, self.hasAnswered else { return self.write(output) }
+            context.write(self.wrapOutboundOut(output), promise: nil)
+            return self.loop.flushSoon(self)
+        }
         self.state = .refused
         let bound = NIOLoopBound(context, eventLoop: context.eventLoop)
         context.writeAndFlush(self.wrapOutboundOut(output)).whenComplete { _ in
@@ -237,6 +249,8 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     private func write(_ output: WebOutput) {
         self.context?.writeAndFlush(self.wrapOutboundOut(output), promise: nil)
     }
+
+    func flush() { self.context?.flush() }
 
     // MARK: Streams
 
@@ -299,7 +313,9 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         // A stream of HTTP/2 ends with its request anyway, which may still be on its way.
         if self.isHTTP1 { self.keepsAlive = false }
         switch self.state {
-        case .idle where self.isHTTP1: self.context?.close(promise: nil)
+        case .idle where self.isHTTP1:
+            self.flush()
+            self.context?.close(promise: nil)
         case .answering:
             guard let call = self.call, call.isWatching || call.isHeld else { return }
             self.loop.service.stopping(call)

@@ -120,7 +120,7 @@ struct ChangeReview: PanelView {
             isScheduled: self.run.plan?.at != nil
         )
         return """
-            \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")
+            \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")\(self.change.preface)
             \(notes)
             \(each: FlagCautions(context: self.context, run: self.run).all, { .notice(.warn, "\($0)") })
             \(self.warnings)

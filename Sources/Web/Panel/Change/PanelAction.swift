@@ -34,6 +34,8 @@ struct PanelChange {
     var call: (() async throws -> Revision)?
     /// What else will happen, in a sentence.
     var effect = ""
+    /// What must be read before the differences.
+    var preface: HTML = ""
     /// Hints that follow the differences.
     var advice: [String] = []
     /// Replaces the list of differences; it may contain further inputs.

@@ -11,7 +11,7 @@ enum PanelActions {
             ReleasePlanSaveAction.self, ReleasePlanRemoveAction.self,
             ExperimentStartAction.self, ExperimentStopAction.self,
             FlagPromoteAction.self, FlagCloneAction.self, ProposalCommentAction.self,
-            ChangeSetCancelAction.self, ChangeUndoAction.self,
+            ChangeSetCancelAction.self, ChangeUndoAction.self, FlagImportAction.self,
 
             // Monitoring.
             TransferAction.self,

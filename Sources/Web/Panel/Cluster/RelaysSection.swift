@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The running relays; nothing without any.
 struct RelaysSection: PanelView {
@@ -24,7 +25,8 @@ struct RelaysSection: PanelView {
         ]
         let table: HTML = """
             <table><thead><tr>\(each: names, { "<th>\($0)</th>" })\
-            <th class="r">\(self.say("Subscribers", "Suscriptores"))</th></tr></thead>
+            <th class="r">\(self.say("Subscribers", "Suscriptores"))</th>\
+            <th class="r">\(self.say("Last report", "Último informe"))</th></tr></thead>
             <tbody>\(each: relays, self.row)</tbody></table>
             """
         let rest = self.say("And \(more) more:", "Y \(more) más:")
@@ -36,10 +38,12 @@ struct RelaysSection: PanelView {
     }
 
     private func row(_ relay: RelayStatus) -> HTML {
-        """
-        <tr><th scope="row">\(relay.name)</th><td>\(relay.region)</td><td>\(relay.environment.description)</td>\
-        <td>\(relay.isCertified ? relay.clientAddress : "sidecar")</td><td>\(relay.version)</td>\
-        <td class="r num">\(self.format.whole(Int(relay.subscribers)))</td></tr>
-        """
+        let seconds = relay.silentSeconds(at: self.store.now)
+        return """
+            <tr><th scope="row">\(relay.name)</th><td>\(relay.region.isEmpty ? "–" : relay.region)</td><td>\(relay.environment.description)</td>\
+            <td>\(relay.isCertified ? relay.clientAddress : "sidecar")</td><td>\(relay.version)</td>\
+            <td class="r num">\(self.format.whole(Int(relay.subscribers)))</td>\
+            <td class="r num">\(self.say("\(seconds) s ago", "hace \(seconds) s"))</td></tr>
+            """
     }
 }

@@ -75,6 +75,9 @@ struct PanelForm: Sendable {
     /// The contents of an uploaded file; empty if none was chosen.
     func file(_ name: String) -> [UInt8] { self.values[name]?.last ?? [] }
 
+    /// The contents of the files that were chosen in one field.
+    func files(_ name: String) -> [[UInt8]] { self.values[name] ?? [] }
+
     /// The repeated parts of a form, such as rules: each begins with a field of this name.
     func groups(_ name: String) -> [PanelForm] {
         let starts = self.fields.indices.filter { self.fields[$0].name == name }

@@ -51,6 +51,8 @@ enum PanelLimits {
 
     /// Objects, and elements of each list, that a difference shows.
     static let differencesMax = 50
+    /// Flags that the report of an import names.
+    static let importLinesMax = 1_000
     /// Parts of a proposed or scheduled change set that a page applies to show its differences.
     static let previewPartsMax = 200
     /// Characters of one value in a difference.

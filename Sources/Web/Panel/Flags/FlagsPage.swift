@@ -29,6 +29,7 @@ struct FlagsPage: PanelPage {
         let create: HTML = """
             <a class="button go" href="\(self.link(.newFlag))"\(self.needs(.prepare))>\(icon: .plus)\(self.say("New flag", "Nuevo flag"))</a>
             """
+        let importing = FlagImportAction(context: self.context)
         guard self.store.view(of: self.environment)?.flagCount != 0 else {
             let text = self.say(
                 "A flag decides who gets a feature while your application runs. Create one, or apply a file.",
@@ -40,14 +41,16 @@ struct FlagsPage: PanelPage {
                 action: create,
                 command: "bandera apply -f flags.yaml"
             )
-            return
-                "<div class=\"head\"><h1>Flags</h1></div>\(FirstSteps(context: self.context).html)\(empty)"
+            return """
+                <div class="head"><h1>Flags</h1><div class="acts">\(importing.button)</div></div>
+                \(FirstSteps(context: self.context).html)\(empty)\(importing.dialog)
+                """
         }
         return """
-            <div class="head"><h1>Flags</h1><div class="acts">\(CreateTokenAction(context: self.context).shopButton)\(create)</div></div>
+            <div class="head"><h1>Flags</h1><div class="acts">\(CreateTokenAction(context: self.context).shopButton)\(importing.button)\(create)</div></div>
             \(self.filters)\(self.switchForm)\(if: self.stale.isShown, self.stale.advice)
             \(self.found.keys.isEmpty ? self.noMatch(self.say("No flag matches", "Ningún flag coincide")) : self.table)
-            \(self.pagination.footer(csv: "flags"))
+            \(self.pagination.footer(csv: "flags"))\(importing.dialog)
             """
     }
 

@@ -9,7 +9,8 @@ struct ClusterRelaysCommand: AsyncParsableCommand {
         commandName: "relays",
         abstract: "List the running relays, with their regions and subscribers.",
         discussion: """
-            A relay has one row for each environment that it serves. JSON fields: relays (id, name, \
+            A relay has one row for each environment that it serves, and reports every 5 seconds. \
+            JSON fields: relays (id, name, \
             region, environment, certified, client_address, web_url, version, subscribers, upstream, \
             node, seen_at) and omitted.
             """
@@ -27,11 +28,12 @@ struct ClusterRelaysCommand: AsyncParsableCommand {
                     relay.name, relay.region, relay.environment.description,
                     relay.isCertified ? relay.clientAddress : "sidecar",
                     names[relay.upstream] ?? "node \(relay.upstream)", relay.version,
-                    "\(relay.subscribers)",
+                    "\(relay.subscribers)", "\(relay.silentSeconds(at: SystemClock.now)) s ago",
                 ]
             }
             let columns = [
                 "NAME", "REGION", "ENVIRONMENT", "CLIENTS", "FED BY", "VERSION", "SUBSCRIBERS",
+                "LAST SEEN",
             ]
             if response.omitted > 0 {
                 StandardStreams.warn("\(response.omitted) more relays are not listed")

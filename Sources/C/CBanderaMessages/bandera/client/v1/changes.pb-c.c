@@ -1203,7 +1203,7 @@ const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__undo_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__apply_request__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__v1__apply_request__field_descriptors[15] =
 {
   {
     "organization",
@@ -1289,20 +1289,124 @@ static const ProtobufCFieldDescriptor bandera__v1__apply_request__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "is_import",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, is_import),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "overwrites",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, overwrites),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "system",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, system),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "source",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, source),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flagd_hash",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, flagd_hash),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "partial",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, partial),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "inclusive_coverage",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, inclusive_coverage),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "disabled",
+    15,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__ApplyRequest, n_disabled),
+    offsetof(Bandera__V1__ApplyRequest, disabled),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__apply_request__field_indices_by_name[] = {
   3,   /* field[3] = checks_environment */
   5,   /* field[5] = compares_only */
+  14,   /* field[14] = disabled */
   2,   /* field[2] = environment */
   1,   /* field[1] = files */
+  11,   /* field[11] = flagd_hash */
+  13,   /* field[13] = inclusive_coverage */
+  7,   /* field[7] = is_import */
   0,   /* field[0] = organization */
+  8,   /* field[8] = overwrites */
+  12,   /* field[12] = partial */
   4,   /* field[4] = prune */
+  10,   /* field[10] = source */
+  9,   /* field[9] = system */
   6,   /* field[6] = terms */
 };
 static const ProtobufCIntRange bandera__v1__apply_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor bandera__v1__apply_request__descriptor =
 {
@@ -1312,7 +1416,7 @@ const ProtobufCMessageDescriptor bandera__v1__apply_request__descriptor =
   "Bandera__V1__ApplyRequest",
   "bandera.v1",
   sizeof(Bandera__V1__ApplyRequest),
-  7,
+  15,
   bandera__v1__apply_request__field_descriptors,
   bandera__v1__apply_request__field_indices_by_name,
   1,  bandera__v1__apply_request__number_ranges,

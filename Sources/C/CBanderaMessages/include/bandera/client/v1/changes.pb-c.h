@@ -187,10 +187,43 @@ struct  Bandera__V1__ApplyRequest
    * The options.
    */
   Bandera__V1__ChangeTerms *terms;
+  /*
+   * The files are an import: it leaves alone existing environments, and what was edited since an earlier import.
+   */
+  protobuf_c_boolean is_import;
+  /*
+   * An import also replaces what was edited.
+   */
+  protobuf_c_boolean overwrites;
+  /*
+   * Import files of `launchdarkly`, `unleash`, `growthbook` or `flagd`. Empty = they are in Bandera's format.
+   */
+  ProtobufCBinaryData system;
+  /*
+   * The environment of that system. Empty = the one with the name of `environment`, or the only one.
+   */
+  ProtobufCBinaryData source;
+  /*
+   * The generation of flagd's hash, from 1 to 3.
+   */
+  uint32_t flagd_hash;
+  /*
+   * Import the other flags if some cannot be imported.
+   */
+  protobuf_c_boolean partial;
+  /*
+   * GrowthBook's SDK includes the users whose position equals a rollout's coverage.
+   */
+  protobuf_c_boolean inclusive_coverage;
+  /*
+   * Flags that are off in the source of an import, as `ORGANIZATION/ENVIRONMENT/KEY`. Those of an earlier import are disabled.
+   */
+  size_t n_disabled;
+  ProtobufCBinaryData *disabled;
 };
 #define BANDERA__V1__APPLY_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__apply_request__descriptor) \
-    , {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, NULL }
+    , {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, NULL, 0, 0, {0,NULL}, {0,NULL}, 0, 0, 0, 0,NULL }
 
 
 /*
