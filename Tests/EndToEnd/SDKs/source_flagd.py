@@ -62,6 +62,8 @@ class Flagd(Source):
 
     def payload(self, keys):
         evaluators = {name: self.condition([]) for name in ("staff", "early_adopters")}
+        # The engine cannot load an evaluator with a letter beyond ASCII.
+        evaluators = json.loads(json.dumps(evaluators, ensure_ascii=False).replace("Ñ", "N"))
         return {"flags": {key: self.flag(list(evaluators)) for key in keys}, "$evaluators": evaluators}
 
     def context(self, is_plain):

@@ -1,6 +1,7 @@
 """Imported flags give each SDK the answers of the engine that they come from."""
 
 import json
+import logging
 import os
 import subprocess
 from collections import Counter
@@ -61,7 +62,9 @@ def compare(source, sdks, cases):
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_random_flags_keep_their_answers(system, sdks, tmp_path, capsys):
+def test_random_flags_keep_their_answers(system, sdks, tmp_path, capsys, caplog):
+    # The engines log each context that lacks something.
+    caplog.set_level(logging.CRITICAL)
     source, path, compared, fidelities = system(SEED), tmp_path / "flags.json", 0, Counter()
     while compared < CASES:
         organization = Organization()
