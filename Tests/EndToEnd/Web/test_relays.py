@@ -12,19 +12,13 @@ import pytest
 from cluster import new_name, wait_until
 from events import Stream
 from keeping import Keeper, NodeClient, unit
-from operated import Cluster
-from relayed import Relay
+from relayed import Relay, cluster_for_relays
 from rpc import api, channel, signed, stubs
 
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
-    with Cluster(tmp_path_factory.mktemp("relays"), 3) as cluster:
-        cluster.start()
-        # Relays are listed at the newest format level, as events are kept.
-        cluster.http.change("PUT", f"{cluster.api}/organizations/acme", {})
-        cluster.http.change("PUT", f"{cluster.api}/environments/acme/production", {})
-        wait_until(lambda: cluster.http.put(f"{cluster.api}/environments/acme/production/event-settings", json={}).ok, 60)
+    with cluster_for_relays(tmp_path_factory.mktemp("relays"), 3) as cluster:
         yield cluster
 
 
