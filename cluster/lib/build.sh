@@ -18,23 +18,38 @@ count_modules() {
         grep -o '[A-Za-z0-9_]*\.build/[^/"]*\.swift\.o' | cut -d / -f 1 | sort -u | grep -c . || true
 }
 
-# Turns the steps that SwiftPM prints into one line for each module. Other output passes.
+# Turns SwiftPM's steps into one line that changes on a terminal, or into a line for each quarter in a log.
+# Other output, such as errors, passes. The arguments are those of count_modules.
 show_progress() {
-    local line module total="" started=$SECONDS
+    local line="" part status total=0 quarter=0 started=$SECONDS state="preparing" erase=""
+    local routine='^(\[[0-9]+/[0-9]+\]|(Fetch|Comput|Updat)(ing|ed) |Creating working|Working copy|Building for|Build .*complete!)'
     local -A seen=()
-    while IFS= read -r line; do
-        if [[ ! "$line" =~ ^\[[0-9]+/[0-9]+\] ]]; then
-            printf '%s\n' "$line"
+    [[ ! -t 1 || "${TERM:-dumb}" == dumb ]] || erase=$'\r\e[K'
+    while true; do
+        [[ -z "$erase" ]] || printf '%s  %s  %s' "$erase" "$(time_since "$started")" "$state"
+        # The timeout keeps the clock running while a large module compiles.
+        status=0
+        IFS= read -r ${erase:+-t 1} part || status=$?
+        line+="$part"
+        ((status <= 128)) || continue
+        [[ "$status" == 0 || -n "$line" ]] || break
+        if [[ ! "$line" =~ $routine ]]; then
+            printf '%s%s\n' "$erase" "$line"
         elif [[ "$line" =~ \ Compiling\ ([A-Za-z0-9_]+)\ .*\.swift$ ]]; then
-            module="${BASH_REMATCH[1]}"
-            [[ -z "${seen[$module]:-}" ]] || continue
-            seen[$module]=1
-            : "${total:=$(count_modules "$@")}"
-            printf '%2d:%02d  module %d of at most %d: %s\n' $(((SECONDS - started) / 60)) \
-                $(((SECONDS - started) % 60)) "${#seen[@]}" "$total" "$module"
+            seen[${BASH_REMATCH[1]}]=1
+            ((total)) || total="$(count_modules "$@")"
+            state="module ${#seen[@]} of at most $total"
+            if [[ -z "$erase" ]] && ((total && 4 * ${#seen[@]} / total > quarter)); then
+                quarter=$((quarter + 1))
+                echo "  $(time_since "$started")  $state"
+            fi
         fi
+        line=""
     done
+    printf '%s' "$erase"
 }
+
+time_since() { printf '%d:%02d' $(((SECONDS - $1) / 60)) $(((SECONDS - $1) % 60)); }
 
 # Builds a program, and leaves its path in $program.
 build_release() {
@@ -47,7 +62,8 @@ build_release() {
         *) fail "BANDERA_OPTIMIZE must be hot or all, not '$BANDERA_OPTIMIZE'" ;;
     esac
     echo "Building $1"
-    swift_build "$folder" -c release --product "$1" | show_progress "$root/$folder/release.yaml" "$1"
+    swift_build "$folder" -c release --product "$1" 2>&1 | show_progress "$root/$folder/release.yaml" "$1" ||
+        fail "cannot build $1: see the errors above"
     program="$root/$folder/release/$1"
 }
 
@@ -57,6 +73,11 @@ build_program() {
         build_release bandera
         return
     fi
-    [[ -x "$BANDERA_BINARY" ]] || fail "BANDERA_BINARY is not a program: $BANDERA_BINARY"
+    [[ -f "$BANDERA_BINARY" && -x "$BANDERA_BINARY" ]] || fail "BANDERA_BINARY is not a program: $BANDERA_BINARY"
     program="$(realpath "$BANDERA_BINARY")"
+    local missing
+    missing="$(ldd "$program" 2>/dev/null | sed -n 's/ => not found//p' | sort -u | xargs)" || true
+    [[ -z "$missing" ]] || fail "$program needs shared libraries that this machine lacks: $missing
+Install them, or the .deb of cluster/package: it contains Swift's libraries, and apt adds the others."
+    quietly "BANDERA_BINARY does not run on this machine: $program" "$program" --version
 }

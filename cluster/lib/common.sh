@@ -9,6 +9,14 @@ fail() {
     exit 1
 }
 
+# Runs the command after the first argument. If it fails, shows its output and fails with that argument.
+quietly() {
+    local output
+    output="$("${@:2}" 2>&1)" && return
+    printf '%s\n' "$output" >&2
+    fail "$1"
+}
+
 # Prints the comment at the top of the running script: that is its help.
 usage() {
     sed -n '2,/^[^#]/ { s/^# \{0,1\}//p; }' "$0"

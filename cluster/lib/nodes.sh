@@ -113,8 +113,11 @@ link_drill_reports() {
 
 # A file to source, after which bandera needs no flags.
 write_environment() {
-    local id endpoints=""
-    for id in $(node_ids); do endpoints+="${endpoints:+,}$(client_address "$id")"; done
+    local id endpoints="" urls=""
+    for id in $(node_ids); do
+        endpoints+="${endpoints:+,}$(client_address "$id")"
+        urls+="${urls:+,}http://$(web_address "$id")"
+    done
     # It has a token.
     install -m 600 /dev/null "$home/env"
     cat >"$home/env" <<ENV
@@ -126,6 +129,7 @@ export BANDERA_CERTIFICATE="$home/certificates/operator-dev.pem"
 export BANDERA_KEY="$home/certificates/operator-dev-key.pem"
 export BANDERA_ENVIRONMENT="acme/production"
 export BANDERA_WEB="http://$(web_address 1)"
+export BANDERA_NODE_URLS="$urls"
 export BANDERA_WEB_TOKEN="$(<"$home/web-token")"
 ENV
     # shellcheck source=/dev/null
@@ -205,7 +209,7 @@ start_cluster() {
     for id in $(node_ids); do start_node "$id"; done
     wait_until_up
     touch "$home/initialized"
-    "$program" example load --with-activity >/dev/null
+    quietly "cannot load the example" "$program" example load --with-activity
 }
 
 stop_cluster() {
