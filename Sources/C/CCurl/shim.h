@@ -4,6 +4,12 @@
 
 #include <curl/curl.h>
 
+// In curl 7.81 (Ubuntu 22.04), this option is a macro, which Swift does not import.
+#ifdef CURLOPT_SERVER_RESPONSE_TIMEOUT
+#undef CURLOPT_SERVER_RESPONSE_TIMEOUT
+static const CURLoption CURLOPT_SERVER_RESPONSE_TIMEOUT = CURLOPT_FTP_RESPONSE_TIMEOUT;
+#endif
+
 static inline CURLcode ccurl_initialize(void) { return curl_global_init(CURL_GLOBAL_DEFAULT); }
 
 static inline CURLcode ccurl_set_text(CURL *handle, CURLoption option, const char *text) {
