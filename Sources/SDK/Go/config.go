@@ -65,11 +65,12 @@ type Config struct {
 
 // ConfigFromEnvironment returns the configuration in the variables BANDERA_WEB (URLs with commas
 // between them), BANDERA_ENVIRONMENT, BANDERA_REGION, BANDERA_SDK_TOKEN, BANDERA_SDK_TOKEN_FILE,
-// BANDERA_CA, BANDERA_CACHE_FILE and BANDERA_FLAG_FILE.
+// BANDERA_CA, BANDERA_CACHE_FILE and BANDERA_FLAG_FILE. If BANDERA_WEB is one of the URLs in
+// BANDERA_NODE_URLS, the configuration has all of them.
 func ConfigFromEnvironment() Config {
 	variable := func(name string) string { return strings.TrimSpace(os.Getenv(name)) }
 	return Config{
-		URLs:        strings.Fields(strings.ReplaceAll(variable("BANDERA_WEB"), ",", " ")),
+		URLs:        startingURLs(variable("BANDERA_WEB"), variable("BANDERA_NODE_URLS")),
 		Environment: variable("BANDERA_ENVIRONMENT"),
 		Region:      variable("BANDERA_REGION"),
 		Token:       variable("BANDERA_SDK_TOKEN"),
@@ -78,6 +79,19 @@ func ConfigFromEnvironment() Config {
 		CacheFile:   variable("BANDERA_CACHE_FILE"),
 		FlagFile:    variable("BANDERA_FLAG_FILE"),
 	}
+}
+
+// startingURLs adds the other nodes to web, if it is one of them. Any other address is a relay or
+// another cluster, whose token must not go to these nodes.
+func startingURLs(web, nodes string) []string {
+	split := func(list string) []string { return strings.Fields(strings.ReplaceAll(list, ",", " ")) }
+	urls := split(nodes)
+	for i, url := range urls {
+		if url == web {
+			return append(append([]string{web}, urls[:i]...), urls[i+1:]...)
+		}
+	}
+	return split(web)
 }
 
 // String describes the configuration without its token.

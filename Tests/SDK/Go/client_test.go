@@ -60,6 +60,16 @@ func TestTheEnvironmentConfiguresAClient(t *testing.T) {
 	equal(t, strings.Contains(fmt.Sprintf("%v %+v %#v", config, &config, config), token), false)
 }
 
+func TestNodeURLsApplyOnlyToOneOfTheirNodes(t *testing.T) {
+	t.Setenv("BANDERA_NODE_URLS", "http://a, http://b,http://c,")
+	for web, urls := range map[string]string{
+		"http://b": "http://b http://a http://c", "http://relay": "http://relay", "http://a,http://b": "http://a http://b", "": "",
+	} {
+		t.Setenv("BANDERA_WEB", web)
+		equal(t, strings.Join(bandera.ConfigFromEnvironment().URLs, " "), urls)
+	}
+}
+
 func TestARefusalEndsTheWaitAndIsToldOnce(t *testing.T) {
 	n := newNode(t)
 	n.status.Store(http.StatusUnauthorized)

@@ -27,6 +27,16 @@ test("options have priority over variables, and http needs neither the CA nor th
   assert.deepEqual([settings.region, settings.token, settings.environment], ["CO", "mine", "acme/production"]);
 });
 
+test("BANDERA_NODE_URLS applies only to one of its nodes", () => {
+  const urls = (BANDERA_WEB, options = {}) =>
+    settingsOf(options, { BANDERA_WEB, BANDERA_NODE_URLS: "http://a, http://b,http://c," }).urls;
+  assert.deepEqual(urls("http://b"), ["http://b", "http://a", "http://c"]);
+  assert.deepEqual(urls("http://relay"), ["http://relay"]);
+  assert.deepEqual(urls("http://a,http://b"), ["http://a", "http://b"]);
+  assert.deepEqual(urls("http://b", { urls: "http://a" }), ["http://a"]);
+  assert.throws(() => urls(""), /BANDERA_WEB/);
+});
+
 test("the error of an invalid setting names it, and quotes no secret", () => {
   const https = { BANDERA_WEB: "https://127.0.0.1:1" };
   const cases = [

@@ -10,6 +10,7 @@ from contextlib import suppress
 import bandera
 import pytest
 from bandera._network.addresses import Proxy, parse_url
+from bandera._settings import arguments_from, valid_urls
 from bandera._subscriptions import Subscription
 from fakes import PATIENCE, TOKEN, FakeNode, event, flag
 
@@ -45,6 +46,16 @@ def test_an_invalid_variable_is_named(secure_node, monkeypatch, name, value):
     with pytest.raises(bandera.ConfigurationError, match=f"^{name}: ") as raised:
         bandera.Client.from_environment()
     assert "secret" not in str(raised.value)
+
+
+def test_node_urls_apply_only_to_one_of_their_nodes():
+    def urls(web):
+        return arguments_from({"BANDERA_WEB": web, "BANDERA_NODE_URLS": "http://a, http://b,http://c,"}).get("urls")
+
+    assert valid_urls(urls("http://b")) == ("http://b", "http://a", "http://c")
+    assert urls("http://relay") == "http://relay"
+    assert urls("http://a,http://b") == "http://a,http://b"
+    assert urls("") is None
 
 
 def test_a_rejected_token_ends_the_wait_and_is_shown_nowhere(node, connect, caplog):

@@ -68,6 +68,9 @@ function withVariables(options, variables) {
     const alternative = variable.endsWith("_PROXY") ? variables[variable.toLowerCase()] : undefined;
     merged[name] = variables[variable]?.trim() || alternative?.trim() || undefined;
   }
+  // A BANDERA_WEB outside the list is a relay or another cluster, whose token must not go to these nodes.
+  const nodes = variables.BANDERA_NODE_URLS?.split(",").map((url) => url.trim());
+  if (nodes?.some((url) => url === merged.urls)) merged.urls = [...new Set([merged.urls, ...nodes])];
   if (options.token !== undefined) delete merged.tokenFile;
   if (options.tokenFile !== undefined || merged.tokenFile) delete merged.token;
   return { ...merged, ...Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) };

@@ -115,7 +115,7 @@ class Client(Flags):
 
         The variables are `BANDERA_WEB` (URLs with commas), `BANDERA_ENVIRONMENT`, and `BANDERA_SDK_TOKEN_FILE` or else
         `BANDERA_SDK_TOKEN`; optionally `BANDERA_REGION`, `BANDERA_CA` and `BANDERA_CACHE_FILE`. With `BANDERA_FLAG_FILE`, no
-        other is needed.
+        other is needed. If `BANDERA_WEB` is one of the URLs in `BANDERA_NODE_URLS`, the client uses all of them.
 
         Raises:
             ConfigurationError: A variable is missing or invalid.

@@ -71,6 +71,10 @@ def arguments_from(variables: Mapping[str, str]) -> dict[str, Any]:
     arguments = {setting: variables[name].strip() for setting, name in VARIABLES.items() if variables.get(name, "").strip()}
     if "token_file" in arguments:
         arguments.pop("token", None)
+    # A BANDERA_WEB outside the list is a relay or another cluster, whose token must not go to these nodes.
+    nodes = [url.strip() for url in variables.get("BANDERA_NODE_URLS", "").split(",")]
+    if arguments.get("urls") in nodes:
+        arguments["urls"] = ",".join([arguments["urls"], *nodes])
     return arguments
 
 
