@@ -1,0 +1,124 @@
+"""Follows the README as a reader does, with all nodes and then without node 1."""
+
+import os
+import re
+import shutil
+import signal
+import subprocess
+import tempfile
+import time
+from contextlib import contextmanager
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+HOME = Path(os.environ["BANDERA_HOME"]).resolve()
+README = (ROOT / "README.md").read_text()
+# Only a test that fails waits so many seconds.
+PATIENCE = 180
+# The first block has cluster/up and cluster/test, which have started this test. A new block must get a name here.
+_, FIRST_CHANGE, FOLDER, PYTHON, RUN_PYTHON, NODE, RUN_NODE, PUSH = re.findall(r"(?ms)^```\w*\n(.*?)^```$", README)
+# A reader has only the variables that the README's commands set. Python does not buffer on a terminal.
+VARIABLES = {name: value for name, value in os.environ.items() if not name.startswith(("BANDERA_", "PYTHON", "NODE_PATH"))}
+VARIABLES |= {"PYTHONUNBUFFERED": "1", "NO_PROXY": "127.0.0.1", "npm_config_offline": "true"}
+
+
+def commands(block):
+    return re.findall(r"(?m)^\$ (.*)", block)
+
+
+def shell(*lines):
+    return ["bash", "-ec", "\n".join(lines)]
+
+
+def run(command, env=VARIABLES, text=""):
+    result = subprocess.run(command, env=env, input=text, capture_output=True, text=True, timeout=PATIENCE)
+    assert result.returncode == 0, f"{command}:\n{result.stdout}{result.stderr}"
+    return result.stdout
+
+
+class Program:
+    """A program of the README, with the block that installs and starts it."""
+
+    def __init__(self, source, block, changed):
+        self.source, self.changed = source, changed
+        self.install, self.start = commands(block)
+        self.output = "".join(re.findall(r"(?m)^[^$].*\n", block))
+        self.name = re.findall(r"save this as `(.*?)`", README[: README.index(source)])[-1]
+        assert f"`{changed}`" in README
+
+    def prepare(self):
+        run(shell(*commands(FOLDER), f"cat >{self.name}", self.install), text=self.source)
+
+    def check(self):
+        run(["bandera", "flag", "enable", "crm_advanced_features"], os.environ)
+        command = shell(*(f"{{ {line}\n}} >&2" for line in commands(FIRST_CHANGE + FOLDER)), f"exec {self.start}")
+        with running(command) as expect:
+            expect(self.output)
+            run(shell(*commands(PUSH)))
+            expect(f"{self.output}{self.changed}\n")
+
+
+@contextmanager
+def running(command):
+    """Yields a function that waits for the command's output. Afterwards, Enter and Ctrl-D must end the command."""
+    output, errors = Path("output"), Path("errors")
+    with output.open("w") as stdout, errors.open("w") as stderr:
+        process = subprocess.Popen(command, env=VARIABLES, stdin=subprocess.PIPE, stdout=stdout, stderr=stderr)
+
+    def expect(text):
+        deadline = time.monotonic() + PATIENCE
+        while not has_lines(output.read_text(), text):
+            is_pending = process.poll() is None and time.monotonic() < deadline
+            assert is_pending, f"{command} must print:\n{text}It printed:\n{output.read_text()}{errors.read_text()}"
+            time.sleep(0.05)
+
+    try:
+        yield expect
+        process.communicate(b"\n", PATIENCE)
+        assert process.returncode == 0, errors.read_text()
+    finally:
+        process.kill()
+
+
+def has_lines(output, expected):
+    """Other lines may come between: the example's release also changes flags."""
+    lines = iter(output.splitlines())
+    return all(line in lines for line in expected.splitlines())
+
+
+def runnable_programs():
+    yield Program(PYTHON, RUN_PYTHON, "changed False")
+    version = run(["node", "--print", "process.versions.node"]).strip()
+    if int(version.split(".")[0]) < 18:
+        print(f"SKIPPED: the README's Node.js program needs Node.js 18, and this is {version}")
+        return
+    node = Program(NODE, RUN_NODE, "changed false")
+    if not shutil.which("npm"):
+        print("SKIPPED: the README's npm install, because npm is missing; the program runs with the link that npm would make")
+        node.install = f"mkdir -p node_modules/@bandera && ln -sr {node.install.split()[-1]} node_modules/@bandera/node"
+    yield node
+
+
+def main():
+    # The parts of a clone that the commands use, so that they write nothing into the real one.
+    Path("Sources").symlink_to(ROOT / "Sources")
+    Path(".bandera").mkdir()
+    Path(".bandera/env").symlink_to(HOME / "env")
+    assert "," not in os.environ["BANDERA_WEB"], "curl needs one address"
+
+    programs = list(runnable_programs())
+    for program in programs:
+        program.prepare()
+        program.check()
+    os.kill(int((HOME / "node-1.pid").read_text()), signal.SIGKILL)
+    try:
+        for program in programs:
+            program.check()
+            print(f"{program.name} received a pushed change, with node 1 and without it")
+    finally:
+        run([ROOT / "cluster/up"], os.environ)
+
+
+with tempfile.TemporaryDirectory() as folder:
+    os.chdir(folder)
+    main()
