@@ -3,6 +3,7 @@
 
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 source "$root/cluster/lib/machine.sh"
+source "$root/cluster/lib/python.sh"
 PATH="$PATH:/usr/sbin"
 
 # Installs Debian packages without starting their services, which Debian does unless policy-rc.d forbids it.
@@ -19,11 +20,12 @@ install_stopped() (
     done
 )
 
-# Installs the Debian packages in $missing and the suite's requirements. With --install, exits afterwards.
+# Installs the Debian packages in $missing and the suite's requirements. With --install, exits after the former.
 install_suite() {
+    mapfile -t -O "${#missing[@]}" missing < <(missing_python)
     install_stopped "${missing[@]}"
-    python="$(python_environment "$here/requirements.txt")"
     [[ "${1:-}" != --install ]] || exit 0
+    python="$(python_environment "$here/requirements.txt")"
 }
 
 require_cluster() {
@@ -35,11 +37,17 @@ require_cluster() {
     export BANDERA_BINARY BANDERA_HOME
 }
 
-# Runs pytest in a temporary folder.
+# Runs pytest in a temporary folder. With BANDERA_TEST_PART=2/3, runs every third file, from the second on.
 run_pytest() {
+    local part="${BANDERA_TEST_PART:-1/1}" file index=0
+    local -a others=()
+    for file in "$here"/test_*.py; do
+        ((index++ % ${part#*/} + 1 == ${part%/*})) || others+=("--ignore=$file")
+    done
     folder="$(mktemp -d)"
     trap 'rm -rf "$folder"' EXIT
-    export NO_PROXY=127.0.0.1,localhost PYTHONDONTWRITEBYTECODE=1
+    export NO_PROXY=127.0.0.1,localhost
+    cache_bytecode
     cd "$folder"
-    "$python/bin/pytest" -q --tb=short -p no:cacheprovider --durations=5 "$@"
+    "$python/bin/pytest" -q -rsfE --tb=short -p no:cacheprovider --durations=5 "${others[@]}" "$@"
 }

@@ -2,7 +2,7 @@
 
 import time
 from contextlib import ExitStack
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta, timezone
 
 import pytest
 
@@ -34,7 +34,7 @@ def test_only_heartbeats_that_agree_set_the_clock_back(pairs):
     def heartbeat(seconds_ago):
         return event("heartbeat", time_ms=int((time.time() - seconds_ago) * 1000), stale=False)
 
-    started = flag("a", start_date=(datetime.now(UTC) - timedelta(seconds=30)).isoformat())
+    started = flag("a", start_date=(datetime.now(timezone.utc) - timedelta(seconds=30)).isoformat())
     streams = {sdk: node.serve(sdk, started) for sdk, node in pairs}
     for sdk, stream in streams.items():
         stream.send(heartbeat(63) + heartbeat(60) + heartbeat(60) + change(2, flag("later")))

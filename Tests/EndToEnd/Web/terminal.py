@@ -20,7 +20,7 @@ class Terminal:
         self.resize(24, 80)
         streams = dict.fromkeys(("stdin", "stdout", "stderr"), self.slave) | redirected
         environment = os.environ | {"TERM": "xterm"}
-        self.process = subprocess.Popen(["bandera", *arguments], env=environment, process_group=0, **streams)
+        self.process = subprocess.Popen(["bandera", *arguments], env=environment, preexec_fn=os.setpgrp, **streams)
 
     def __enter__(self):
         return self

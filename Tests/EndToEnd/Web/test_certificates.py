@@ -5,6 +5,7 @@ from datetime import datetime
 
 import pytest
 from cryptography import x509
+from dateutil.parser import isoparse
 
 from cluster import wait_until
 from events import Stream
@@ -32,7 +33,7 @@ def test_renewal_keeps_names_and_selects_by_expiry(cluster):
     assert [item["certificate"] for item in cluster.json(due)["renewed"]] == ["pki/node-1.pem"]
     new = cluster.json("certificates show pki/node-1.pem")
     assert new["names"] == old["names"] and new["serial"] != old["serial"]
-    assert (datetime.fromisoformat(new["not_after"]) - datetime.fromisoformat(new["not_before"])).days == 20
+    assert (isoparse(new["not_after"]) - isoparse(new["not_before"])).days == 20
     assert cluster.json("certificates show pki/node-1-previous.pem") == old
 
 

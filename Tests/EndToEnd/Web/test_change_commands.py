@@ -6,6 +6,7 @@ import subprocess
 from datetime import date, datetime, timedelta, timezone
 
 import pytest
+from dateutil.parser import isoparse
 
 from cluster import Organization, wait_until
 from terminal import Terminal
@@ -243,7 +244,7 @@ def test_a_terminal_asks_before_a_promotion_takes_a_feature_away(shop, answer, s
 def test_a_duration_is_a_time_and_its_repetition_is_the_same_set(shop):
     shop.create_flag("pay")
     first = shop.do("flag", "rollout", "pay", "50", "--at", "2d12h")
-    ahead = datetime.fromisoformat(first["at"]) - datetime.now(timezone.utc)
+    ahead = isoparse(first["at"]) - datetime.now(timezone.utc)
     assert first["state"] == "scheduled" and abs(ahead - timedelta(hours=60)) < timedelta(hours=1)
     address = f"/api/v1/environments/{shop.name}/production/flags/pay?at=2d12h"
     again = shop.operator.change("PATCH", address, {"rollout_percentage": 50})

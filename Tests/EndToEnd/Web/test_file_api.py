@@ -1,7 +1,7 @@
 """Exports and applies files over HTTP."""
 
 import json
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta, timezone
 
 import pytest
 import yaml
@@ -52,7 +52,7 @@ def test_a_plan_is_applied_and_its_export_changes_nothing(shop):
 
 def test_a_file_is_proposed_or_scheduled(shop):
     manager = shop.client("release_manager")
-    time = (datetime.now(UTC) + timedelta(days=2)).strftime("%Y-%m-%d %H:%M")
+    time = (datetime.now(timezone.utc) + timedelta(days=2)).strftime("%Y-%m-%d %H:%M")
     assert shop.apply("flags: [{key: later}]", by=manager, at=time)["state"] == "scheduled"
     assert shop.apply(FILE, by=manager, proposal=True)["state"] == "proposed"
     assert shop.keys() == []

@@ -4,7 +4,7 @@ import json
 import os
 import re
 import subprocess
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import jsonschema
@@ -226,7 +226,7 @@ def test_a_file_is_scheduled(shop):
     document = {"flags": [{"key": "a"}]}
     shop.apply(document, "--at", "2001-01-01 09:00", status=1)
     shop.apply(document, "--at", "", status=2)
-    time = (datetime.now(UTC) + timedelta(days=2)).strftime("%Y-%m-%dT%H:%M")
+    time = (datetime.now(timezone.utc) + timedelta(days=2)).strftime("%Y-%m-%dT%H:%M")
     answer = json.loads(shop.apply(document, "--at", time).stdout)
     assert answer["state"] == "scheduled" and answer["at"].startswith(time)
     assert answer["applied"][0]["revision"] is None and shop.flag("a").status_code == 404

@@ -1,7 +1,7 @@
 """The health checks over HTTP, beside those of the command line."""
 
 import json
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta, timezone
 
 from cluster import wait_until
 from operated import Cluster
@@ -21,7 +21,7 @@ def test_only_operators_see_certificates_and_backups(organization):
 
 def test_a_node_reports_the_certificate_of_another_and_a_lost_quorum(tmp_path):
     with Cluster(tmp_path, 2) as cluster:
-        now = datetime.now(UTC)
+        now = datetime.now(timezone.utc)
         cluster.set_validity(cluster.nodes[1], now - timedelta(days=1), now + timedelta(days=5, hours=12))
         cluster.start()
 

@@ -6,9 +6,9 @@ import json
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime
 
 import pytest
+from dateutil.parser import isoparse
 
 from cluster import NODES, new_name, wait_until
 from keeping import Keeper, ago, unit
@@ -50,7 +50,7 @@ def test_a_row_has_all_that_is_known_of_its_event(shop):
     event = {"name": "latency", "flag": "shop", "value": 40.5, "time": moment, "metadata": metadata}
     assert shop.commit(1, units=[{"context": ANA, "events": [event]}])["keep_events"]
     (row,) = shop.events()
-    assert row.pop("id") and datetime.fromisoformat(row.pop("time")) == datetime.fromisoformat(moment)
+    assert row.pop("id") and isoparse(row.pop("time")) == isoparse(moment)
     assert row == {
         **{"name": "latency", "flag": "shop", "variation": "on", "revision": shop.revision, "phase": 0, "user": "ana"},
         **{
@@ -228,7 +228,7 @@ def test_metadata_times_and_texts_are_bounded(shop):
     assert rows.keys() == {"huge", "é" * 512, "deep", "flat", "nul", "future"}
     assert list(rows["huge"]["metadata"]) == list(rows["deep"]["metadata"]) == ["$omitted"]
     assert (rows["flat"]["metadata"], rows["nul"]["company"]) == (nested(8), "a\ufffdb")
-    assert abs(datetime.fromisoformat(rows["future"]["time"]).timestamp() - time.time()) < 120
+    assert abs(isoparse(rows["future"]["time"]).timestamp() - time.time()) < 120
 
 
 def test_sql_stays_text(shop, other):

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta, timezone
 from itertools import pairwise
 
 import pytest
+from dateutil.parser import isoparse
 
 from cluster import new_name, wait_until
 from monitoring import prometheus
@@ -112,7 +113,7 @@ def test_an_incident_ends_in_an_alertmanager_whose_clock_is_behind(cluster, page
     lead = timedelta(seconds=time.time() - ended.time + 1)
 
     def shifted(alert):
-        return alert | {key: (datetime.fromisoformat(alert[key]) + lead).isoformat() for key in ("startsAt", "endsAt")}
+        return alert | {key: (isoparse(alert[key]) + lead).isoformat() for key in ("startsAt", "endsAt")}
 
     pager.post([*map(shifted, begun.json)])
     assert pager.firing(alertname="BanderaCertificateExpiring")

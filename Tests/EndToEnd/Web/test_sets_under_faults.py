@@ -8,7 +8,7 @@ import shutil
 import sqlite3
 import subprocess
 from contextlib import closing
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta, timezone
 
 import pytest
 
@@ -155,7 +155,7 @@ def drop_log_through(site, revision, *nodes):
 def schedule(site):
     site.write_file("scheduled.json", [{"key": "scheduled-1"}, {"key": "scheduled-2"}])
     for seconds in 5, 20, 60:
-        result = site.run(f"apply -f scheduled.json -o json --at {datetime.now(UTC) + timedelta(seconds=seconds):%Y-%m-%dT%H:%M:%SZ}")
+        result = site.run(f"apply -f scheduled.json -o json --at {datetime.now(timezone.utc) + timedelta(seconds=seconds):%Y-%m-%dT%H:%M:%SZ}")
         if "has passed" not in result.stderr:
             break
     return json.loads(result.stdout)["change_set"]
@@ -259,7 +259,7 @@ def test_other_sets_are_refused_during_an_upgrade(upgrading):
     upgrading.json("flag create e -e acme/staging")
     revision = upgrading.json("flag create f")["revision"]
     upgrading.write_file("later.json", [{"key": "g"}, {"key": "h"}])
-    at = f"--at {datetime.now(UTC) + timedelta(days=30):%Y-%m-%dT%H:%M:%SZ}"
+    at = f"--at {datetime.now(timezone.utc) + timedelta(days=30):%Y-%m-%dT%H:%M:%SZ}"
     before = flags(upgrading)
     for command in (
         f"flag enable f {at}",

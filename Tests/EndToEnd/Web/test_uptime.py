@@ -2,7 +2,8 @@
 
 import json
 import time
-from datetime import datetime
+
+from dateutil.parser import isoparse
 
 from cluster import wait_until
 from operated import Cluster
@@ -15,7 +16,7 @@ def start(cluster):
     def is_recorded():
         answer = cluster.run("overview -o json")
         seen.append(answer.returncode == 0 and json.loads(answer.stdout)["uptime"])
-        return seen[-1] and datetime.fromisoformat(seen[-1]["leaders"][-1]["since"]).timestamp() > started
+        return seen[-1] and isoparse(seen[-1]["leaders"][-1]["since"]).timestamp() > started
 
     for node in cluster.nodes:
         node.start()

@@ -4,7 +4,8 @@
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 source "$here/../../../cluster/lib/common.sh"
 source "$root/cluster/lib/machine.sh"
+source "$root/cluster/lib/python.sh"
 
 package="$root/Sources/SDK/Python"
-export PYTHONPATH="$package/src" PYTHONPYCACHEPREFIX="$root/.build/python/bytecode"
-unset PYTHONDONTWRITEBYTECODE
+export PYTHONPATH="$package/src"
+cache_bytecode
