@@ -96,12 +96,6 @@ def load(data: bytes) -> dict[str, File]:
     for proto in descriptor_pb2.FileDescriptorSet.FromString(data).file:
         if proto.name == OPTIONS:
             pool.Add(proto)
-            for extension in proto.extension:
-                name = ".".join(filter(None, [proto.package, extension.name]))
-                found = pool.FindExtensionByName(name)
-                assert found.containing_type is not None, f"{name} extends nothing"
-                owner = getattr(descriptor_pb2, found.containing_type.name)
-                owner.RegisterExtension(found)
     # Only now are the options more to it than unknown fields.
     protos = descriptor_pb2.FileDescriptorSet.FromString(data).file
     return {
