@@ -1,16 +1,28 @@
-# The checks of cluster/test that need no build. Sourced after common.sh, never run.
+# The checks of cluster/test that need no build. Sourced after python.sh, never run.
 # shellcheck shell=bash
 
+install_lint() {
+    local -a packages
+    mapfile -t packages < <(missing_python)
+    command -v protoc-c >/dev/null || packages+=(protobuf-c-compiler)
+    install_packages "${packages[@]}"
+}
+
 lint() {
-    local script python
-    swift format lint --strict --parallel --configuration .swift-format -r Package.swift Sources Tests
-    proto/generate --check
+    local python
+    python="$(python_environment proto/generator/requirements.txt)"
+    counted swift format lint --strict --parallel --configuration .swift-format -r Package.swift Sources Tests
+    counted proto/generate --check
+    counted check_shell_syntax
+    counted "$python/bin/ruff" check --quiet --no-cache cluster proto Tests
+    counted "$python/bin/mypy" --strict --cache-dir .build/mypy proto/generator
+}
+
+check_shell_syntax() {
+    local script
     for script in cluster/{up,test,build,fuzz,package,npm-package} cluster/lib/{*.sh,swiftc} \
-        cluster/packaging/{setup,debian/p*} cluster/container/*.sh .ci/run proto/generate Tests/EndToEnd/*/run \
+        cluster/packaging/{setup,debian/p*} cluster/container/*.sh .ci/run proto/generate Tests/EndToEnd/*/{run,*.sh} \
         Tests/SDK/*/{check,driver,service}; do
         bash -n "$script"
     done
-    python="$(python_environment proto/generator/requirements.txt)"
-    "$python/bin/ruff" check --quiet --no-cache cluster proto Tests
-    "$python/bin/mypy" --strict --cache-dir .build/mypy proto/generator
 }

@@ -5,13 +5,34 @@
 # a race, see the suppressions.
 sanitized_targets=(BanderaTransportTests BanderaTLSTests LedgerTests)
 
+package_folder="$root/.build/tested-packages"
+tested_program="$root/.build/release/bandera"
+
+# Installs the Debian packages of these suites. Each suite installs its Python packages itself, beside other work.
+install_for() {
+    local name
+    install_missing
+    require_swift
+    for name in $(printf '%s\n' "${@%%[:/]*}" | sort -u); do
+        [[ "$name" != Lint ]] || install_lint
+        if [[ "$name" == Package* || "$name" == Containers ]]; then
+            command -v dpkg-shlibdeps >/dev/null || install_packages dpkg-dev
+        fi
+        name="${name#Packaged}"
+        if [[ "$name" == Readme || -e "Tests/EndToEnd/$name/requirements.txt" ]]; then
+            "Tests/EndToEnd/$name/run" --install
+        fi
+    done
+}
+
 # Builds what these suites need, in the build that cluster/up uses too.
 build_for() {
     local name targets=""
     local -a options=()
     for name in "${@%%/*}"; do
         case "$name" in
-            Lint | Sanitizer) ;;
+            Lint | Sanitizer | Package* | Containers) ;;
+            Linkage) targets+=" bandera bandera-bench bandera-sim" ;;
             Units) targets+=" $(test_targets) bandera bandera-bench bandera-start" ;;
             ClusterTests) targets+=" ClusterTests bandera" ;;
             Statistics | *Simulation) targets+=" bandera-sim" ;;
@@ -25,19 +46,34 @@ build_for() {
     sync --file-system "$root"
 }
 
-# Runs a suite: NAME, or NAME/PATTERN.
+# Builds the packages with full optimization, and unpacks the archive.
+build_packages() {
+    rm -rf "$package_folder"
+    cluster/package "$package_folder"
+    tar -xzf "$package_folder"/bandera_*.tar.gz -C "$package_folder"
+    sync --file-system "$root"
+}
+
+# Runs a suite: NAME, NAME/PATTERN, or NAME:PART/PARTS.
 run_suite() {
-    local name="${1%%/*}" pattern=""
-    [[ "$1" != */* ]] || pattern="${1#*/}"
+    local name="${1%%[:/]*}" pattern=""
+    case "$1" in
+        "$name"/*) pattern="${1#*/}" ;;
+        "$name":*) local -x BANDERA_TEST_PART="${1#*:}" ;;
+    esac
     case "$name" in
         Lint) lint ;;
+        Linkage) counted check_linkage ;;
         Units) run_units "$pattern" ;;
         ClusterTests) run_tests .build/release --filter "^ClusterTests\..*$pattern" ;;
         Simulation) simulate 500 ;;
         LongSimulation) simulate 2000 ;;
         Sanitizer) run_sanitized ;;
-        Package) BANDERA_BINARY=.build/release/bandera Tests/EndToEnd/Package/run ;;
-        Statistics | Distance | Containers) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
+        Packaged*) tested_program="$package_folder/bandera/bin/bandera" run_suite "${1#Packaged}" ;;
+        Package) Tests/EndToEnd/Package/run "$package_folder" ;;
+        Containers) BANDERA_PACKAGES="$package_folder" Tests/EndToEnd/Containers/run ${pattern:+-k "$pattern"} ;;
+        Up | Readme | SDKPage) counted with_cluster "Tests/EndToEnd/$name/run" ;;
+        Statistics | Distance | Released) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
         Engines) (claim_ports && Tests/EndToEnd/Engines/run ${pattern:+-k "$pattern"} 8>&-) ;;
         *) with_cluster "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
     esac
@@ -88,6 +124,7 @@ run_sanitized() {
 }
 
 simulate() {
+    echo "TESTS: ${BANDERA_SIM_SEEDS:-$1}"
     .build/release/bandera-sim run --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" \
         --seeds "${BANDERA_SIM_SEEDS:-$1}"
 }
@@ -107,18 +144,17 @@ claim_ports() {
 with_cluster() (
     claim_ports
     BANDERA_HOME="$(mktemp -d)"
-    export BANDERA_HOME BANDERA_BINARY="$root/.build/release/bandera"
+    export BANDERA_HOME BANDERA_BINARY="$tested_program"
     trap '"$root/cluster/up" --stop >/dev/null; rm -rf "$BANDERA_HOME"' EXIT
     output="$("$root/cluster/up" 2>&1 8>&-)" || fail "$output"
     source "$BANDERA_HOME/env"
     "$@" 8>&-
 )
 
-# The SDK (in bandera-bench) and the simulator do without Foundation and its 40 MB of ICU. The node
-# cannot yet: GRDB imports it. Nothing may bring in more of it than that.
+# The node, the SDK (in bandera-bench) and the simulator do without Foundation and its 40 MB of ICU.
 check_linkage() {
     local library program
-    for program in bandera-bench bandera-sim; do
+    for program in bandera bandera-bench bandera-sim; do
         if links "$program" libFoundation; then
             fail "$program links libFoundation: something imports more than FoundationEssentials"
         fi

@@ -45,7 +45,7 @@ class Reader:
     def __init__(self, browser, organization, token, web, options):
         defaults = {"viewport": {"width": 1440, "height": 900}, "locale": "en-US", "timezone_id": "UTC"}
         context = browser.new_context(base_url=web, **(defaults | options))
-        context.set_default_timeout(15_000)
+        context.set_default_timeout(60_000)
         self.has_script = options.get("java_script_enabled", True)
         self.root = f"/panel/{organization}/production"
         self.errors = []

@@ -1,3 +1,5 @@
+import shutil
+
 import pytest
 
 pytest.register_assert_rewrite("model")
@@ -9,6 +11,8 @@ from engines import ENGINES  # noqa: E402
 @pytest.fixture(scope="session", params=ENGINES)
 def cluster(request):
     """Three nodes with each store in turn."""
+    if request.param == "shards" and not shutil.which("clickhouse-server"):
+        pytest.skip("apt has no clickhouse-server here: use Debian 12")
     with deployed(ENGINES[request.param]) as cluster:
         yield cluster
 

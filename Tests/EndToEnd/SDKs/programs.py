@@ -11,7 +11,7 @@ import requests
 
 from cluster import HOST, PORT_BASE, wait_until
 
-ROOT = Path(__file__).parents[3]
+ROOT = Path(__file__).resolve().parents[3]
 LANGUAGES = os.environ.get("BANDERA_LANGUAGES", "node python go").split()
 # The seconds after which a test gives up. Only a test that fails waits so long.
 PATIENCE = 120

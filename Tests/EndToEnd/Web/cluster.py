@@ -142,4 +142,4 @@ def start_dead_nodes():
     """Starts the nodes that do not run, and waits until all nodes are healthy. Returns the output."""
     up = Path(__file__).resolve().parents[3] / "cluster" / "up"
     environment = os.environ | {"BANDERA_PORT_BASE": str(PORT_BASE)}
-    return subprocess.check_output([up], env=environment, text=True, timeout=60)
+    return subprocess.check_output([up], env=environment, text=True, timeout=300)

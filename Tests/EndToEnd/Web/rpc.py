@@ -3,6 +3,7 @@
 import atexit
 import importlib
 import os
+import re
 import shutil
 import socket
 import struct
@@ -20,7 +21,8 @@ import h2.settings
 os.environ["GRPC_ENABLE_FORK_SUPPORT"] = "0"
 grpc = importlib.import_module("grpc")
 
-ROOT = Path(__file__).parents[3]
+ROOT = Path(__file__).resolve().parents[3]
+PAGE = (ROOT / "Sources/Documentation/Clients/GRPC.md").read_text()
 STUBS = tempfile.mkdtemp()
 atexit.register(shutil.rmtree, STUBS)
 FILES = [str(path.relative_to(ROOT / "proto")) for path in (ROOT / "proto").glob("bandera/**/*.proto")]
@@ -55,6 +57,14 @@ def failure(call, *arguments, **options):
     except grpc.RpcError as error:
         return error
     raise AssertionError("the call succeeded")
+
+
+def example(language):
+    return re.search(rf"```{language}\n(.*?)```", PAGE, re.S)[1]
+
+
+def following(events, kind):
+    return next(event for event in events if event.HasField(kind))
 
 
 def framed(content, compressed=0):

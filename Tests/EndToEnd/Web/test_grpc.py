@@ -3,23 +3,21 @@
 import contextlib
 import importlib
 import json
-import os
 import queue
 import re
 import shutil
 import signal
 import subprocess
-import sys
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from google.protobuf import descriptor_pool
 from google.rpc import error_details_pb2
 
-from cluster import HOME, HOST, NODES, WEB_TOKEN, Client, kill_node, start_dead_nodes, wait_until
+from cluster import HOME, HOST, NODES, WEB_TOKEN, Client, wait_until
 from operated import Cluster
 from proxy import Proxy
-from rpc import MODULES, ROOT, STUBS, Code, WatchesStub, WatchStep, api, channel, failure, grpc, signed, stubs
+from rpc import MODULES, Code, WatchesStub, WatchStep, api, channel, example, failure, following, grpc, signed, stubs
 from test_groups import WEB as GROUP_WEB, Group, host
 
 # After rpc, which configures the library.
@@ -27,14 +25,9 @@ from grpc_health.v1 import health_pb2, health_pb2_grpc
 from grpc_reflection.v1alpha.proto_reflection_descriptor_database import ProtoReflectionDescriptorDatabase
 from grpc_status import rpc_status
 
-PAGE = (ROOT / "Sources/Documentation/Clients/GRPC.md").read_text()
 OPERATOR = signed(WEB_TOKEN)
 ACME = {"organization": "acme", "environment": "production"}
 Health = health_pb2.HealthCheckResponse
-
-
-def example(language):
-    return re.search(rf"```{language}\n(.*?)```", PAGE, re.S)[1]
 
 
 def creation(place, key, **fields):
@@ -42,20 +35,11 @@ def creation(place, key, **fields):
     return api.WriteRequest(create_flag={"environment": place, "definition": flag})
 
 
-def following(events, kind):
-    return next(event for event in events if event.HasField(kind))
-
-
 def detail(error, kind):
     """The detail of an error that has this type."""
     found = kind()
     assert any(each.Unpack(found) for each in rpc_status.from_call(error).details)
     return found
-
-
-@pytest.fixture(scope="module")
-def place(organization):
-    return {"organization": organization.name, "environment": "production"}
 
 
 @pytest.fixture
@@ -79,11 +63,6 @@ def single(tmp_path):
 def populate(cluster, **options):
     for path in ("organizations/acme", "environments/acme/production"):
         assert cluster.http.put(f"{cluster.api}/{path}", json={}, **options).ok
-
-
-def test_the_python_example(organization):
-    variables = os.environ | {"PYTHONPATH": STUBS, "BANDERA_ENVIRONMENT": f"{organization.name}/production"}
-    assert subprocess.check_output([sys.executable, "-c", example("python")], env=variables, timeout=120) == b"True\n"
 
 
 @pytest.mark.skipif(not shutil.which("grpcurl"), reason="grpcurl comes from conda-forge: install micromamba")
@@ -148,32 +127,6 @@ def test_errors_have_details(flags, place):
     assert info.domain == "bandera" and "NOT_FOUND" in info.reason
     for options in ({"timeout": 60}, signed("unknown")):
         assert failure(flags.List, api.ListFlagsRequest(environment=place), **options).code() == Code.UNAUTHENTICATED
-
-
-def test_a_watch_resumes_at_another_node_after_a_kill(organization, place, client):
-    organization.catch_up()
-    try:
-        with channel(NODES[2]) as doomed, channel(NODES[1]) as other:
-            events = stubs.FlagsStub(doomed).Watch(api.WatchRequest(environment=place), **signed(client.token))
-            assert following(events, "snapshot").snapshot.is_last
-            organization.create_flag("before")
-            last = following(events, "changes")
-            kill_node(3)
-            assert failure(list, events).code() == Code.UNAVAILABLE
-            wait_until(lambda: organization.operator.post(organization.flags, json={"key": "missed"}).status_code in (200, 409), 60)
-
-            def resume():
-                request = api.WatchRequest(environment=place, has_basis=True, epoch=last.epoch, **{"from": last.changes.revision})
-                try:
-                    events = stubs.FlagsStub(other).Watch(request, **signed(client.token))
-                    return next(event for event in events if not event.HasField("bookmark"))
-                except grpc.RpcError as error:
-                    # The node may be without a leader for a moment.
-                    assert error.code() == Code.UNAVAILABLE
-
-            assert [change.flag.key for change in wait_until(resume, 60).changes.changes] == ["missed"]
-    finally:
-        start_dead_nodes()
 
 
 def test_a_rollback_waits_for_the_acknowledgement_and_a_stop_ends_streams(single):

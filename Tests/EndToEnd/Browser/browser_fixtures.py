@@ -1,22 +1,29 @@
-import sys
-from pathlib import Path
+"""The fixtures of the suites Browser and Journeys."""
+
+import subprocess
 from shutil import which
 
 import pytest
 from playwright.sync_api import expect, sync_playwright
 
-sys.path.append(str(Path(__file__).parents[1] / "Web"))
-
-from cluster import WEB, WEB_TOKEN  # noqa: E402
-from panel import Reader, Tenant  # noqa: E402
+from cluster import WEB, WEB_TOKEN
+from panel import Reader, Tenant
 
 expect.set_options(timeout=15_000)
 
 
+def chromium():
+    for name in ("chromium-headless-shell", "google-chrome", "chromium", "chromium-browser"):
+        # Ubuntu's chromium-browser is a script that fails without the snap.
+        if which(name) and (name != "chromium-browser" or subprocess.run([name, "--version"]).returncode == 0):
+            return which(name)
+    pytest.skip("no browser is installed: install Google Chrome, or run snap install chromium")
+
+
 @pytest.fixture(scope="session")
 def browser():
+    program = chromium()
     with sync_playwright() as playwright:
-        program = which("chromium-headless-shell") or which("chromium") or which("chromium-browser")
         browser = playwright.chromium.launch(executable_path=program)
         yield browser
         browser.close()

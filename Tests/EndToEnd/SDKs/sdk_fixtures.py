@@ -1,3 +1,5 @@
+"""The fixtures of the suites SDKs and Conformance."""
+
 import os
 import shutil
 

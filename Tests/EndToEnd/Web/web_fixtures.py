@@ -1,4 +1,4 @@
-import os
+"""The fixtures of the suites Web and Journeys."""
 
 import pytest
 
@@ -10,9 +10,7 @@ from cluster import Client, Organization
 def api():
     """The OpenAPI document. Every response that a `Client` gets in any test must match it."""
     api = API(Client().get("/api/v1/openapi.json").json())
-    # Earlier releases have fewer members.
-    if "BANDERA_OLD_BINARY" not in os.environ:
-        Client.checks.append(api.check)
+    Client.checks.append(api.check)
     return api
 
 
@@ -28,3 +26,9 @@ def organization():
 def client(organization):
     """A client with a server SDK token of the organization."""
     return organization.client()
+
+
+@pytest.fixture(scope="module")
+def place(organization):
+    """The environment of the organization, for gRPC."""
+    return {"organization": organization.name, "environment": "production"}

@@ -1,0 +1,33 @@
+# The languages whose SDKs this machine can test. Sourced after common.sh, never run.
+# shellcheck shell=bash
+
+missing_languages() {
+    command -v node >/dev/null || echo nodejs
+    command -v go >/dev/null || echo golang-go
+    # Go's race detector needs a C compiler.
+    command -v gcc >/dev/null || echo gcc
+}
+
+# Removes the languages from BANDERA_LANGUAGES whose installed version is older than their SDK supports.
+select_languages() {
+    local language found needed selected=""
+    for language in ${BANDERA_LANGUAGES:-node python go}; do
+        found="" needed=""
+        case "$language" in
+            node)
+                found="$(node -p process.versions.node)"
+                needed="$(sed -n 's/.*"node": ">=\([0-9.]*\)".*/\1/p' "$root/Sources/SDK/Node/package.json")"
+                ;;
+            go)
+                found="$(go version | sed 's/[^0-9]*\([0-9.]*\).*/\1/')"
+                needed="$(sed -n 's/^go //p' "$root/Sources/SDK/Go/go.mod")"
+                ;;
+        esac
+        if printf '%s\n' "$needed" "$found" | sort -V -C; then
+            selected+=" $language"
+        else
+            echo "SKIPPED: the ${language^} SDK does not support $language $found: put $language $needed or newer on the PATH"
+        fi
+    done
+    export BANDERA_LANGUAGES="$selected"
+}
