@@ -64,24 +64,6 @@ update_and_install() {
     } 7</etc/apt </dev/null
 }
 
-# Prints the folder of a virtual environment with the packages of a requirements file. Creates it once,
-# also if several scripts ask at the same time.
-python_environment() (
-    folder="$root/.build/python/$(cksum <"$1" | cut -d ' ' -f 1)"
-    mkdir -p "$root/.build/python"
-    exec 9>"$folder.lock"
-    flock 9
-    if [[ ! -e "$folder/complete" ]]; then
-        {
-            /usr/bin/python3 -c "import ensurepip" 2>/dev/null || install_packages python3-venv
-            /usr/bin/python3 -m venv --clear "$folder" &&
-                "$folder/bin/pip" install -q --disable-pip-version-check -r "$1"
-        } >&2 || return
-        touch "$folder/complete"
-    fi
-    echo "$folder"
-)
-
 require_swift_on_path() {
     command -v swift >/dev/null && return
     [[ -z "${SUDO_USER:-}" ]] || echo "sudo resets the PATH. Run this script without it: it calls sudo to install packages." >&2
