@@ -31,6 +31,39 @@ import Testing
         #expect(connection.service.calls.count == 2)
     }
 
+    @Test(
+        arguments: [
+            "content-length: 2\r\n\r\n{}", "transfer-encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n",
+            "\r\n",
+        ],
+        [1, 7, 1_000]
+    )
+    func anOfferToUpgradeIsIgnored(rest: String, bytesPerRead: Int) throws {
+        let connection = try Connection()
+        let head = "POST /a HTTP/1.1\r\nhost: a\r\nConnection: Upgrade, HTTP2-Settings\r\n"
+        var bytes = Array(String(repeating: head + "Upgrade: h2c\r\n" + rest, count: 4).utf8)[...]
+        var answers = ""
+        while !bytes.isEmpty {
+            answers += try connection.send(
+                String(decoding: bytes.prefix(bytesPerRead), as: UTF8.self)
+            )
+            bytes = bytes.dropFirst(bytesPerRead)
+        }
+        #expect(answers.ranges(of: "HTTP/1.1 200 OK").count == 4)
+        let body = rest.contains("{}") ? Array("{}".utf8) : []
+        #expect(connection.service.calls.allSatisfy { $0.request.body == body })
+        #expect(connection.channel.isActive)
+    }
+
+    @Test func aMalformedOfferCannotHideARequestInTheNextOne() throws {
+        let connection = try Connection()
+        let offer = "GET /a HTTP/1.1\r\nhost: a\r\nupgrade: h2c\r\n\r\n"
+        #expect(try connection.send(offer).hasPrefix("HTTP/1.1 200"))
+        _ = try connection.send(offer + "GET /b HTTP/1.1\r\nx: ")
+        _ = try connection.send("GET /hidden HTTP/1.1\r\nhost: a\r\n\r\n")
+        #expect(connection.service.calls.map(\.request.address.path) == [["a"], ["a"]])
+    }
+
     @Test func theConnectionClosesWhenTheClientAsksForIt() throws {
         let connection = try Connection()
         let answer = try connection.send("GET / HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n")

@@ -3,7 +3,6 @@ package import BanderaTLS
 internal import BanderaTransport
 internal import Flags
 package import NIOCore
-internal import NIOHTTP1
 
 /// The part of a gateway that lives on one event loop.
 ///
@@ -52,8 +51,9 @@ package final class GatewayLoop {
                 if protocolName == "h2" {
                     try self.speakHTTP2(channel, tls: secured)
                 } else {
-                    try pipeline.addHandler(Self.makeHTTP1Decoder())
-                    try pipeline.addHandler(HTTP1Handler())
+                    let writer = HTTP1Handler()
+                    try pipeline.addHandler(ByteToMessageHandler(HTTP1Decoder(before: writer)))
+                    try pipeline.addHandler(writer)
                     try pipeline.addHandler(WebExchange(loop: self, isHTTP1: true))
                 }
             }
@@ -67,7 +67,7 @@ package final class GatewayLoop {
         try pipeline.addHandler(
             PrefaceChoice { [self] isHTTP2 in
                 guard isHTTP2 else {
-                    let decoder = Self.makeHTTP1Decoder()
+                    let decoder = ByteToMessageHandler(HTTP1Decoder(before: writer))
                     return try pipeline.addHandler(decoder, position: .before(writer))
                 }
                 try self.speakHTTP2(channel, tls: nil, replacing: [writer, exchange])
@@ -75,14 +75,6 @@ package final class GatewayLoop {
         )
         try pipeline.addHandler(writer)
         try pipeline.addHandler(exchange)
-    }
-
-    private static func makeHTTP1Decoder() -> ByteToMessageHandler<HTTPRequestDecoder> {
-        var limits = NIOHTTPDecoderLimitConfiguration()
-        limits.maxHeaderFieldSize = GatewayLimits.headBytesMax
-        limits.maxHeaderListSize = GatewayLimits.headBytesMax
-        limits.maxHeaderFieldCount = GatewayLimits.headerFieldsMax
-        return ByteToMessageHandler(HTTPRequestDecoder(limitConfiguration: limits))
     }
 
     private func speakHTTP2(

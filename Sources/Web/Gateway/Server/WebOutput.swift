@@ -27,9 +27,24 @@ final class HTTP1Handler: ChannelDuplexHandler, RemovableChannelHandler {
     /// What came after it.
     private var held = CircularBuffer<HTTPServerRequestPart>()
     private var owesRead = false
+    /// Whether the newest request offers another protocol, and whether all of it has arrived.
+    private var newest = (offersUpgrade: false, isWhole: false)
+
+    /// Whether a request that offers another protocol has just ended; `true` only once for each.
+    func takeUpgradeOffer() -> Bool {
+        guard self.newest == (true, true) else { return false }
+        self.newest.offersUpgrade = false
+        return true
+    }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let part = self.unwrapInboundIn(data)
+        switch part {
+        case .head(let head):
+            self.newest = (head.headers.contains(name: "upgrade") || head.method == .CONNECT, false)
+        case .body: break
+        case .end: self.newest.isWhole = true
+        }
         guard self.held.isEmpty else { return self.held.append(part) }
         if case .head = part {
             guard !self.isBusy else { return self.held.append(part) }
