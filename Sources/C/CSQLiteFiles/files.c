@@ -108,7 +108,7 @@ static const sqlite3_io_methods methods = {
 };
 
 static int open_file(
-    sqlite3_vfs *vfs, sqlite3_filename path, sqlite3_file *file, int flags, int *flags_out) {
+    sqlite3_vfs *vfs, const char *path, sqlite3_file *file, int flags, int *flags_out) {
     (void)vfs;
     // SQLite closes a file that could not be opened when it has methods.
     file->pMethods = NULL;
