@@ -32,7 +32,7 @@ def command(language, programs, folder):
         return ["node", "main.mjs"]
     (folder / "main.go").write_text(programs["Go"])
     module = "bandera.example/sdk"
-    (folder / "go.mod").write_text(f"module shop\ngo 1.19\nrequire {module} v0.3.0\nreplace {module} => {SDKS}/Go\n")
+    (folder / "go.mod").write_text(f"module shop\ngo 1.19\nrequire {module} v0.4.0\nreplace {module} => {SDKS}/Go\n")
     return ["go", "run", "."]
 
 

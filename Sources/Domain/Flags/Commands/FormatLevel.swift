@@ -12,11 +12,13 @@ package enum FormatLevel {
     /// Release 05cfee8: epochs of the log, record schema 3, a replicated time that can be corrected, and
     /// certificates that can be revoked.
     package static let epochs: UInt32 = 2
-    /// Record schema 4, batches of events that every node recognizes, measurements that count from a
-    /// unit's first exposure, and evaluation level 2.
+    /// Release aa2d5af: record schema 4, batches of events that every node recognizes, measurements that
+    /// count from a unit's first exposure, and evaluation level 2.
     package static let events: UInt32 = 3
+    /// Proposals run with their author's rights, and merged schedules keep the limits of change sets.
+    package static let fourth: UInt32 = 4
     /// The newest that this build knows.
-    package static let newest = Self.events
+    package static let newest = Self.fourth
 }
 
 extension Command {
