@@ -25,10 +25,30 @@ extension Database {
         if set.isFinished { try self.removePortions(of: set.id) }
     }
 
+    /// Writes a portion as one row or, if merged schedules have made it too large, as one row for each part.
+    ///
+    /// All rows of a portion contain its offset, so it is loaded as one again.
     func write(_ portion: ChangeSetPortion, of id: Revision) throws {
+        let first = Int(portion.offset)
+        try self.cachedStatement(
+            sql:
+                "DELETE FROM change_set_portions WHERE change_set = ? AND first_part BETWEEN ? AND ?"
+        ).execute(arguments: [id.stored, first, first + portion.parts.count - 1])
+        do {
+            try self.insert(portion, of: id, firstPart: first)
+        } catch let error as DatabaseError where error.resultCode == .SQLITE_TOOBIG {
+            for (index, part) in portion.parts.enumerated() {
+                var single = portion
+                single.parts = [part]
+                try self.insert(single, of: id, firstPart: first + index)
+            }
+        }
+    }
+
+    private func insert(_ portion: ChangeSetPortion, of id: Revision, firstPart: Int) throws {
         let write = WriteRequest(command: .tenancy(TenancyCommand(kind: .stageChanges(portion))))
-        try self.cachedStatement(sql: "INSERT OR REPLACE INTO change_set_portions VALUES (?, ?, ?)")
-            .execute(arguments: [id.stored, portion.offset, Data(write.encode())])
+        try self.cachedStatement(sql: "INSERT INTO change_set_portions VALUES (?, ?, ?)")
+            .execute(arguments: [id.stored, firstPart, Data(write.encode())])
     }
 
     func remove(changeSet id: Revision) throws {
@@ -47,18 +67,21 @@ extension Database {
 
     /// All sets with their remaining parts, sorted by ID.
     func changeSets() throws -> [StoredChangeSet] {
-        var portions: [Revision: [[ChangePart]]] = [:]
+        var portions: [Revision: [UInt32: [ChangePart]]] = [:]
         let rows = try Row.fetchCursor(self, sql: "SELECT * FROM change_set_portions ORDER BY 1, 2")
         while let row = try rows.next() {
             let bytes = [UInt8](try row.decode(Data.self, forColumn: "portion"))
+            let id = try row.revision("change_set")
             guard case .tenancy(let command)? = try? WriteRequest.decode(bytes).command,
                 case .stageChanges(let portion) = command.kind,
-                try row.integer("first_part") == Int64(portion.offset)
+                try row.integer("first_part") == Int(portion.offset)
+                    + (portions[id]?[portion.offset]?.count ?? 0)
             else { throw Self.invalidPortion }
-            portions[try row.revision("change_set"), default: []].append(portion.parts)
+            portions[id, default: [:]][portion.offset, default: []] += portion.parts
         }
-        let sets = try self.objects(ChangeSet.self).map {
-            StoredChangeSet($0, portions: portions.removeValue(forKey: $0.id) ?? [])
+        let sets = try self.objects(ChangeSet.self).map { set in
+            let byOffset = portions.removeValue(forKey: set.id) ?? [:]
+            return StoredChangeSet(set, portions: byOffset.sorted { $0.key < $1.key }.map(\.value))
         }
         // A set that lacks a portion would run differently than on the other nodes.
         guard portions.isEmpty, sets.allSatisfy(\.isWhole) else { throw Self.invalidPortion }

@@ -14,10 +14,10 @@ struct ChangeSetRecordingTests {
         let ledger: Ledger
         var log = RecordedLog.furnished()
 
-        init() throws {
+        init(format: UInt32 = FormatLevel.newest) throws {
             self.folder = try TemporaryFolder()
             self.ledger = try self.folder.open()
-            for raise in Command.formatRaises { self.log.apply(raise) }
+            for raise in Command.formatRaises.prefix(Int(format) - 1) { self.log.apply(raise) }
             try self.log.record(in: self.ledger)
         }
 
@@ -119,6 +119,35 @@ struct ChangeSetRecordingTests {
         #expect(try twin.portionCount() == 1)
         try twin.apply(.removeOrganization("acme"))
         #expect(try twin.portionCount() == 0)
+    }
+
+    @Test(arguments: [FormatLevel.events, FormatLevel.newest])
+    func aScheduleThatOutgrowsOneRowIsKeptAndRuns(format: UInt32) throws {
+        let twin = try Twin(format: format)
+        func put(_ users: [String]) -> Command {
+            .putSegment(Self.production, SegmentDefinition(key: "many", included: users))
+        }
+        func schedule(_ users: [String], times: Int = 1, in delay: Int64) throws -> Revision {
+            let part = ChangePart(put(users), basedOn: twin.log.store.applied)
+            let parts = Array(repeating: part, count: times)
+            let submission = ChangeSubmission(
+                organization: "acme",
+                portion: ChangeSetPortion(organization: "acme", parts: parts),
+                home: "production",
+                at: twin.log.store.time.advanced(by: delay)
+            )
+            return try twin.apply(.submitChanges(submission))
+        }
+        try twin.apply(put(["ana"]))
+        let later = try schedule(["ana", "luis"], times: 14, in: 60_000)
+        let crowd = (0..<3_500).map { String(repeating: "u", count: 200) + "\($0)" }
+        for (users, rows) in [(crowd, 14), (["eva"], 1), (crowd, 14)] {
+            try twin.apply(.runChangeSet("acme", schedule(["ana"] + users, in: 100)), after: 100)
+            #expect(try twin.portionCount() == rows)
+        }
+        try twin.apply(.runChangeSet("acme", later), after: 60_000)
+        let segment = twin.log.store.segment(Self.production, "many")
+        #expect(segment?.definition.included.count == crowd.count + 2)
     }
 
     @Test func aSetChangesOneFlagSeveralTimes() throws {

@@ -4,6 +4,8 @@ internal import HashTreeCollections
 /// Scheduled edits of one list build on each other: a user who is added on Monday stays when another is added on Tuesday.
 extension FlagStore {
     /// Carries the effects of a scheduled set into the edits of the sets that are scheduled after it.
+    ///
+    /// A set that would become invalid, or exceed the limits of change sets, is stopped with a conflict.
     mutating func rebaseSchedules(
         of organization: String,
         after effects: [Effect],
@@ -11,6 +13,9 @@ extension FlagStore {
     ) -> [Effect] {
         guard let waiting = self.changeSets.claims[organization] else { return [] }
         let changes = Dictionary(grouping: effects.compactMap(Alteration.init), by: \.object)
+        let countsGrowth = self.cluster.format >= FormatLevel.fourth
+        var unfinishedBytes = self.changeSets.unfinished(of: organization)
+            .reduce(0) { $0 + Int($1.set.bytes) }
         return waiting.sorted { $0.key < $1.key }.flatMap { id, claims -> [Effect] in
             guard var stored = self.changeSets[organization, id], stored.set.at != nil,
                 stored.set.source.isEmpty,
@@ -22,11 +27,19 @@ extension FlagStore {
                 offset += parts.count
                 for var part in parts {
                     if part.basedOn != nil, let change = changes[part.object]?.last {
-                        guard let command = try? self.rebased(part.command, since: before) else {
+                        let command = try? self.rebased(part.command, since: before)
+                        let growth = countsGrowth ? command?.growth(since: part.command) ?? 0 : 0
+                        let bytes = max(0, Int(stored.set.bytes) + growth)
+                        guard let command, bytes <= ChangeSetLimits.bytesMax,
+                            growth <= 0
+                                || unfinishedBytes + growth <= ChangeSetLimits.unfinishedBytesMax
+                        else {
                             stored.set.conflict = change.conflict
                             return rewritten + self.keep(stored)
                         }
                         part.command = command
+                        stored.set.bytes = UInt64(bytes)
+                        unfinishedBytes += growth
                     }
                     portion.parts.append(part)
                 }
@@ -34,8 +47,9 @@ extension FlagStore {
                 stored.portions[index] = portion.parts
                 rewritten.append(.changeSetPortion(portion, of: id))
             }
-            if !rewritten.isEmpty { self.changeSets.replaceParts(of: stored) }
-            return rewritten
+            guard !rewritten.isEmpty else { return [] }
+            self.changeSets.replaceParts(of: stored)
+            return countsGrowth ? rewritten + [.changeSet(stored.set)] : rewritten
         }
     }
 
@@ -57,6 +71,19 @@ extension FlagStore {
             try segment.validate(at: self.evaluationLevel)
             return .putSegment(environment, segment)
         default: return command
+        }
+    }
+}
+
+extension Command {
+    /// About the bytes that a merge has added to an edit.
+    fileprivate func growth(since edit: Command) -> Int { self.listBytes - edit.listBytes }
+
+    private var listBytes: Int {
+        switch self {
+        case .updateFlag(_, _, let patch): patch.sizeInBytes
+        case .putSegment(_, let segment): segment.sizeInBytes + segment.description.utf8.count
+        default: 0
         }
     }
 }

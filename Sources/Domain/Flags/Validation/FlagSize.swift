@@ -62,6 +62,21 @@ struct FlagSize {
         for text in texts { self.bytes += text.utf8.count + 3 }
     }
 
+    /// The size of all parts together.
+    static func bytes(
+        _ variations: [Variation],
+        _ audience: Audience,
+        _ labels: FlagLabels,
+        _ targeting: Targeting
+    ) -> Int {
+        var size = FlagSize()
+        size.add(variations)
+        size.add(audience)
+        size.add(labels)
+        size.add(targeting)
+        return size.bytes
+    }
+
     /// Requires that the parts together fit into a frame.
     static func check(
         _ variations: [Variation],
@@ -69,13 +84,17 @@ struct FlagSize {
         _ labels: FlagLabels,
         _ targeting: Targeting
     ) throws(FlagsError) {
-        var size = FlagSize()
-        size.add(variations)
-        size.add(audience)
-        size.add(labels)
-        size.add(targeting)
-        guard size.bytes <= FlagsLimits.flagBytesMax else {
-            throw FlagsError(.limitExceeded, .flagTooLarge(size.bytes, FlagsLimits.flagBytesMax))
+        let bytes = Self.bytes(variations, audience, labels, targeting)
+        guard bytes <= FlagsLimits.flagBytesMax else {
+            throw FlagsError(.limitExceeded, .flagTooLarge(bytes, FlagsLimits.flagBytesMax))
         }
+    }
+}
+
+extension FlagPatch {
+    /// About the bytes that its large fields take on the wire.
+    package var sizeInBytes: Int {
+        let values = self.values
+        return FlagSize.bytes(values.variations, values.audience, values.labels, values.targeting)
     }
 }

@@ -62,7 +62,7 @@ extension SegmentDefinition {
         try TextRules.checkEntries(entries, what(), bytesMax: FlagsLimits.unitBytesMax)
     }
 
-    private var sizeInBytes: Int {
+    package var sizeInBytes: Int {
         var size = 0
         for entry in self.included { size += entry.utf8.count + 3 }
         for entry in self.excluded { size += entry.utf8.count + 3 }

@@ -80,6 +80,24 @@ import Testing
         #expect(log.pass(days: 0).flatMap(\.alerts).map(\.changeSet) == [ids[1]])
     }
 
+    /// Each edit grows by 0.7 MiB: 100 exceed the limit of a set, and 240 that of an organization.
+    @Test(arguments: [([100, 1], [true, false]), ([80, 80, 80], [false, false, true])])
+    func aSetThatWouldOutgrowTheLimitsIsStopped(edits: [Int], areStopped: [Bool]) {
+        var log = Log.withTwoFlags()
+        func put(_ users: [String]) -> Command {
+            .putSegment(Log.production, SegmentDefinition(key: "beta", included: users))
+        }
+        log.apply(put([]))
+        let ids = edits.enumerated().map { index, count in
+            let commands = Array(repeating: put(["u\(index)"]), count: count)
+            return log.submit(commands, inDays: 2, isEdit: true).answer
+        }
+        let crowd = (0..<3_500).map { String(repeating: "u", count: 200) + "\($0)" }
+        log.submit([put(crowd)], inDays: 1)
+        log.pass(days: 1)
+        #expect(ids.map { log.set($0)?.conflict != nil } == areStopped)
+    }
+
     @Test func aChangeThatLeavesAScheduleInPlaceSaysSo() {
         var log = Log.withTwoFlags()
         log.submit([Log.update("a") { $0.enabled = true }, Self.targeting(["u1"])], inDays: 1)
