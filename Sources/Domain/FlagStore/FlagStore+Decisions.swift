@@ -119,34 +119,23 @@ extension FlagStore {
         if let stored = self.changeSet(of: proposal) {
             return try self.adopt(stored, reason: proposal.recordedReason, stamp)
         }
-        let environment = proposal.environment
-        guard self.authority(of: proposal.proposedBy).permits(.release, in: environment) else {
+        let author = try self.authorStamp(of: proposal, reason: proposal.recordedReason, stamp)
+        do {
+            switch proposal.change {
+            case .command(let command):
+                try self.authorize(command, by: author.authority)
+                return try self.effects(of: command, author)
+            case .definition(let definition):
+                return try self.adopt(definition, of: proposal, author)
+            }
+        } catch {
+            // The reviewer gets this refusal, and lacks no permission.
+            guard error.code == .permissionDenied else { throw error }
             throw Refusal(
                 code: .illegalTransition,
-                message: .proposerLostRight(proposal.proposedBy)
+                message: .proposerLacksPermission(proposal.proposedBy, error.phrase)
             )
         }
-        var own = CommandStamp(
-            revision: stamp.revision,
-            time: stamp.time,
-            actor: proposal.proposedBy,
-            // What it takes was asked when it was proposed, and nothing has changed since.
-            authority: .platform,
-            reason: proposal.recordedReason,
-            basedOn: proposal.basedOn
-        )
-        own.memberToken = proposal.proposedWith
-        if let command = proposal.experimentCommand { return try self.change(command, own) }
-        if let plan = proposal.plan {
-            return try self.startRelease(plan, of: FlagKey(proposal.subject), in: environment, own)
-        }
-        if let segment = proposal.segment { return try self.put(segment, in: environment, own) }
-        if let setting = proposal.setting { return try self.put(setting, own) }
-        guard let flag = proposal.flag else {
-            return try self.archive(FlagKey(proposal.subject), in: environment, own)
-        }
-        guard proposal.basedOn > .zero else { return try self.create(flag, in: environment, own) }
-        return try self.adopt(flag, of: proposal, own)
     }
 
     /// Makes a flag what was proposed.
@@ -171,9 +160,11 @@ extension FlagStore {
             reason: stamp.reason,
             namesOthers: true,
             mayBeArchived: true
-        ) { (previous) in
+        ) { (previous) throws(Refusal) in
             var flag = previous
             flag.definition = definition
+            try flag.checkOverrides(since: previous, stamp.authority, in: environment)
+            try flag.checkForced(since: previous, stamp.authority, in: environment)
             flag.isArchived = false
             if action == .rollback || flag.status == .rolledBack { flag.release = nil }
             flag.settleDates(since: previous, at: time)
@@ -200,6 +191,24 @@ extension FlagStore {
 }
 
 extension Proposal {
+    /// The change of a proposal that is not a change set.
+    fileprivate enum SingleChange {
+        case command(Command)
+        /// The new state of an existing flag, which no command describes.
+        case definition(FlagDefinition)
+    }
+
+    fileprivate var change: SingleChange {
+        let key = FlagKey(self.subject)
+        if let command = self.experimentCommand { return .command(.tenancy(command)) }
+        if let plan = self.plan { return .command(.startRelease(self.environment, key, plan)) }
+        if let segment = self.segment { return .command(.putSegment(self.environment, segment)) }
+        if let setting = self.setting { return .command(.putEnvironment(setting)) }
+        guard let flag = self.flag else { return .command(.archiveFlag(self.environment, key)) }
+        return self.basedOn > .zero
+            ? .definition(flag) : .command(.createFlag(self.environment, flag))
+    }
+
     /// The reason of the change, and who approved it, if there is room for it.
     fileprivate var recordedReason: String {
         let names = self.approvals.map { RecordedActor(actor: $0.actor, token: $0.token).words }

@@ -69,6 +69,19 @@ extension Override {
 }
 
 extension Flag {
+    /// Refuses to add, change or remove an override that `authority` could not set.
+    func checkOverrides(
+        since before: Flag,
+        _ authority: Authority,
+        in environment: EnvironmentID
+    ) throws(Refusal) {
+        let kept = Set(before.targeting.overrides).intersection(self.targeting.overrides)
+        for override in before.targeting.overrides + self.targeting.overrides
+        where !kept.contains(override) {
+            try authority.demand(override.accessAction, in: environment)
+        }
+    }
+
     /// Refuses to change what an override gives that `authority` could not set.
     ///
     /// An override names a variation, so another value of the variation would be another override. A lock on

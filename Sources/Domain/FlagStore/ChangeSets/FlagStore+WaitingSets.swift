@@ -139,39 +139,6 @@ extension FlagStore {
         return effects + self.keep(after, since: before, .revoke, stamp)
     }
 
-    /// The stamp with which a set runs later: in its author's name, with the rights that the author has now.
-    ///
-    /// A person's token may expire meanwhile, but its limits hold, and revoking it stops the set.
-    package func authorStamp(
-        of set: ChangeSet,
-        reason: String,
-        _ stamp: CommandStamp
-    ) throws(Refusal) -> CommandStamp {
-        var authority: Authority? = self.authority(of: set.author)
-        let isMember = set.author.hasPrefix("member/")
-        if isMember, !set.authorToken.isEmpty, !SignIn.ownCredentials.contains(set.authorToken) {
-            authority = self.tokens[set.organization, set.authorToken].flatMap {
-                self.authority(of: $0, now: set.createdAt)
-            }
-        }
-        let isRevoked = self.cluster.revocations.contains {
-            $0.certificates == .holder(set.author) && $0.revision > set.id
-        }
-        guard let authority, authority.permits(.openSession), !isRevoked else {
-            throw Refusal(code: .illegalTransition, message: .authorLostRight(set.author))
-        }
-        var own = CommandStamp(
-            revision: stamp.revision,
-            time: stamp.time,
-            actor: set.author,
-            authority: authority,
-            reason: reason
-        )
-        own.reserved = stamp.reserved
-        if isMember { own.memberToken = set.authorToken }
-        return own
-    }
-
     /// Adds a comment to a proposal.
     mutating func comment(
         _ message: String,

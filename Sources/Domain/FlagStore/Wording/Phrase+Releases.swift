@@ -31,6 +31,12 @@ extension Phrase {
         en: "{0} after proposal {1} was made: reject it, and propose the change again",
         es: "{0} después de crearse la propuesta {1}: recházala y vuelve a proponer el cambio"
     )
+    static let proposerLacksPermission = Phrase(
+        en:
+            "{0}, who proposed this change, may no longer make it ({1}): reject it, and let somebody else propose it",
+        es:
+            "{0}, quien propuso este cambio, ya no puede hacerlo ({1}): recházalo y pide a otra persona que lo proponga"
+    )
     static let proposerLostRight = Phrase(
         en:
             "{0}, who proposed this change, may no longer make it: reject it, and let somebody else propose it",

@@ -1,0 +1,91 @@
+internal import BanderaReleases
+package import Flags
+
+/// The rights with which a proposed or scheduled change runs: those that its author has then.
+extension FlagStore {
+    /// The origin of a change that waits.
+    private struct Author {
+        let actor: String
+        let token: String
+        let organization: String
+        let time: Timestamp
+        let revision: Revision
+    }
+
+    /// The stamp with which a set runs later.
+    package func authorStamp(
+        of set: ChangeSet,
+        reason: String,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> CommandStamp {
+        let author = Author(
+            actor: set.author,
+            token: set.authorToken,
+            organization: set.organization,
+            time: set.createdAt,
+            revision: set.id
+        )
+        guard let authority = self.authority(of: author) else {
+            throw Refusal(code: .illegalTransition, message: .authorLostRight(set.author))
+        }
+        return Self.stamp(of: author, authority, reason: reason, stamp)
+    }
+
+    /// The stamp with which the proposal of a single change is applied.
+    func authorStamp(
+        of proposal: Proposal,
+        reason: String,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> CommandStamp {
+        let author = Author(
+            actor: proposal.proposedBy,
+            token: proposal.proposedWith,
+            organization: proposal.environment.organization,
+            time: proposal.proposedAt,
+            revision: proposal.id
+        )
+        // Nodes of earlier releases use the platform's rights, and all nodes must get the same result.
+        let authority =
+            self.cluster.format >= FormatLevel.fourth ? self.authority(of: author) : .platform
+        guard let authority,
+            self.authority(of: author.actor).permits(.release, in: proposal.environment)
+        else { throw Refusal(code: .illegalTransition, message: .proposerLostRight(author.actor)) }
+        var own = Self.stamp(of: author, authority, reason: reason, stamp)
+        own.basedOn = proposal.basedOn
+        return own
+    }
+
+    /// A person's token may expire meanwhile, but its limits hold, and revoking it stops the change.
+    private func authority(of author: Author) -> Authority? {
+        var authority: Authority? = self.authority(of: author.actor)
+        if author.actor.hasPrefix("member/"), !author.token.isEmpty,
+            !SignIn.ownCredentials.contains(author.token)
+        {
+            authority = self.tokens[author.organization, author.token].flatMap {
+                self.authority(of: $0, now: author.time)
+            }
+        }
+        let isRevoked = self.cluster.revocations.contains {
+            $0.certificates == .holder(author.actor) && $0.revision > author.revision
+        }
+        return authority?.permits(.openSession) == true && !isRevoked ? authority : nil
+    }
+
+    private static func stamp(
+        of author: Author,
+        _ authority: Authority,
+        reason: String,
+        _ stamp: CommandStamp
+    ) -> CommandStamp {
+        var own = CommandStamp(
+            revision: stamp.revision,
+            time: stamp.time,
+            actor: author.actor,
+            authority: authority,
+            reason: reason
+        )
+        own.reserved = stamp.reserved
+        if author.actor.hasPrefix("member/") { own.memberToken = author.token }
+        return own
+    }
+}
