@@ -15,11 +15,22 @@ final class CrashLoad: Sendable {
     private struct State {
         var acknowledged: [FlagKey: Revision] = [:]
         var history = History(Registers())
+        /// The writes whose outcome is unknown, by their unique values.
+        var unanswered: [String: Int] = [:]
+        var valuesRead: Set<String> = []
         /// Operations that were let begin, and that have ended.
         var permitted = 0
         var ended = 0
         var unknown = 0
         var failures: [String] = []
+
+        /// Ends an unanswered write once a read has shown that it happened.
+        mutating func settle(_ value: String) {
+            guard self.valuesRead.contains(value),
+                let call = self.unanswered.removeValue(forKey: value)
+            else { return }
+            self.history.returned(call, .done)
+        }
     }
 
     static let registers = EnvironmentID(organization: "acme", environment: "registers")
@@ -101,7 +112,16 @@ final class CrashLoad: Sendable {
     /// The flags whose creation was acknowledged.
     var acknowledged: [FlagKey: Revision] { self.state.withLock { $0.acknowledged } }
     /// What clients asked the registers, and were answered.
-    var history: History<Registers> { self.state.withLock { $0.history } }
+    ///
+    /// Each open write doubles the checker's search, and a busy machine leaves hundreds. One that nobody has
+    /// read can be ordered after all other operations, so the verdict is the same without it.
+    var history: History<Registers> {
+        self.state.withLock { state in
+            var history = state.history
+            for call in state.unanswered.values { history.failed(call) }
+            return history
+        }
+    }
     /// How many operations there were, and how many outcomes nobody knows.
     var counts: (ended: Int, unknown: Int) { self.state.withLock { ($0.ended, $0.unknown) } }
     /// Answers that no client should get.
@@ -174,9 +194,10 @@ extension CrashLoad {
             _ = try await client.write(.updateFlag(Self.registers, key, patch))
             self.returned(call, .done)
         } catch {
-            // Only what certainly never happened may be left out of the history.
-            if error.code != .outcomeUnknown {
-                self.state.withLock { $0.history.failed(call) }
+            self.state.withLock { state in
+                guard error.code == .outcomeUnknown else { return state.history.failed(call) }
+                state.unanswered[value] = call
+                state.settle(value)
             }
             self.note(error, "writing \(key)")
         }
@@ -190,8 +211,15 @@ extension CrashLoad {
                 in: Self.registers,
                 isLinearizable: true
             ).flag
-            self.returned(call, .value(Self.value(of: flag)))
+            let value = Self.value(of: flag)
+            self.state.withLock { state in
+                state.history.returned(call, .value(value))
+                guard let value else { return }
+                state.valuesRead.insert(value)
+                state.settle(value)
+            }
         } catch {
+            self.state.withLock { $0.history.failed(call) }
             self.note(error, "reading \(key)")
         }
     }
