@@ -7,7 +7,7 @@ struct ConfchangeSuiteTests {
         "The 58 published changes give the published configurations, or are refused (item 35)",
         .enabled(
             if: SuiteFolder.path != nil,
-            "needs the suites: set BANDERA_SUITES, or put them at ../shared/suites"
+            "needs published vectors: set BANDERA_SUITES"
         )
     )
     func published() throws {

@@ -45,7 +45,7 @@ struct QuorumTests {
         "The 127 published cases give the published answers",
         .enabled(
             if: SuiteFolder.path != nil,
-            "needs the suites: set BANDERA_SUITES, or put them at ../shared/suites"
+            "needs published vectors: set BANDERA_SUITES"
         )
     )
     func published() throws {

@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    @Test(.enabled(if: Repository.suites != nil, "set BANDERA_SUITES or provide ../shared/suites"))
+    @Test(.enabled(if: Repository.suites != nil, "needs published vectors: set BANDERA_SUITES"))
     func everyCaseOfThePublishedSuiteHashesAsPublished() throws {
         let folder = try #require(Repository.suites)
         let file = folder + "/murmur3/murmur3-custom-uuids.csv"

@@ -5,12 +5,9 @@ package enum Repository {
     /// The absolute path of its top folder.
     package static let root = #filePath.split(separator: "/").dropLast(4).map { "/" + $0 }.joined()
 
-    /// The folder of test vectors that other projects publish; `nil` if it does not exist.
-    package static let suites: String? = {
-        let named = ProcessInfo.processInfo.environment["BANDERA_SUITES"]
-        let folder = named ?? Repository.root + "/../shared/suites"
-        return FileManager.default.fileExists(atPath: folder) ? folder : nil
-    }()
+    /// The folder of test vectors that other projects publish; `nil` unless `BANDERA_SUITES` names it.
+    package static let suites = ProcessInfo.processInfo.environment["BANDERA_SUITES"]
+        .flatMap { $0.isEmpty ? nil : $0 }
 
     /// The content of a file.
     package static func text(_ path: String) throws -> String {

@@ -9,7 +9,7 @@ struct VerdictTests {
         "All 58 histories get the verdict they were published with",
         .enabled(
             if: Repository.suites != nil,
-            "needs the suites: set BANDERA_SUITES, or put them at ../shared/suites"
+            "needs published vectors: set BANDERA_SUITES"
         )
     )
     func verdicts() throws {

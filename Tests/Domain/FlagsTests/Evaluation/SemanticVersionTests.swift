@@ -30,7 +30,7 @@ struct SemanticVersionTests {
 
     @Test(
         "The published lists are ordered and refused as published",
-        .enabled(if: Repository.suites != nil, "set BANDERA_SUITES or provide ../shared/suites")
+        .enabled(if: Repository.suites != nil, "needs published vectors: set BANDERA_SUITES")
     )
     func published() throws {
         for row in try self.rows("valid-semantic-versions") {
