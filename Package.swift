@@ -16,6 +16,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         ),
         system("CCurl", "libcurl", [.apt(["libcurl4-openssl-dev"]), .brew(["curl"])]),
         system("CPostgres", "libpq", [.apt(["libpq-dev"]), .brew(["libpq"])]),
+        system("CSQLite", "sqlite3", [.apt(["libsqlite3-dev"]), .brew(["sqlite"])]),
+        system("CLibYAML", "yaml-0.1", [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
         system("CBanderaZlib", "zlib", [.apt(["zlib1g-dev"]), .brew(["zlib"])]),
         .target(name: "CBanderaMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CGRPCMessages", dependencies: ["CBanderaProtobufC"]),
@@ -84,16 +86,17 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("BanderaHummingbird", "BanderaClient Flags Hummingbird"),
     ],
     "Server": [
+        library("SQLite", "CSQLite", safe: false),
         library(
             "Ledger",
             """
             BanderaChecksum BanderaClientProtocol BanderaReleases BanderaUsage BanderaWire
-            CSQLiteFiles FlagStore Flags GRDB GRDBSQLite
+            CSQLite CSQLiteFiles FlagStore Flags SQLite
             """
         ),
         library(
             "Declarative",
-            "BanderaClientProtocol BanderaCrypto CYaml FlagStore Flags TimeZones",
+            "BanderaClientProtocol BanderaCrypto CLibYAML FlagStore Flags TimeZones",
             safe: false
         ),
         library(
@@ -104,7 +107,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Events",
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto CPostgres Experiments FlagStore Flags
-            GRDBSQLite WebClient
+            SQLite WebClient
             """,
             safe: false
         ),
@@ -308,7 +311,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "LedgerTests",
             """
-            BanderaChecksum BanderaReleases BanderaUsage FlagStore Flags GRDB GRDBSQLite Ledger
+            BanderaChecksum BanderaReleases BanderaUsage CSQLite FlagStore Flags Ledger SQLite
             WireTestKit
             """
         ),
@@ -316,6 +319,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "NotificationsTests",
             "BanderaClientProtocol FlagStore Flags Notifications WebClient"
         ),
+        tests("SQLiteTests", "PropertyTestKit SQLite"),
         tests(
             "ServiceTests",
             """
@@ -348,8 +352,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "NodeTests",
             """
             BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases BanderaTLS
-            BanderaTransport BanderaUsage BanderaWire FlagStore Flags GRDB Ledger LocalCluster
-            Logging NIOCore Node PeerProtocol Raft RaftStorage Replica Service
+            BanderaTransport BanderaUsage BanderaWire FlagStore Flags Ledger LocalCluster
+            Logging NIOCore Node PeerProtocol Raft RaftStorage Replica SQLite Service
             """
         )
     ],
@@ -374,7 +378,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "ClusterTests",
             """
             BanderaClient BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaTransport BanderaWire Flags GRDB Linearizability LocalCluster NIOCore NIOPosix
+            BanderaTransport BanderaWire Flags Linearizability LocalCluster NIOCore NIOPosix SQLite
             TransportTestKit
             """
         )
@@ -414,8 +418,6 @@ let package = Package(
             from: "2.28.1",
             traits: []
         ),
-        .package(url: "https://github.com/groue/GRDB.swift", from: "7.10.0"),
-        .package(url: "https://github.com/jpsim/Yams", from: "6.2.2"),
         .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift", from: "0.2.0"),
     ],
     targets: placed(layers, in: "Sources") + placed(testFolders, in: "Tests")
@@ -509,8 +511,6 @@ func isDependency() -> Bool {
 /// Finds modules by name, in this package or in another.
 func dependencies(_ modules: String) -> [Target.Dependency] {
     let packages = [
-        "GRDB.swift": "GRDB GRDBSQLite",
-        "Yams": "CYaml",
         "hdrhistogram-swift": "Histogram",
         "hummingbird": "Hummingbird",
         "swift-argument-parser": "ArgumentParser",
@@ -528,9 +528,7 @@ func dependencies(_ modules: String) -> [Target.Dependency] {
         }
         let condition: TargetDependencyCondition? =
             module == "Hummingbird" ? .when(traits: ["Hummingbird"]) : nil
-        // The parser libyaml is a part of the product Yams.
-        let product = module == "CYaml" ? "Yams" : module
-        return .product(name: product, package: package, condition: condition)
+        return .product(name: module, package: package, condition: condition)
     }
 }
 

@@ -24,9 +24,7 @@ struct Target: Decodable, Sendable {
 
     /// The modules that it depends on directly, of this package or another.
     var imports: Set<String> {
-        let names = self.dependencies.compactMap { ($0.byName ?? $0.product)?.text }
-        // Only the C module of this product is used.
-        return Set(names.map { $0 == "Yams" ? "CYaml" : $0 })
+        Set(self.dependencies.compactMap { ($0.byName ?? $0.product)?.text })
     }
 
     /// The folder of `Sources` or `Tests` that it is in.

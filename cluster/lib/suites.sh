@@ -3,7 +3,7 @@
 
 # Only targets whose threads meet in event loops: what a Synchronization.Mutex protects is reported as
 # a race, see the suppressions.
-sanitized_targets=(BanderaTransportTests BanderaTLSTests LedgerTests)
+sanitized_targets=(BanderaTransportTests BanderaTLSTests LedgerTests SQLiteTests)
 
 package_folder="$root/.build/tested-packages"
 tested_program="$root/.build/release/bandera"

@@ -1,5 +1,5 @@
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// Finds the change set that a row of history belongs to.
 ///
@@ -30,7 +30,7 @@ struct AppliedSets {
 
     private mutating func look(from id: UInt64) throws {
         guard let statement = self.statement,
-            let row = try Row.fetchOne(statement, arguments: [Int64(clamping: id)])
+            let row = try statement.row(arguments: [Int64(clamping: id)])
         else {
             (self.next, self.known) = ((nil, 0), id...UInt64.max)
             return

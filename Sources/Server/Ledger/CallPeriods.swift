@@ -1,7 +1,7 @@
 internal import BanderaUsage
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// A table of calls that are counted by the hour.
 enum CallTable: String, CaseIterable {
@@ -74,7 +74,7 @@ struct CallPeriods {
         let times: [any DatabaseValueConvertible] = [
             count, time.milliseconds, start.milliseconds,
         ]
-        try statement.execute(arguments: StatementArguments(times) + StatementArguments(key))
+        try statement.execute(arguments: times + key)
         return self.database.changesCount > 0
     }
 
@@ -98,7 +98,7 @@ struct CallPeriods {
         let statement = try self.database.cachedStatement(
             sql: "SELECT count(*) FROM \(self.table.rawValue) WHERE start_ms = ?"
         )
-        let rows = try Int.fetchOne(statement, arguments: [start.milliseconds]) ?? 0
+        let rows = try statement.value(Int.self, arguments: [start.milliseconds]) ?? 0
         self.hour = (start, rows)
         return rows
     }

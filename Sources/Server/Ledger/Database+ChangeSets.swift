@@ -2,8 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
-internal import FoundationEssentials
-internal import GRDB
+internal import SQLite
 
 extension ChangeSet: StoredObject {
     static let table = "change_sets"
@@ -36,7 +35,7 @@ extension Database {
         ).execute(arguments: [id.stored, first, first + portion.parts.count - 1])
         do {
             try self.insert(portion, of: id, firstPart: first)
-        } catch let error as DatabaseError where error.resultCode == .SQLITE_TOOBIG {
+        } catch let error as DatabaseError where error.kind == .tooBig {
             for (index, part) in portion.parts.enumerated() {
                 var single = portion
                 single.parts = [part]
@@ -48,7 +47,7 @@ extension Database {
     private func insert(_ portion: ChangeSetPortion, of id: Revision, firstPart: Int) throws {
         let write = WriteRequest(command: .tenancy(TenancyCommand(kind: .stageChanges(portion))))
         try self.cachedStatement(sql: "INSERT INTO change_set_portions VALUES (?, ?, ?)")
-            .execute(arguments: [id.stored, firstPart, Data(write.encode())])
+            .execute(arguments: [id.stored, firstPart, DatabaseValue.blob(write.encode())])
     }
 
     func remove(changeSet id: Revision) throws {
@@ -68,11 +67,11 @@ extension Database {
     /// All sets with their remaining parts, sorted by ID.
     func changeSets() throws -> [StoredChangeSet] {
         var portions: [Revision: [UInt32: [ChangePart]]] = [:]
-        let rows = try Row.fetchCursor(self, sql: "SELECT * FROM change_set_portions ORDER BY 1, 2")
+        let rows = try self.cursor(sql: "SELECT * FROM change_set_portions ORDER BY 1, 2")
         while let row = try rows.next() {
-            let bytes = [UInt8](try row.decode(Data.self, forColumn: "portion"))
             let id = try row.revision("change_set")
-            guard case .tenancy(let command)? = try? WriteRequest.decode(bytes).command,
+            guard case DatabaseValue.blob(let bytes) = try row.decode("portion"),
+                case .tenancy(let command)? = try? WriteRequest.decode(bytes).command,
                 case .stageChanges(let portion) = command.kind,
                 try row.integer("first_part") == Int(portion.offset)
                     + (portions[id]?[portion.offset]?.count ?? 0)
@@ -94,9 +93,8 @@ extension Database {
     }
 
     private static var invalidPortion: DatabaseError {
-        DatabaseError(
-            resultCode: .SQLITE_CORRUPT,
-            message: "change_set_portions does not match change_sets"
+        DatabaseError.corrupt(
+            "change_set_portions does not match change_sets"
         )
     }
 }

@@ -1,7 +1,7 @@
 internal import BanderaChecksum
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 extension Database {
     /// Writes the records up to the last one at which the replicated time was corrected or that

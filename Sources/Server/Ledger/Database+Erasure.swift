@@ -1,5 +1,5 @@
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// People whose names are taken out of the history.
 extension Database {
@@ -9,8 +9,7 @@ extension Database {
     /// organization's rows: an old value can be stored as a part of the new one.
     func erase(_ person: ErasedPerson, before revision: Revision) throws {
         let end = Int64(bitPattern: HistoryHeads.id(revision, 0))
-        let rows = try Row.fetchCursor(
-            self,
+        let rows = try self.cursor(
             sql: "SELECT * FROM release_history WHERE organization = ? AND id < ? ORDER BY id",
             arguments: [person.organization, end]
         )
@@ -28,7 +27,7 @@ extension Database {
         )
         let mark = try self.cachedStatement(sql: "INSERT OR IGNORE INTO erased_rows VALUES (?, ?)")
         for (id, texts) in erased {
-            try update.execute(arguments: StatementArguments(texts) + [id])
+            try update.execute(arguments: texts + [id])
             try mark.execute(arguments: [id, person.organization])
         }
         try self.execute(
@@ -42,8 +41,7 @@ extension Database {
 
     /// Counts the calls of a person as those of the alias.
     func erase(_ person: ErasedPerson, from table: CallTable) throws {
-        let rows = try Row.fetchAll(
-            self,
+        let rows = try self.rows(
             sql: """
                 SELECT * FROM \(table.rawValue)
                 WHERE actor = ?1 OR substr(actor, 1, length(?1) + 1) = ?1 || '#'

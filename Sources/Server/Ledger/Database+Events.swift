@@ -1,6 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 extension UncountedEvents: StoredObject {
     static let table = "uncounted_events"
@@ -41,16 +41,15 @@ extension Database {
 
     /// All marks, sorted by organization, table and revision.
     func marks() throws -> [StoredMarks] {
-        try Row.fetchAll(self, sql: "SELECT * FROM event_batches ORDER BY 1, 2, 3").map { row in
+        try self.rows(sql: "SELECT * FROM event_batches ORDER BY 1, 2, 3").map { row in
             let words = try row.text("marks").split(separator: " ")
             let numbers = words.compactMap { UInt64($0, radix: 16) }
             guard numbers.count == words.count, numbers.count.isMultiple(of: 2),
                 let number = UInt32(exactly: try row.integer("mark_table")),
                 let table = EventMarks.Table(rawValue: number)
             else {
-                throw DatabaseError(
-                    resultCode: .SQLITE_CORRUPT,
-                    message: "event_batches has an invalid row"
+                throw DatabaseError.corrupt(
+                    "event_batches has an invalid row"
                 )
             }
             let marks = EventMarks(

@@ -1,6 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 extension LedgerTables {
     /// `totals` lists the count and the sum of each event of the phase, separated by spaces.
@@ -77,7 +77,7 @@ extension Database {
                         )
                 }
                 try statement.execute(arguments: [
-                    id.stored, Int64(bitPattern: row.unit), row.record.arms, totals,
+                    id.stored, Int64(bitPattern: row.unit), Int(row.record.arms), totals,
                 ])
             }
         }
@@ -100,17 +100,15 @@ extension Database {
     /// Their sums are computed again from the units.
     func experiments() throws -> [StoredExperiment] {
         try self.objects(Experiment.self).map { experiment in
-            let damaged = DatabaseError(
-                resultCode: .SQLITE_CORRUPT,
-                message: "experiment \(experiment.id) has an invalid row"
+            let damaged = DatabaseError.corrupt(
+                "experiment \(experiment.id) has an invalid row"
             )
             guard (2...ExperimentLimits.armsMax).contains(experiment.plan.variations.count) else {
                 throw damaged
             }
             var stored = StoredExperiment(experiment)
             let id: StatementArguments = [experiment.id.stored]
-            let rows = try Row.fetchCursor(
-                self,
+            let rows = try self.cursor(
                 sql: "SELECT * FROM experiment_units WHERE experiment = ?",
                 arguments: id
             )
@@ -119,8 +117,7 @@ extension Database {
                     throw damaged
                 }
             }
-            if let row = try Row.fetchOne(
-                self,
+            if let row = try self.row(
                 sql: "SELECT * FROM experiment_losses WHERE experiment = ?",
                 arguments: id
             ) {
@@ -133,7 +130,7 @@ extension Database {
 }
 
 extension Observations.Row {
-    fileprivate init?(_ row: GRDB.Row) throws {
+    fileprivate init?(_ row: SQLite.Row) throws {
         let parts = try row.text("totals").split(
             separator: ";",
             maxSplits: 1,

@@ -1,7 +1,7 @@
 internal import BanderaChecksum
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// The size of one step of pruning.
 ///
@@ -59,8 +59,7 @@ extension Database {
 
     /// The rows of one step, which ends with the last row of a revision.
     private func oldestRows(of organization: String, through end: Revision) throws -> [Row] {
-        let cursor = try Row.fetchCursor(
-            self,
+        let cursor = try self.cursor(
             sql: """
                 SELECT id, revision, environment, kind, subject, time_ms, actor, action, hash,
                     length(CAST(old_value AS BLOB)) + length(CAST(new_value AS BLOB)) AS bytes
@@ -74,7 +73,7 @@ extension Database {
             let isFull = rows.count >= PruningStep.historyRows || bytes >= PruningStep.historyBytes
             if isFull, try row.integer("revision") != rows.last?.integer("revision") { break }
             bytes += try row.integer("bytes")
-            rows.append(row.copy())
+            rows.append(row)
         }
         return rows
     }

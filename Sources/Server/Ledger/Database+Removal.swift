@@ -1,6 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 extension LastRemoval: StoredObject {
     static let table = "last_removals"

@@ -1,7 +1,7 @@
 internal import BanderaChecksum
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// The rows that a batch has by the hundred.
 extension Database {

@@ -1,7 +1,7 @@
 internal import BanderaUsage
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// What is counted, by period: minutes as they are reported, and the hours and days that they are in.
 ///

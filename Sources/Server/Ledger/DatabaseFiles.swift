@@ -1,5 +1,5 @@
+internal import CSQLite
 internal import CSQLiteFiles
-internal import GRDBSQLite
 internal import Synchronization
 
 /// Steps that SQLite takes on the files of ledgers, told to whoever asked for it.

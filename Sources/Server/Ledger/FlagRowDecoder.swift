@@ -1,6 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// Reads flags from rows of `feature_flags`: of documents, or of one column for each field, as schema
 /// version 2 has them.
@@ -13,14 +13,14 @@ struct FlagRowDecoder {
 
     /// The flag and where it lives.
     mutating func placed(_ row: Row) throws -> FlagStoreContents.EnvironmentFlag {
-        guard !row.hasColumn("document") else { return try .read(row) }
+        guard !row.columns.contains("document") else { return try .read(row) }
         return .init(environment: try row.environment, flag: try self.flag(row))
     }
 
     private mutating func flag(_ row: Row) throws -> Flag {
         let statusName = try row.text("status")
         guard let status = FlagStatus(rawValue: statusName) else {
-            throw DatabaseError(resultCode: .SQLITE_CORRUPT, message: "flag status \(statusName)")
+            throw DatabaseError.corrupt("flag status \(statusName)")
         }
         return Flag(
             key: FlagKey(try row.text("key")),
@@ -92,6 +92,6 @@ struct FlagRowDecoder {
     }
 
     private static func damage(_ what: String, _ text: String) -> DatabaseError {
-        DatabaseError(resultCode: .SQLITE_CORRUPT, message: "no \(what): \(text.prefix(80))")
+        DatabaseError.corrupt("no \(what): \(text.prefix(80))")
     }
 }

@@ -1,6 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// The end of the pruned part of an organization's history: a row of `history_cuts`.
 struct HistoryCut {
@@ -17,7 +17,7 @@ struct HistoryCut {
         let statement = try database.cachedStatement(
             sql: "SELECT * FROM history_cuts WHERE organization = ?"
         )
-        guard let row = try Row.fetchOne(statement, arguments: [organization]) else { return nil }
+        guard let row = try statement.row(arguments: [organization]) else { return nil }
         self.head = try HistoryHeads.Head(row)
         self.firstTime = try row.timestamp("first_ms")
         self.time = try row.timestamp("time_ms")
@@ -48,8 +48,8 @@ struct HistoryCut {
 
     /// Whether the organization's last history row about pruning names this cut.
     func isRecorded(for organization: String, _ database: Database) throws -> Bool {
-        let recorded = try String.fetchOne(
-            database,
+        let recorded = try database.value(
+            String.self,
             sql: """
                 SELECT new_value FROM release_history WHERE organization = ? AND kind = 'history'
                 ORDER BY id DESC LIMIT 1
@@ -76,7 +76,7 @@ struct HistoryCut {
                 SELECT id >> 3 AS revision, time_ms FROM \(table) WHERE \(condition)
                 ORDER BY id DESC LIMIT 1
                 """
-            return try Row.fetchOne(database, sql: sql, arguments: [value])
+            return try database.row(sql: sql, arguments: [value])
         }
         return try rows.map { (try $0.revision("revision"), try $0.timestamp("time_ms")) }
             .max { $0.0 < $1.0 }
@@ -85,7 +85,7 @@ struct HistoryCut {
     /// The last revision that was pruned in any organization.
     static func latest(_ database: Database) throws -> Revision {
         guard try LedgerSchema.has(FormatLevel.epochs, database) else { return .zero }
-        let id = try Int64.fetchOne(database, sql: "SELECT max(last_id) FROM history_cuts")
+        let id = try database.value(Int64.self, sql: "SELECT max(last_id) FROM history_cuts")
         return Revision(UInt64(clamping: id ?? 0) >> 3)
     }
 }

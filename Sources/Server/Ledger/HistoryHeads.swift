@@ -1,6 +1,6 @@
 internal import BanderaChecksum
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// Where each organization's chain of history ends: read when a batch first needs it, and written
 /// when the batch is.
@@ -71,7 +71,7 @@ struct HistoryHeads {
         let statement = try database.cachedStatement(
             sql: "SELECT * FROM history_heads WHERE organization = ?"
         )
-        return try Row.fetchOne(statement, arguments: [organization]).map { try Head($0) }
+        return try statement.row(arguments: [organization]).map { try Head($0) }
     }
 }
 
@@ -81,10 +81,9 @@ extension HistoryHeads {
     /// The chains themselves take as long as reading them does: `verifyHistory` checks them.
     static func fault(in database: Database, applied: Revision) throws -> String? {
         var rows: Int64 = 0
-        for row in try Row.fetchAll(database, sql: "SELECT * FROM history_heads") {
+        for row in try database.rows(sql: "SELECT * FROM history_heads") {
             let head = try Head(row)
-            let last = try Row.fetchOne(
-                database,
+            let last = try database.row(
                 sql: """
                     SELECT id, hash, (SELECT count(*) FROM release_history WHERE organization = ?1)
                         AS rows
@@ -99,8 +98,7 @@ extension HistoryHeads {
             else { return "the last row of an organization's history does not match history_heads" }
             rows = rows &+ kept
         }
-        let all = try Row.fetchOne(
-            database,
+        let all = try database.row(
             sql: "SELECT count(*) AS rows, min(id) AS first, max(id) AS last FROM release_history"
         )
         guard let all, rows == (try all.integer("rows")) else {
@@ -118,7 +116,7 @@ extension HistoryHeads.Head {
     init(_ row: Row) throws {
         let hex = try row.text("hash")
         guard let hash = PortableSHA256.Digest(hex: hex) else {
-            throw DatabaseError(resultCode: .SQLITE_CORRUPT, message: "no hash: \(hex.prefix(80))")
+            throw DatabaseError.corrupt("no hash: \(hex.prefix(80))")
         }
         self.init(
             rows: try row.integer("rows"),

@@ -1,7 +1,7 @@
 internal import BanderaChecksum
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// Writes rows of history and chains them.
 struct HistoryStatement: ~Copyable {

@@ -1,6 +1,6 @@
 package import FlagStore
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// When the flags of an environment went live, went off or were rolled back.
 package struct Activations: Sendable {
@@ -39,8 +39,7 @@ extension Ledger {
                     action, reason, old_value, new_value
                 FROM release_history WHERE organization = ? AND id <= (? << 3 | 7) ORDER BY id DESC
                 """
-            let rows = try Row.fetchCursor(
-                try database.cachedStatement(sql: sql),
+            let rows = try database.cachedStatement(sql: sql).cursor(
                 arguments: [
                     environment.environment, environment.organization,
                     Int64(clamping: store.applied.rawValue),

@@ -1,7 +1,7 @@
 package import BanderaChecksum
 internal import FlagStore
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// Which rows of history are wanted.
 package struct AuditSelection: Hashable, Sendable {
@@ -84,7 +84,7 @@ extension Ledger {
             let hasSets = try LedgerSchema.has(FormatLevel.events, database)
             let (sql, arguments) = selection.query(hasSets: hasSets)
             let statement = try database.cachedStatement(sql: sql)
-            let rows = try Row.fetchCursor(statement, arguments: arguments)
+            let rows = statement.cursor(arguments: arguments)
             let erased = try Self.erasedRows(of: selection.organization, database)
             while let row = try rows.next() {
                 let isWanted =
@@ -127,7 +127,7 @@ extension Ledger {
         let statement = try database.cachedStatement(
             sql: "SELECT id FROM erased_rows WHERE organization = ?"
         )
-        let ids = try Int64.fetchAll(statement, arguments: [organization])
+        let ids = try statement.rows(arguments: [organization]).map { try $0.integer("id") }
         return Set(ids.map { UInt64(bitPattern: $0) })
     }
 
@@ -142,7 +142,7 @@ extension Ledger {
                 """
         )
         let arguments: StatementArguments = [try row.text("organization"), try row.integer("id")]
-        return try String.fetchOne(statement, arguments: arguments)
+        return try statement.value(String.self, arguments: arguments)
     }
 }
 

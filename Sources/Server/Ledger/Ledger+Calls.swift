@@ -1,6 +1,6 @@
 internal import BanderaUsage
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// Which counted calls are wanted.
 package struct CallSelection: Hashable, Sendable {
@@ -79,7 +79,7 @@ extension CallSelection {
         )
         let time =
             try HistoryCut(of: self.organization, database)?.firstTime.milliseconds
-            ?? Int64.fetchOne(statement, arguments: [self.organization])
+            ?? statement.value(Int64.self, arguments: [self.organization])
         // A time ahead of the clock was wrong, and has been corrected.
         guard let time, time <= (try Ledger.time(database)).milliseconds else { return earliest }
         return Timestamp(milliseconds: time)
@@ -112,8 +112,7 @@ extension CallSelection {
         )
         // What there was no room to count apart is the platform's.
         let second = self.organization.isEmpty ? UsageRow.others : self.organization
-        let found = try Row.fetchCursor(
-            statement,
+        let found = statement.cursor(
             arguments: [start, self.organization, second, self.since.milliseconds]
         )
         var rows: [CallPlace: CallRow] = [:]

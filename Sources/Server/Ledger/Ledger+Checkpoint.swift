@@ -1,4 +1,4 @@
-internal import GRDB
+internal import SQLite
 internal import Synchronization
 
 /// Checkpoints move pages from the write-ahead log into the ledger's file.
@@ -16,21 +16,7 @@ extension Ledger {
         guard self.log.pages >= self.limits.checkpointPages else { return }
         self.pinned.withLock { $0?.limit(logPages: self.log.pages) }
         let mustWait = self.log.hasPassed(step: self.limits.logPagesMax)
-        try self.useWriter { _ = try self.checkpoint(mustWait ? .restart : .passive, $0) }
-    }
-
-    /// Runs a checkpoint on any connection to the file.
-    ///
-    /// Does nothing, or only a part, when another connection is in the way. Returns whether everything
-    /// is in the file.
-    @discardableResult
-    func checkpoint(_ mode: Database.CheckpointMode, _ database: Database) throws -> Bool {
-        do {
-            let (logged, moved) = try database.checkpoint(mode)
-            return logged == moved
-        } catch let error as DatabaseError where error.resultCode == .SQLITE_BUSY {
-            return false
-        }
+        try self.useWriter { _ = try $0.checkpoint(mustWait ? .restart : .passive) }
     }
 
     /// Moves everything into the file and closes it; nothing may be called afterwards.
@@ -41,20 +27,17 @@ extension Ledger {
     package func close() throws(LedgerError) {
         self.pinned.withLock { $0?.release() }
         do throws(LedgerError) {
-            try self.useWriter { _ = try self.checkpoint(.truncate, $0) }
+            try self.useWriter { _ = try $0.checkpoint(.truncate) }
         } catch {
             guard error.code == .diskFull else {
                 // The last connection that closes runs a checkpoint of its own, which after a failed
                 // sync may copy pages that the log has lost. So the connections stay open until the
                 // process ends.
-                _ = unsafe Unmanaged.passRetained(self.pool)
+                _ = unsafe Unmanaged.passRetained(self)
                 throw error
             }
         }
-        do {
-            try self.pool.close()
-        } catch {
-            throw LedgerError(error, path: self.path)
-        }
+        self.readers.close()
+        self.writer.close()
     }
 }

@@ -1,6 +1,6 @@
 internal import BanderaChecksum
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// How far a copy is, told between two slices of it.
 package struct LedgerCopyProgress: Hashable, Sendable {
@@ -68,29 +68,25 @@ extension Ledger {
         between: (LedgerCopyProgress) -> Bool
     ) throws -> LedgerCopy {
         let source = try self.copySource()
-        defer { try? source.close() }
+        defer { source.close() }
         // Made here and not by SQLite, which would let everybody read it.
         let file = try files.open(partial)
         let target = try self.copyTarget(partial)
         let revision: Revision
         do {
-            defer { try? target.close() }
+            defer { target.close() }
             revision = try source.read { source in
                 let revision = try Self.applied(source)
-                try target.writeWithoutTransaction { target in
-                    do {
-                        try self.copyPages(from: source, to: target, file: file, between: between)
-                    } catch {
-                        throw LedgerError(error, path: partial)
-                    }
+                do {
+                    try self.copyPages(from: source, to: target, file: file, between: between)
+                } catch {
+                    throw LedgerError(error, path: partial)
                 }
                 return revision
             }
         }
         // The log grew under the copy, and the next batch would have to wait until all of it is moved.
-        try source.writeWithoutTransaction { source in
-            try self.noteFailure { _ = try self.checkpoint(.passive, source) }
-        }
+        try self.noteFailure { _ = try source.checkpoint(.passive) }
         let mode = LedgerCopy.journalModePlaces.map { _ in LedgerCopy.journalMode }
         try file.write(mode.span, at: UInt64(LedgerCopy.journalModePlaces.lowerBound))
         try file.sync()
@@ -105,17 +101,17 @@ extension Ledger {
         between: (LedgerCopyProgress) -> Bool
     ) throws {
         let logBytesBefore = try DiskFiles.size(self.path + "-wal") ?? 0
-        let pageBytes = try Int.fetchOne(source, sql: "PRAGMA page_size") ?? self.limits.pageBytes
+        let pageBytes = try source.value(Int.self, sql: "PRAGMA page_size") ?? self.limits.pageBytes
         let pages = max(1, self.limits.copySliceBytes / pageBytes)
         var unsyncedBytes = 0
-        func pause(_ step: DatabaseBackupProgress) throws {
+        try source.backup(to: target, pagesPerStep: pages) { copiedPages, totalPages in
             unsyncedBytes += pages * pageBytes
             if unsyncedBytes >= self.limits.unsyncedBytesMax {
                 // In small portions: one large sync would hold up those of the Raft log.
                 try file.sync()
                 unsyncedBytes = 0
             }
-            let totalBytes = step.totalPageCount * pageBytes
+            let totalBytes = totalPages * pageBytes
             let bytesMax = UInt64(self.limits.logGrowthBytesMax(ledgerBytes: totalBytes))
             let logBytes = try DiskFiles.size(self.path + "-wal") ?? 0
             let grown = logBytes - min(logBytesBefore, logBytes)
@@ -127,7 +123,7 @@ extension Ledger {
                 )
             }
             let progress = LedgerCopyProgress(
-                copiedBytes: UInt64(step.completedPageCount * pageBytes),
+                copiedBytes: UInt64(copiedPages * pageBytes),
                 totalBytes: UInt64(totalBytes),
                 logBytes: grown,
                 mustHurry: grown > bytesMax / 2
@@ -136,39 +132,24 @@ extension Ledger {
                 throw LedgerError(.cancelled, "\(self.path): a copy was cancelled")
             }
         }
-        try withoutActuallyEscaping(pause) { pause in
-            try source.backup(to: target, pagesPerStep: CInt(clamping: pages)) { step in
-                if !step.isCompleted { try pause(step) }
-            }
-        }
     }
 
-    private func copySource() throws -> DatabaseQueue {
-        var configuration = Configuration()
-        configuration.label = "bandera.ledger.copy"
-        configuration.foreignKeysEnabled = false
-        configuration.busyMode = .timeout(self.limits.busyTimeoutSeconds)
-        let cacheBytes = self.limits.copySliceBytes
-        configuration.prepareDatabase { database in
-            try database.execute(sql: "PRAGMA synchronous = NORMAL")
-            try database.execute(sql: "PRAGMA cache_size = -\(cacheBytes / 1_024)")
-        }
-        return try DatabaseQueue(path: self.path, configuration: configuration)
+    private func copySource() throws -> Database {
+        let database = try Database(path: self.path)
+        try database.setBusyTimeout(seconds: self.limits.busyTimeoutSeconds)
+        try database.execute(sql: "PRAGMA synchronous = NORMAL")
+        try database.execute(sql: "PRAGMA cache_size = -\(self.limits.copySliceBytes / 1_024)")
+        return database
     }
 
     /// Without a journal and without syncs: a copy that is not finished is thrown away.
-    private func copyTarget(_ partial: String) throws -> DatabaseQueue {
-        var configuration = Configuration()
-        configuration.label = "bandera.ledger.copy.target"
-        configuration.foreignKeysEnabled = false
-        let limits = self.limits
-        configuration.prepareDatabase { database in
-            try database.execute(sql: "PRAGMA page_size = \(limits.pageBytes)")
-            try database.execute(sql: "PRAGMA locking_mode = EXCLUSIVE")
-            try database.execute(sql: "PRAGMA journal_mode = OFF")
-            try database.execute(sql: "PRAGMA synchronous = OFF")
-            try database.execute(sql: "PRAGMA cache_size = -\(limits.copySliceBytes / 1_024)")
-        }
-        return try DatabaseQueue(path: partial, configuration: configuration)
+    private func copyTarget(_ partial: String) throws -> Database {
+        let database = try Database(path: partial)
+        try database.execute(sql: "PRAGMA page_size = \(self.limits.pageBytes)")
+        try database.execute(sql: "PRAGMA locking_mode = EXCLUSIVE")
+        try database.execute(sql: "PRAGMA journal_mode = OFF")
+        try database.execute(sql: "PRAGMA synchronous = OFF")
+        try database.execute(sql: "PRAGMA cache_size = -\(self.limits.copySliceBytes / 1_024)")
+        return database
     }
 }

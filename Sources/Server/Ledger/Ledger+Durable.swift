@@ -1,5 +1,5 @@
 package import Flags
-internal import GRDB
+internal import SQLite
 
 extension Ledger {
     /// Makes everything that is recorded survive a power loss, and says up to which revision.

@@ -1,6 +1,6 @@
 package import BanderaChecksum
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// Consecutive history rows of all organizations.
 package struct FeedPage<Item: Sendable>: Sendable {
@@ -34,20 +34,19 @@ extension Ledger {
         return try self.read { database in
             // Counts from the next row, so that a long gap in the revisions takes only one page.
             let next = "SELECT min(id) FROM release_history WHERE id > ?"
-            let first = try Int64.fetchOne(database, sql: next, arguments: [start]) ?? last
+            let first = try database.value(Int64.self, sql: next, arguments: [start]) ?? last
             let end = first + min(last - first, Self.feedRevisionsMax << 3)
             let statement = try database.cachedStatement(
                 sql: """
                     SELECT \(Self.feedColumns), CASE kind WHEN 'flag' THEN '' ELSE new_value END AS new_value
                     FROM release_history NOT INDEXED
-                    WHERE id > ? AND id <= ? AND kind IN (\(databaseQuestionMarks(count: kinds.count)))
+                    WHERE id > ? AND id <= ? AND kind IN (\(Statement.placeholders(kinds.count)))
                     ORDER BY id
                     """
             )
             var page = FeedPage<Item>(end: UInt64(end), hasMore: end < last)
-            let rows = try Row.fetchCursor(
-                statement,
-                arguments: [start, end] + StatementArguments(kinds)
+            let rows = statement.cursor(
+                arguments: [start, end] + kinds
             )
             var sets = try AppliedSets(database)
             while let row = try rows.next() {
@@ -65,23 +64,23 @@ extension Ledger {
             guard !page.hasMore else { return page }
             // Ends at a row, not at the revision: storing a cursor must not move it again.
             let sql = "SELECT max(id) FROM release_history WHERE id <= ?"
-            page.end = max(cursor, try UInt64.fetchOne(database, sql: sql, arguments: [end]) ?? 0)
+            let newest = try database.value(Int64.self, sql: sql, arguments: [end])
+            page.end = max(cursor, UInt64(clamping: newest ?? 0))
             return page
         }
     }
 
     /// The rows of the flags and segments that a set changed, without values.
     private static func parts(of set: ChangeSet, _ database: Database) throws -> [ChainedRow] {
-        let rows = try Row.fetchCursor(
-            database,
+        let rows = try database.rows(
             sql: """
                 SELECT \(Self.feedColumns), '' AS new_value FROM release_history NOT INDEXED
                 WHERE id >= ? AND id < ? AND kind IN (?, ?) ORDER BY id
                 """,
             arguments: [Int64(clamping: set.firstRowID), Self.historyEnd(set.revision)]
-                + StatementArguments(Self.partKinds)
+                + Self.partKinds
         )
-        return try Array(rows.map { try ChainedRow($0, previousHash: "") })
+        return try rows.map { try ChainedRow($0, previousHash: "") }
     }
 
     /// The segment as its first change after `revision` found it; `nil` if that change created it.
@@ -94,8 +93,7 @@ extension Ledger {
     ) throws(LedgerError) -> Segment? {
         try self.read { database in
             // The second condition on the kind selects the partial index.
-            let old = try Row.fetchOne(
-                database,
+            let old = try database.row(
                 sql: """
                     SELECT * FROM release_history
                     WHERE organization = ? AND environment = ? AND kind = 'segment' AND kind <> 'flag'

@@ -2,8 +2,7 @@ internal import BanderaChecksum
 internal import BanderaUsage
 internal import FlagStore
 package import Flags
-internal import GRDB
-internal import GRDBSQLite
+internal import SQLite
 
 /// Digests of everything in a ledger at one revision: equal for equal rows, whatever the file's
 /// bytes are.
@@ -143,34 +142,31 @@ private struct RowDigest {
 
     mutating func feed(_ query: String, _ arguments: StatementArguments = []) throws {
         var count: UInt64 = 0
-        var rows = try StatementRows(self.database, sql: query, arguments)
-        while try rows.next() {
+        let rows = try self.database.cachedStatement(sql: query).cursor(arguments: arguments)
+        while try rows.step() {
             count += 1
-            let statement = unsafe rows.statement
-            for column in 0..<(unsafe sqlite3_column_count(statement)) {
-                unsafe self.feed(statement, column)
-            }
+            for column in rows.statement.columns { self.feed(rows.statement, column) }
         }
         self.feed(count)
     }
 
-    private mutating func feed(_ statement: SQLiteStatement, _ column: Int32) {
-        let type = unsafe sqlite3_column_type(statement, column)
+    private mutating func feed(_ row: Statement, _ column: Int32) {
+        let type = row.type(column)
+        let mark = UInt64(type.rawValue)
         switch type {
-        case SQLITE_INTEGER:
-            self.feed(UInt64(type))
-            self.feed(UInt64(bitPattern: unsafe sqlite3_column_int64(statement, column)))
-        case SQLITE_FLOAT:
-            self.feed(UInt64(type))
-            self.feed(unsafe sqlite3_column_double(statement, column).bitPattern)
-        case SQLITE_NULL:
-            self.feed(UInt64(type))
-        default:
+        case .integer:
+            self.feed(mark)
+            self.feed(UInt64(bitPattern: row.integer(column)))
+        case .real:
+            self.feed(mark)
+            self.feed(row.real(column).bitPattern)
+        case .null:
+            self.feed(mark)
+        case .text, .blob:
             // Unsafe: SQLite's own copy of the value, which stays until the next step.
-            let bytes = unsafe sqlite3_column_blob(statement, column)
-            let count = Int(unsafe sqlite3_column_bytes(statement, column))
-            self.feed(UInt64(type) | UInt64(count) << 8)
-            if let bytes = unsafe bytes { unsafe self.hash.update(bytes, count: count) }
+            let bytes = unsafe row.bytes(column)
+            self.feed(mark | UInt64(bytes.count) << 8)
+            self.hash.update(unsafe Span(_unsafeElements: bytes))
         }
     }
 

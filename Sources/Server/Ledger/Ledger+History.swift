@@ -1,5 +1,5 @@
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// Changes of a flag, newest first.
 package struct HistoryPage: Hashable, Sendable {
@@ -70,8 +70,7 @@ extension Ledger {
                 """
         )
         let first = HistoryHeads.id(revision, 0)
-        return try Row.fetchOne(
-            statement,
+        return try statement.row(
             arguments: [
                 Int64(bitPattern: first), Ledger.historyEnd(revision), environment.organization,
                 environment.environment, key.rawValue,
@@ -87,8 +86,7 @@ extension Ledger {
         _ revision: Revision
     ) throws -> Row {
         guard try HistoryCut(of: environment.organization, database) != nil,
-            let row = try Row.fetchOne(
-                database,
+            let row = try database.row(
                 sql: """
                     SELECT * FROM pruned_flags
                     WHERE organization = ? AND environment = ? AND subject = ?
@@ -107,7 +105,7 @@ extension Ledger {
     ) throws -> HistoryRow {
         let name = try row.text("action")
         guard let action = HistoryAction(rawValue: name) else {
-            throw DatabaseError(resultCode: .SQLITE_CORRUPT, message: "history action \(name)")
+            throw DatabaseError.corrupt("history action \(name)")
         }
         let actor = RecordedActor(try row.text("actor"))
         return HistoryRow(

@@ -1,6 +1,6 @@
 package import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 extension Ledger {
     /// Everything that is recorded, as it is at the applied index: what a node starts from.
@@ -9,8 +9,8 @@ extension Ledger {
     }
 
     static func contents(_ database: Database) throws -> FlagStoreContents {
-        guard let state = try Row.fetchOne(database, sql: "SELECT * FROM ledger_state") else {
-            throw DatabaseError(resultCode: .SQLITE_CORRUPT, message: "ledger_state is empty")
+        guard let state = try database.row(sql: "SELECT * FROM ledger_state") else {
+            throw DatabaseError.corrupt("ledger_state is empty")
         }
         return FlagStoreContents(
             applied: try state.revision("applied_index"),
@@ -57,9 +57,8 @@ extension Ledger {
         guard let state = try database.objects(ClusterState.self).first,
             version == LedgerVersion.at(format: state.format).number
         else {
-            throw DatabaseError(
-                resultCode: .SQLITE_CORRUPT,
-                message: "cluster_state does not match schema \(version)"
+            throw DatabaseError.corrupt(
+                "cluster_state does not match schema \(version)"
             )
         }
         guard state.format <= FormatLevel.newest else {
@@ -79,8 +78,7 @@ extension Ledger {
         _ key: FlagKey
     ) throws -> Flag? {
         var decoder = FlagRowDecoder()
-        let row = try Row.fetchOne(
-            database,
+        let row = try database.row(
             sql: """
                 SELECT * FROM feature_flags
                 WHERE organization = ? AND environment = ? AND key = ?
@@ -93,10 +91,10 @@ extension Ledger {
     private static func windows(
         _ database: Database
     ) throws -> [FlagStoreContents.TenantWindow] {
-        try Row.fetchAll(database, sql: "SELECT * FROM write_windows ORDER BY organization")
+        try database.rows(sql: "SELECT * FROM write_windows ORDER BY organization")
             .map { row in
                 guard let count = UInt32(exactly: try row.integer("count")) else {
-                    throw DatabaseError(resultCode: .SQLITE_CORRUPT, message: "a count of writes")
+                    throw DatabaseError.corrupt("a count of writes")
                 }
                 return FlagStoreContents.TenantWindow(
                     organization: try row.text("organization"),
@@ -109,8 +107,7 @@ extension Ledger {
     static func flags(_ database: Database) throws -> [FlagStoreContents.EnvironmentFlag] {
         var flags: [FlagStoreContents.EnvironmentFlag] = []
         var decoder = FlagRowDecoder()
-        let rows = try Row.fetchCursor(
-            database,
+        let rows = try database.cursor(
             sql: "SELECT * FROM feature_flags ORDER BY organization, environment, key"
         )
         while let row = try rows.next() { flags.append(try decoder.placed(row)) }
@@ -121,8 +118,7 @@ extension Ledger {
     static func flags(_ database: Database, in environment: EnvironmentID) throws -> [Flag] {
         var flags: [Flag] = []
         var decoder = FlagRowDecoder()
-        let rows = try Row.fetchCursor(
-            database,
+        let rows = try database.cursor(
             sql: "SELECT * FROM feature_flags WHERE organization = ? AND environment = ?",
             arguments: [environment.organization, environment.environment]
         )
@@ -132,7 +128,7 @@ extension Ledger {
 
     private static func sessions(_ database: Database) throws -> [Session] {
         var sessions: [Session] = []
-        let rows = try Row.fetchCursor(database, sql: "SELECT * FROM client_sessions ORDER BY id")
+        let rows = try database.cursor(sql: "SELECT * FROM client_sessions ORDER BY id")
         while let row = try rows.next() { sessions.append(try Session(row)) }
         return sessions
     }
@@ -145,7 +141,7 @@ extension Session {
             outcome = .done(Revision(UInt64(bitPattern: revision)))
         } else if let name = try row.textIfAny("refusal_code") {
             guard let code = Refusal.Code(rawValue: name) else {
-                throw DatabaseError(resultCode: .SQLITE_CORRUPT, message: "refusal code \(name)")
+                throw DatabaseError.corrupt("refusal code \(name)")
             }
             outcome = .refused(Refusal(code: code, message: try row.text("refusal_message")))
         }

@@ -1,5 +1,5 @@
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// Reads what pruning would delete. May be called from any thread.
 extension Ledger {
@@ -12,14 +12,13 @@ extension Ledger {
     ) throws(LedgerError) -> (through: Revision, history: Int, usage: Int) {
         try self.read { database in
             let rows = "FROM release_history WHERE organization = ?"
-            let last = try Row.fetchOne(
-                database,
+            let last = try database.row(
                 sql: "SELECT revision \(rows) AND time_ms < ? ORDER BY id DESC LIMIT 1",
                 arguments: [organization, time.milliseconds]
             )
             let through = try last?.revision("revision") ?? .zero
-            let history = try Int.fetchOne(
-                database,
+            let history = try database.value(
+                Int.self,
                 sql: "SELECT count(*) \(rows) AND id < ?",
                 arguments: [organization, Self.historyEnd(through)]
             )

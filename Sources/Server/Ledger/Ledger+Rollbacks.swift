@@ -1,6 +1,6 @@
 internal import FlagStore
 package import Flags
-internal import GRDB
+internal import SQLite
 
 extension Ledger {
     /// The last rollback of a flag after `revision`; `nil` if there was none.

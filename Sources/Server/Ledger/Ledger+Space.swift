@@ -1,7 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import GRDB
-internal import GRDBSQLite
+internal import SQLite
 
 /// Returns the space of pruned rows to the file system, with SQLite's incremental vacuum.
 ///
@@ -24,15 +23,15 @@ extension Ledger {
 
     private func enableShrinking(_ database: Database) throws {
         func setting(_ name: String) throws -> Int {
-            try Int.fetchOne(database, sql: "PRAGMA \(name)") ?? 0
+            try database.value(Int.self, sql: "PRAGMA \(name)") ?? 0
         }
         let bytes = try (setting("page_count") - setting("freelist_count")) * setting("page_size")
         guard try setting("auto_vacuum") == 0, bytes <= self.limits.rebuiltBytesMax,
             try LedgerSchema.has(FormatLevel.epochs, database)
         else { return }
         // VACUUM attaches a temporary database.
-        let limit = unsafe sqlite3_limit(database.sqliteConnection, SQLITE_LIMIT_ATTACHED, 1)
-        defer { unsafe sqlite3_limit(database.sqliteConnection, SQLITE_LIMIT_ATTACHED, limit) }
+        try database.setLimit(.attachedDatabases, to: 1)
+        defer { try? database.setLimit(.attachedDatabases, to: 0) }
         try database.execute(sql: "PRAGMA temp_store = MEMORY")
         defer { try? database.execute(sql: "PRAGMA temp_store = DEFAULT") }
         try database.execute(sql: "PRAGMA auto_vacuum = INCREMENTAL; VACUUM")
@@ -42,9 +41,8 @@ extension Ledger {
         try self.enableShrinking(database)
         try database.execute(sql: "PRAGMA incremental_vacuum(\(self.limits.returnedPagesMax))")
         // The files shrink at a checkpoint. If a reader is in the way, a later checkpoint does it.
-        let timeout = Int32(self.limits.busyTimeoutSeconds * 1_000)
-        unsafe sqlite3_busy_timeout(database.sqliteConnection, 0)
-        defer { unsafe sqlite3_busy_timeout(database.sqliteConnection, timeout) }
-        try self.checkpoint(.truncate, database)
+        try database.setBusyTimeout(seconds: 0)
+        defer { try? database.setBusyTimeout(seconds: self.limits.busyTimeoutSeconds) }
+        try database.checkpoint(.truncate)
     }
 }

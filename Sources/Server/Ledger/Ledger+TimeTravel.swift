@@ -1,6 +1,6 @@
 internal import FlagStore
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// What an environment held at an earlier revision.
 package struct PastEnvironment: Hashable, Sendable {
@@ -42,8 +42,7 @@ extension Ledger {
                 if let found { return found }
             }
             // It may have been another flag of this key, which was deleted since.
-            let row = try Row.fetchOne(
-                database,
+            let row = try database.row(
                 sql: """
                     SELECT * FROM release_history
                     WHERE organization = ? AND id >= ? AND environment = ? AND kind = 'flag'
@@ -146,8 +145,7 @@ extension Ledger {
             try Self.expect(revision, in: database, path: path)
             try HistoryCut.check(revision, of: environment.organization, database)
             var undoing = try EnvironmentUndoing(database, environment)
-            let rows = try Row.fetchCursor(
-                database,
+            let rows = try database.cursor(
                 sql: """
                     SELECT * FROM release_history WHERE organization = ? AND id >= ?
                     ORDER BY id DESC
@@ -185,9 +183,8 @@ extension Ledger {
     }
 
     static func gap(_ revision: Revision) -> DatabaseError {
-        DatabaseError(
-            resultCode: .SQLITE_CORRUPT,
-            message: "the history has no row of revision \(revision)"
+        DatabaseError.corrupt(
+            "the history has no row of revision \(revision)"
         )
     }
 
@@ -204,7 +201,8 @@ extension Ledger {
             FROM cluster_state, json_each(document, '$.recoveries')
             WHERE kept < ?1 AND ?1 < json_extract(value, '$.resumed')
             """
-        guard let kept = try Int64.fetchOne(database, sql: sql, arguments: [revision.stored]) else {
+        guard let kept = try database.value(Int64.self, sql: sql, arguments: [revision.stored])
+        else {
             return
         }
         throw LedgerError(.lost, .revisionLost(revision, kept))

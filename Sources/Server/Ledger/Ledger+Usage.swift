@@ -1,6 +1,6 @@
 internal import BanderaUsage
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// Which usage is wanted.
 package struct UsageSelection: Hashable, Sendable {
@@ -92,26 +92,27 @@ extension Ledger {
     ) throws(LedgerError) -> [FlagKey: [Timestamp: UInt64]] {
         try self.read { database in
             let periods = selection.starts(at: try Self.time(database))
-            var rows = try StatementRows(
-                database,
+            let rows = try database.cursor(
                 sql: """
                     SELECT flag, start_ms, evaluations FROM feature_usage
                     WHERE resolution = ? AND start_ms IN (SELECT value FROM json_each(?))
                         AND organization = ? AND environment = ? AND dimension = 'total'
                         AND flag IN (SELECT value FROM json_each(?))
                     """,
-                [
+                arguments: [
                     selection.resolution.rawValue, periods.description,
                     selection.environment.organization, selection.environment.environment,
                     Value.array(flags.map { .string($0.rawValue) }).json,
                 ]
             )
             var found: [FlagKey: [Timestamp: UsageCounts]] = [:]
-            while try rows.next() {
+            while try rows.step() {
                 var counts = UsageCounts()
-                counts.evaluations = UInt64(clamping: rows.integer(2))
-                let start = Timestamp(milliseconds: rows.integer(1))
-                found[FlagKey(rows.string(0)), default: [:]][start, default: .init()].add(counts)
+                counts.evaluations = UInt64(clamping: rows.statement.integer(2))
+                let start = Timestamp(milliseconds: rows.statement.integer(1))
+                found[FlagKey(rows.statement.text(0)), default: [:]][start, default: .init()].add(
+                    counts
+                )
             }
             return found.mapValues { $0.mapValues(\.evaluations) }
         }
@@ -150,11 +151,13 @@ extension UsageSelection {
         let sql = self.query
         var room = rowsMax
         for start in periods {
-            var rows = try StatementRows(database, sql: sql, self.arguments(start, limit: room + 1))
-            while try rows.next() {
+            let rows = try database.cachedStatement(sql: sql).cursor(
+                arguments: self.arguments(start, limit: room + 1)
+            )
+            while try rows.step() {
                 guard room > 0 else { return true }
                 room -= 1
-                take(self.row(rows))
+                take(self.row(rows.statement))
             }
         }
         return false
@@ -182,7 +185,7 @@ extension UsageSelection {
         return arguments + [limit]
     }
 
-    private func row(_ row: borrowing StatementRows) -> UsageRow {
+    private func row(_ row: Statement) -> UsageRow {
         var counts = UsageCounts()
         counts.evaluations = UInt64(clamping: row.integer(4))
         counts.views = UInt64(clamping: row.integer(5))
@@ -195,10 +198,10 @@ extension UsageSelection {
         counts.feedbackThousandths = UInt64(clamping: row.integer(12))
         return UsageRow(
             environment: self.environment,
-            flag: FlagKey(row.string(0)),
-            variation: row.string(1),
+            flag: FlagKey(row.text(0)),
+            variation: row.text(1),
             dimension: self.dimension,
-            value: row.string(2),
+            value: row.text(2),
             start: Timestamp(milliseconds: row.integer(3)),
             counts: counts
         )

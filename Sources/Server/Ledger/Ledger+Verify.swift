@@ -1,6 +1,6 @@
 package import BanderaChecksum
 package import Flags
-internal import GRDB
+internal import SQLite
 
 /// What came of checking an organization's history.
 package struct HistoryVerification: Hashable, Sendable {
@@ -45,15 +45,14 @@ extension Ledger {
                 try check.begin(after: cut, of: organization, database)
             }
             var counted: HistoryChain?
-            var rows = try StatementRows(database, sql: HistoryCheck.query, [organization])
-            while try rows.next() {
-                if counted == nil, UInt64(bitPattern: rows.integer(0)) >= end {
+            let cursor = try database.cursor(sql: HistoryCheck.query, arguments: [organization])
+            while try cursor.step() {
+                if counted == nil, UInt64(bitPattern: cursor.statement.integer(0)) >= end {
                     counted = check.chain
                 }
-                check.check(rows)
+                check.check(cursor.statement)
             }
-            let head = try Row.fetchOne(
-                database,
+            let head = try database.row(
                 sql: "SELECT * FROM history_heads WHERE organization = ?",
                 arguments: [organization]
             )
@@ -106,7 +105,7 @@ private struct HistoryCheck {
             self.chain.refuse(max(cut.head.lastID, 1))
         }
         let sql = "SELECT * FROM pruned_flags WHERE organization = ?"
-        for row in try Row.fetchAll(database, sql: sql, arguments: [organization]) {
+        for row in try database.rows(sql: sql, arguments: [organization]) {
             let flag = Subject(
                 environment: try row.text("environment"),
                 key: try row.text("subject")
@@ -115,18 +114,18 @@ private struct HistoryCheck {
         }
     }
 
-    mutating func check(_ rows: borrowing StatementRows) {
+    mutating func check(_ rows: Statement) {
         let id = UInt64(bitPattern: rows.integer(0))
         // Unsafe: SQLite's own copies of the texts, which stay until the next row.
         let previous =
-            unsafe rows.text(11).isEmpty
+            unsafe rows.bytes(11).isEmpty
             ? self.chain.head
-            : PortableSHA256.Digest(hex: unsafe Span(_unsafeElements: rows.text(11)))
-        let said = PortableSHA256.Digest(hex: unsafe Span(_unsafeElements: rows.text(12)))
+            : PortableSHA256.Digest(hex: unsafe Span(_unsafeElements: rows.bytes(11)))
+        let said = PortableSHA256.Digest(hex: unsafe Span(_unsafeElements: rows.bytes(12)))
         if !self.namesRowBefore(rows, id) { self.chain.refuse(id) }
         let old = SharedText.whole(
-            unsafe Span(_unsafeElements: rows.text(9)),
-            beside: unsafe Span(_unsafeElements: rows.text(10))
+            unsafe Span(_unsafeElements: rows.bytes(9)),
+            beside: unsafe Span(_unsafeElements: rows.bytes(10))
         )
         if old == nil { self.chain.refuse(id) }
         let before = old ?? []
@@ -135,16 +134,16 @@ private struct HistoryCheck {
             after: previous ?? .zero,
             id: id,
             revision: id >> 3,
-            organization: unsafe Span(_unsafeElements: rows.text(1)),
-            environment: unsafe Span(_unsafeElements: rows.text(2)),
-            kind: unsafe Span(_unsafeElements: rows.text(3)),
-            subject: unsafe Span(_unsafeElements: rows.text(4)),
+            organization: unsafe Span(_unsafeElements: rows.bytes(1)),
+            environment: unsafe Span(_unsafeElements: rows.bytes(2)),
+            kind: unsafe Span(_unsafeElements: rows.bytes(3)),
+            subject: unsafe Span(_unsafeElements: rows.bytes(4)),
             time: rows.integer(5),
-            actor: unsafe Span(_unsafeElements: rows.text(6)),
-            action: unsafe Span(_unsafeElements: rows.text(7)),
-            reason: unsafe Span(_unsafeElements: rows.text(8)),
+            actor: unsafe Span(_unsafeElements: rows.bytes(6)),
+            action: unsafe Span(_unsafeElements: rows.bytes(7)),
+            reason: unsafe Span(_unsafeElements: rows.bytes(8)),
             before: before.span,
-            new: unsafe Span(_unsafeElements: rows.text(10))
+            new: unsafe Span(_unsafeElements: rows.bytes(10))
         )
         if previous == nil || said == nil { self.chain.refuse(id) }
         let isErased = self.erased.contains(id)
@@ -159,26 +158,26 @@ private struct HistoryCheck {
     }
 
     /// Whether the row's `previous_revision`, which is not hashed, is that of the flag's row before.
-    private mutating func namesRowBefore(_ rows: borrowing StatementRows, _ id: UInt64) -> Bool {
-        let isFlag = unsafe rows.text(3).elementsEqual(HistoryHeads.flagKind.utf8)
-        let isRemoval = unsafe rows.text(7).elementsEqual(HistoryAction.remove.rawValue.utf8)
-        guard isFlag || isRemoval else { return rows.isNull(13) }
+    private mutating func namesRowBefore(_ rows: Statement, _ id: UInt64) -> Bool {
+        let isFlag = unsafe rows.bytes(3).elementsEqual(HistoryHeads.flagKind.utf8)
+        let isRemoval = unsafe rows.bytes(7).elementsEqual(HistoryAction.remove.rawValue.utf8)
+        guard isFlag || isRemoval else { return rows.type(13) == .null }
         let subject = Subject(
-            environment: unsafe String(decoding: rows.text(2), as: UTF8.self),
-            key: unsafe String(decoding: rows.text(4), as: UTF8.self)
+            environment: rows.text(2),
+            key: rows.text(4)
         )
         guard isFlag else {
             let environment = ObjectHistoryRow.Kind.environment.rawValue.utf8
-            if unsafe rows.text(3).elementsEqual(environment) {
+            if unsafe rows.bytes(3).elementsEqual(environment) {
                 // Its flags went with it.
                 self.flags = self.flags.filter { $0.key.environment != subject.environment }
             }
-            return rows.isNull(13)
+            return rows.type(13) == .null
         }
         let before = self.flags[subject]
         // Another flag may get the key of one that was deleted.
         self.flags[subject] = isRemoval ? nil : Int64(bitPattern: id >> 3)
-        return before == (rows.isNull(13) ? nil : rows.integer(13))
+        return before == (rows.type(13) == .null ? nil : rows.integer(13))
     }
 
     /// Checks the chain's end against the one that is recorded: rows may be missing behind it.

@@ -1,7 +1,7 @@
 package import BanderaChecksum
 internal import FlagStore
 package import Flags
-internal import GRDB
+internal import SQLite
 internal import Synchronization
 
 /// A node's record in SQLite: everything that its `FlagStore` decided, in a file that any operator
@@ -13,7 +13,9 @@ internal import Synchronization
 /// `makeDurable` says up to where nothing can be lost. Reads run on connections of their own and
 /// never wait for a batch.
 package final class Ledger: Sendable {
-    let pool: DatabasePool
+    /// Before `writer`, which cleans up the files if it is the last connection to close.
+    let readers: ConnectionPool
+    let writer: ConnectionPool
     let limits: LedgerLimits
     /// Where the file is.
     package let path: String
@@ -27,18 +29,50 @@ package final class Ledger: Sendable {
     /// Recent results of slow reads, for callers that repeat them.
     package let slowReads = SlowReads()
 
-    private init(
-        pool: DatabasePool,
-        limits: LedgerLimits,
-        path: String,
-        log: LogLength,
-        hash: @escaping HashFunction
-    ) {
+    private init(path: String, limits: LedgerLimits, hash: @escaping HashFunction) {
+        let log = LogLength()
+        self.readers = Self.readers(limits.readersMax, path: path, limits: limits)
+        self.writer = ConnectionPool(capacity: 1) {
+            let database = try Self.openWriter(path: path, limits: limits)
+            try database.observeCommits(log.update)
+            return database
+        }
         self.hash = hash
-        self.pool = pool
         self.limits = limits
         self.path = path
         self.log = log
+    }
+
+    /// Connections that only read.
+    static func readers(_ count: Int, path: String, limits: LedgerLimits) -> ConnectionPool {
+        ConnectionPool(capacity: count) {
+            let database = try Database(path: path, mode: .readOnly)
+            // A reader waits only while another connection recovers or removes the write-ahead log.
+            try database.setBusyTimeout(seconds: 10)
+            try database.distrust(limits)
+            return database
+        }
+    }
+
+    private static func openWriter(path: String, limits: LedgerLimits) throws -> Database {
+        let database = try Database(path: path)
+        try database.setBusyTimeout(seconds: limits.busyTimeoutSeconds)
+        try database.distrust(limits)
+        try database.execute(sql: "PRAGMA page_size = \(limits.pageBytes)")
+        try database.execute(sql: "PRAGMA cache_size = -\(limits.cacheBytesMax / 1_024)")
+        // A log that grew long under a copy gives its room back.
+        try database.execute(sql: "PRAGMA journal_size_limit = \(limits.logBytesKept)")
+        if let pages = limits.filePagesMax {
+            try database.execute(sql: "PRAGMA max_page_count = \(pages)")
+        }
+        try database.execute(sql: "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL")
+        guard try database.value(String.self, sql: "PRAGMA journal_mode") == "wal" else {
+            throw LedgerError(
+                .failed,
+                "\(path): the file system does not support a write-ahead log"
+            )
+        }
+        return database
     }
 
     /// Opens the ledger at `path` for `identity`, or makes it.
@@ -52,32 +86,12 @@ package final class Ledger: Sendable {
         limits: LedgerLimits = LedgerLimits(),
         hash: @escaping HashFunction = PortableSHA256.hash
     ) throws(LedgerError) -> Ledger {
-        var configuration = Configuration()
-        configuration.label = "bandera.ledger"
-        configuration.foreignKeysEnabled = false
-        configuration.maximumReaderCount = limits.readersMax
-        configuration.busyMode = .timeout(limits.busyTimeoutSeconds)
-        let log = LogLength()
-        configuration.prepareDatabase { database in
-            try database.distrust(limits)
-            guard !database.configuration.readonly else { return }
-            try database.execute(sql: "PRAGMA page_size = \(limits.pageBytes)")
-            try database.execute(sql: "PRAGMA synchronous = NORMAL")
-            try database.execute(sql: "PRAGMA cache_size = -\(limits.cacheBytesMax / 1_024)")
-            log.follow(database)
-            // A log that grew long under a copy gives its room back.
-            try database.execute(sql: "PRAGMA journal_size_limit = \(limits.logBytesKept)")
-            if let pages = limits.filePagesMax {
-                try database.execute(sql: "PRAGMA max_page_count = \(pages)")
-            }
-        }
         do {
             // SQLite would let everybody read a file that it makes, and gives its other files the same
             // mode.
             _ = try DiskFiles().open(path)
             try DiskFiles().renew(path + "-wal")
-            let pool = try DatabasePool(path: path, configuration: configuration)
-            let ledger = Ledger(pool: pool, limits: limits, path: path, log: log, hash: hash)
+            let ledger = Ledger(path: path, limits: limits, hash: hash)
             try ledger.write { database in
                 try LedgerSchema.prepare(database, identity: identity, path: path)
             }
@@ -115,13 +129,13 @@ package final class Ledger: Sendable {
     }
 
     static func applied(_ database: Database) throws -> Revision {
-        let index = try Int64.fetchOne(database, sql: "SELECT applied_index FROM ledger_state")
+        let index = try database.value(Int64.self, sql: "SELECT applied_index FROM ledger_state")
         return Revision(UInt64(bitPattern: index ?? 0))
     }
 
     /// The store's clock at the applied index.
     static func time(_ database: Database) throws -> Timestamp {
-        let time = try Int64.fetchOne(database, sql: "SELECT time_ms FROM ledger_state")
+        let time = try database.value(Int64.self, sql: "SELECT time_ms FROM ledger_state")
         return Timestamp(milliseconds: time ?? 0)
     }
 
@@ -143,9 +157,9 @@ package final class Ledger: Sendable {
     package func checkIntegrity() throws(LedgerError) {
         let path = self.path
         try self.read { database in
-            let report = try String.fetchOne(database, sql: "PRAGMA quick_check(1)")
+            let report = try database.value(String.self, sql: "PRAGMA quick_check(1)")
             guard report == "ok" else {
-                throw DatabaseError(resultCode: .SQLITE_CORRUPT, message: report ?? path)
+                throw DatabaseError.corrupt(report ?? path)
             }
         }
     }
@@ -153,7 +167,7 @@ package final class Ledger: Sendable {
     /// Reads on a connection of its own, all of it at one moment.
     func read<Answer>(_ body: (Database) throws -> Answer) throws(LedgerError) -> Answer {
         do {
-            return try self.pool.read(body)
+            return try self.readers.use { try $0.read(body) }
         } catch {
             throw LedgerError(error, path: self.path)
         }
@@ -161,12 +175,7 @@ package final class Ledger: Sendable {
 
     /// Writes within one transaction.
     private func write(_ body: (Database) throws -> Void) throws(LedgerError) {
-        try self.useWriter { database in
-            try database.inTransaction {
-                try body(database)
-                return .commit
-            }
-        }
+        try self.useWriter { try $0.write(body) }
     }
 
     /// Uses the connection that records; nothing else writes meanwhile.
@@ -175,7 +184,7 @@ package final class Ledger: Sendable {
     func useWriter<Answer>(_ body: (Database) throws -> Answer) throws(LedgerError) -> Answer {
         if let failure = self.failure.withLock({ $0 }) { throw failure }
         do {
-            return try self.pool.writeWithoutTransaction { database in
+            return try self.writer.use { database in
                 try self.noteFailure { try body(database) }
             }
         } catch {

@@ -1,6 +1,5 @@
 package import Flags
-internal import GRDB
-internal import Glibc
+internal import SQLite
 
 /// Why the ledger could not be opened, written or read, and what to do about it.
 ///
@@ -58,10 +57,7 @@ package struct LedgerError: Error, Hashable, Sendable, CustomStringConvertible {
     package init(_ code: Code, _ message: String) { self.init(code, Phrase.untranslated(message)) }
 
     /// Words an error of the file at `path`.
-    ///
-    /// - Parameter systemError: the operating system's error number. `sqlite3_system_errno` of
-    ///   SQLite 3.40 misses the errors of a commit.
-    init(_ error: any Error, path: String, systemError: Int32 = errno) {
+    init(_ error: any Error, path: String) {
         if let error = error as? LedgerError {
             self = error
             return
@@ -71,43 +67,28 @@ package struct LedgerError: Error, Hashable, Sendable, CustomStringConvertible {
             self.init(.corrupted, "\(path): \(error). \(Self.wayOut)")
             return
         }
-        let detail = database.message ?? database.resultCode.description
-        switch Self.code(database, systemError) {
-        case .SQLITE_FULL:
+        let detail = database.message
+        switch database.kind {
+        case .full:
             self.init(
                 .diskFull,
                 "\(path): no space left for the ledger (\(detail)). The node keeps unrecorded "
                     + "changes in memory and retries. Free some disk space"
             )
-        case .SQLITE_CORRUPT, .SQLITE_NOTADB:
+        case .corrupt:
             self.init(.corrupted, "\(path) is damaged (\(detail)). \(Self.wayOut)")
-        case .SQLITE_BUSY, .SQLITE_LOCKED:
+        case .busy:
             self.init(.busy, "\(path) is in use by another process (\(detail))")
-        case .SQLITE_CANTOPEN, .SQLITE_PERM, .SQLITE_READONLY:
+        case .unavailable:
             self.init(.unavailable, "\(path) cannot be opened for writing (\(detail))")
-        case .SQLITE_IOERR:
-            let code = database.extendedResultCode.rawValue
+        case .inputOutput:
             self.init(
                 .diskFailed,
-                "\(path): the disk failed (\(detail), SQLite code \(code), system error "
-                    + "\(systemError)). Check the disk, then start the node again"
+                "\(path): the disk failed (\(detail), SQLite code \(database.code), system error "
+                    + "\(database.systemError)). Check the disk, then start the node again"
             )
-        default:
+        case .tooBig, .outOfMemory, .other:
             self.init(.failed, "\(path): \(detail)")
-        }
-    }
-
-    /// The kind of an error, where a disk quota that is used up is a full disk.
-    ///
-    /// SQLite reports only `ENOSPC` from a write as `SQLITE_FULL`. A failed sync is never a full
-    /// disk: the pages that it did not write are lost.
-    private static func code(_ error: DatabaseError, _ systemError: Int32) -> ResultCode {
-        guard systemError == ENOSPC || systemError == EDQUOT else { return error.resultCode }
-        switch error.extendedResultCode {
-        case .SQLITE_IOERR_WRITE, .SQLITE_IOERR_TRUNCATE, .SQLITE_IOERR_SHMSIZE,
-            .SQLITE_IOERR_SHMOPEN, .SQLITE_CANTOPEN:
-            return .SQLITE_FULL
-        default: return error.resultCode
         }
     }
 

@@ -1,6 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// Creates, recognizes and migrates the tables of a ledger file.
 enum LedgerSchema {
@@ -16,7 +16,7 @@ enum LedgerSchema {
         path: String
     ) throws {
         let first = LedgerVersion.at(format: FormatLevel.first)
-        let tableCount = try Int.fetchOne(database, sql: "SELECT count(*) FROM sqlite_master")
+        let tableCount = try database.value(Int.self, sql: "SELECT count(*) FROM sqlite_master")
         guard tableCount == 0 else {
             try Self.check(database, identity: identity, path: path)
             try Self.migrate(database, to: first)
@@ -66,7 +66,7 @@ enum LedgerSchema {
 
     /// The number of the version that a sound file has.
     static func number(_ database: Database) throws -> Int {
-        try Int.fetchOne(database, sql: "SELECT schema_version FROM ledger_state") ?? 0
+        try database.value(Int.self, sql: "SELECT schema_version FROM ledger_state") ?? 0
     }
 
     /// Whether a sound file has the schema of a format level, or a later one.
@@ -80,7 +80,7 @@ enum LedgerSchema {
         let statement = try database.cachedStatement(
             sql: "SELECT json_extract(document, '$.epochs[0].start') FROM cluster_state"
         )
-        return Revision(UInt64(try Int64.fetchOne(statement) ?? 0))
+        return Revision(UInt64(try statement.value(Int64.self) ?? 0))
     }
 
     /// The version that the file says it has, and whose it is, if it is a ledger that this program
@@ -89,13 +89,13 @@ enum LedgerSchema {
         _ database: Database,
         path: String
     ) throws -> (version: LedgerVersion, owner: LedgerIdentity) {
-        let application = try Int.fetchOne(database, sql: "PRAGMA application_id")
+        let application = try database.value(Int.self, sql: "PRAGMA application_id")
         guard application == Self.applicationID,
-            let state = try Row.fetchOne(database, sql: "SELECT * FROM ledger_state")
+            let state = try database.row(sql: "SELECT * FROM ledger_state")
         else {
             throw LedgerError(.foreign, "\(path) is an SQLite file, but not a ledger")
         }
-        let number = try state.decode(Int.self, forColumn: "schema_version")
+        let number: Int = try state.decode("schema_version")
         guard let version = LedgerVersion.all.first(where: { $0.number >= number }) else {
             throw LedgerError(
                 .newerSchema,
@@ -121,8 +121,7 @@ enum LedgerSchema {
         path: String
     ) throws -> LedgerVersion {
         let known = try LedgerVersion.all.map { try Self.objects($0.tables) }
-        let found = try Row.fetchAll(
-            database,
+        let found = try database.rows(
             sql: "SELECT type, name, tbl_name, sql FROM sqlite_schema ORDER BY name LIMIT ?",
             arguments: [1 + (known.map(\.count).max() ?? 0)]
         )
@@ -144,11 +143,11 @@ enum LedgerSchema {
     }
 
     private static func objects(_ tables: String) throws -> [[String?]] {
-        let model = try DatabaseQueue()
+        let model = try Database(path: ":memory:")
         return try model.write { database in
             try database.execute(sql: tables)
             let query = "SELECT type, name, tbl_name, sql FROM sqlite_schema ORDER BY name"
-            return try Row.fetchAll(database, sql: query).map { try Self.object($0) }
+            return try database.rows(sql: query).map { try Self.object($0) }
         }
     }
 }

@@ -3,7 +3,7 @@ internal import BanderaReleases
 internal import BanderaUsage
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// Writes one batch within one transaction, by statements that the connection keeps prepared.
 struct LedgerTransaction {

@@ -1,5 +1,5 @@
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// A version of the schema of a ledger file, and the step to it from the version before.
 ///

@@ -1,7 +1,7 @@
 internal import BanderaChecksum
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// Ledger files of schema version 1: their tables, and how the rows get into those of version 2.
 enum LedgerVersion1 {
@@ -124,17 +124,17 @@ enum LedgerVersion1 {
         """
 
     private static func copyTenancy(_ database: Database) throws {
-        for row in try Row.fetchAll(database, sql: "SELECT * FROM organizations_1") {
+        for row in try database.rows(sql: "SELECT * FROM organizations_1") {
             try database.write(Organization(id: try row.text("id"), name: try row.text("name")))
         }
-        for row in try Row.fetchAll(database, sql: "SELECT * FROM environments_1") {
+        for row in try database.rows(sql: "SELECT * FROM environments_1") {
             let id = EnvironmentID(
                 organization: try row.text("organization"),
                 environment: try row.text("id")
             )
             try database.write(Flags.Environment(id: id, name: try row.text("name")))
         }
-        for row in try Row.fetchAll(database, sql: "SELECT * FROM plans_1") {
+        for row in try database.rows(sql: "SELECT * FROM plans_1") {
             try database.write(
                 Plan(
                     organization: try row.text("organization"),
@@ -143,7 +143,7 @@ enum LedgerVersion1 {
                 )
             )
         }
-        let companies = try Row.fetchCursor(database, sql: "SELECT * FROM companies_1")
+        let companies = try database.cursor(sql: "SELECT * FROM companies_1")
         while let row = try companies.next() {
             try database.write(
                 Company(
@@ -160,8 +160,7 @@ enum LedgerVersion1 {
     private static func copyHistory(_ database: Database) throws {
         var heads = HistoryHeads(database)
         var statement = try HistoryStatement(database)
-        let rows = try Row.fetchCursor(
-            database,
+        let rows = try database.cursor(
             sql: "SELECT * FROM release_history_1 ORDER BY revision"
         )
         while let row = try rows.next() {

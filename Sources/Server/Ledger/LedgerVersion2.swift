@@ -1,6 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// What schema version 2, that of release 591e845, has of its own: flags in one column for each field.
 ///

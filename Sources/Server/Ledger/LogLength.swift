@@ -1,5 +1,3 @@
-internal import GRDB
-internal import GRDBSQLite
 internal import Synchronization
 
 /// The length of a ledger's write-ahead log, as SQLite reports it after every commit.
@@ -10,22 +8,7 @@ final class LogLength: Sendable {
     /// Pages that the log holds, those that were already moved into the file included.
     var pages: Int { self.count.load(ordering: .relaxed) }
 
-    /// Follows the commits of `database`, whose configuration must keep this object.
-    ///
-    /// A connection has one such hook: this one replaces SQLite's automatic checkpoint.
-    func follow(_ database: Database) {
-        // Unsafe: the connection ends before its configuration, which holds `self`, does.
-        unsafe sqlite3_wal_hook(
-            database.sqliteConnection,
-            { context, _, _, pages in
-                guard let context = unsafe context else { return SQLITE_OK }
-                let length = unsafe Unmanaged<LogLength>.fromOpaque(context).takeUnretainedValue()
-                length.count.store(Int(pages), ordering: .relaxed)
-                return SQLITE_OK
-            },
-            Unmanaged.passUnretained(self).toOpaque()
-        )
-    }
+    func update(pages: Int) { self.count.store(pages, ordering: .relaxed) }
 
     /// Whether the log has passed another multiple of `step` pages since this was last asked.
     func hasPassed(step: Int) -> Bool {

@@ -1,7 +1,7 @@
 internal import BanderaChecksum
 internal import BanderaUsage
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// An organization's rows of usage before a day.
 ///
@@ -31,7 +31,9 @@ struct OldUsage {
 
     func count(_ database: Database) throws -> Int {
         let statement = try database.cachedStatement(sql: "SELECT count(*) \(Self.period)")
-        return try self.periods.reduce(0) { try $0 + (Int.fetchOne(statement, arguments: $1) ?? 0) }
+        return try self.periods.reduce(0) {
+            try $0 + (statement.value(Int.self, arguments: $1) ?? 0)
+        }
     }
 
     /// The rows of the next step, and a line of JSON for each.
@@ -41,10 +43,10 @@ struct OldUsage {
         )
         var (rows, lines) = ([Row](), "")
         for period in self.periods {
-            let cursor = try Row.fetchCursor(statement, arguments: period)
+            let cursor = statement.cursor(arguments: period)
             while let row = try cursor.next() {
                 guard lines.utf8.count < PruningStep.usageBytes else { return (rows, lines) }
-                rows.append(row.copy())
+                rows.append(row)
                 lines += Self.line(row)
             }
         }
@@ -60,7 +62,7 @@ struct OldUsage {
             sql: "DELETE FROM feature_usage WHERE (\(Database.usageKey)) = (?, ?, ?, ?, ?, ?, ?, ?)"
         )
         for row in rows {
-            try statement.execute(arguments: StatementArguments(row.databaseValues.prefix(8)))
+            try statement.execute(arguments: Array(row.values.prefix(8)))
         }
         return [
             "rows": .whole(UInt64(rows.count)), "before_ms": .number(Double(self.end.milliseconds)),
@@ -70,8 +72,8 @@ struct OldUsage {
 
     /// The day before which the last step of pruning removed usage; `nil` if there was none.
     static func prunedUntil(of organization: String, _ database: Database) throws -> Timestamp? {
-        let end = try Int64.fetchOne(
-            database,
+        let end = try database.value(
+            Int64.self,
             sql: """
                 SELECT json_extract(new_value, '$.before_ms') FROM release_history
                 WHERE organization = ?1 AND environment = '' AND kind = 'usage' AND kind <> 'flag'
@@ -84,9 +86,9 @@ struct OldUsage {
     }
 
     private static func line(_ row: Row) -> String {
-        let members = row.map { column, value in
-            let text = String.fromDatabaseValue(value).map { Value.string($0).json }
-            return "\"\(column)\":\(text ?? String(Int64.fromDatabaseValue(value) ?? 0))"
+        let members = zip(row.columns, row.values).map { column, value in
+            let text = String(databaseValue: value).map { Value.string($0).json }
+            return "\"\(column)\":\(text ?? String(Int64(databaseValue: value) ?? 0))"
         }
         return "{\(members.joined(separator: ","))}\n"
     }

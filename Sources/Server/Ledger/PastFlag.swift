@@ -1,5 +1,5 @@
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// A flag that is being taken back, row by row of its history, to what it was.
 struct PastFlag {
@@ -20,9 +20,8 @@ struct PastFlag {
     init(deletedBy row: Row) throws {
         let members = try JSONReader.value(try row.oldValue)
         guard case .object(let members) = members else {
-            throw DatabaseError(
-                resultCode: .SQLITE_CORRUPT,
-                message: "a deleted flag without fields"
+            throw DatabaseError.corrupt(
+                "a deleted flag without fields"
             )
         }
         self.revision = try row.revision("previous_revision")
@@ -36,10 +35,8 @@ struct PastFlag {
         guard !old.isEmpty else { return false }
         let previous = try row.revision("previous_revision")
         guard previous < self.revision, case .object(let members) = try JSONReader.value(old) else {
-            throw DatabaseError(
-                resultCode: .SQLITE_CORRUPT,
-                message:
-                    "the history row of revision \(self.revision) lacks the flag's previous state"
+            throw DatabaseError.corrupt(
+                "the history row of revision \(self.revision) lacks the flag's previous state"
             )
         }
         for member in members { self.fields[member.name] = member.value }

@@ -1,6 +1,6 @@
 internal import BanderaChecksum
 internal import Flags
-internal import GRDB
+internal import SQLite
 internal import Synchronization
 
 /// The ledger's own file, held at one revision, so that it can be sent without a copy.
@@ -15,14 +15,16 @@ package final class PinnedLedger: Sendable {
     private let bytes: Int
     private let limits: LedgerLimits
     /// The read transaction, or why it is over.
-    private let reader: Mutex<Result<DatabaseSnapshot, LedgerError>>
+    private let reader: Mutex<Result<ConnectionPool, LedgerError>>
 
-    fileprivate init(_ reader: DatabaseSnapshot, path: String, limits: LedgerLimits) throws {
-        let (revision, pageBytes, pages) = try reader.read { database in
-            (
+    fileprivate init(path: String, limits: LedgerLimits) throws {
+        let reader = Ledger.readers(1, path: path, limits: limits)
+        let (revision, pageBytes, pages) = try reader.use { database in
+            try database.execute(sql: "BEGIN")
+            return (
                 try Ledger.applied(database),
-                try Int.fetchOne(database, sql: "PRAGMA page_size") ?? limits.pageBytes,
-                try Int.fetchOne(database, sql: "PRAGMA page_count") ?? 0
+                try database.value(Int.self, sql: "PRAGMA page_size") ?? limits.pageBytes,
+                try database.value(Int.self, sql: "PRAGMA page_count") ?? 0
             )
         }
         self.path = path
@@ -54,7 +56,7 @@ package final class PinnedLedger: Sendable {
         var bytes: [UInt8]
         do {
             bytes = try self.reader.withLock { reader in
-                try reader.get().read { try $0.readFile(count, at: offset) }
+                try reader.get().use { try $0.readFile(count, at: offset) }
             }
         } catch {
             throw LedgerError(error, path: self.path)
@@ -86,7 +88,7 @@ package final class PinnedLedger: Sendable {
     private func end(_ reason: LedgerError) {
         self.reader.withLock { reader in
             guard case .success(let transaction) = reader else { return }
-            try? transaction.close()
+            transaction.close()
             reader = .failure(reason)
         }
     }
@@ -100,12 +102,8 @@ extension Ledger {
     package func pin() throws(LedgerError) -> PinnedLedger? {
         self.pinned.withLock { $0?.release() }
         return try self.useWriter { database in
-            guard try self.checkpoint(.passive, database) else { return nil }
-            let pin = try PinnedLedger(
-                self.pool.makeSnapshot(),
-                path: self.path,
-                limits: self.limits
-            )
+            guard try database.checkpoint(.passive) else { return nil }
+            let pin = try PinnedLedger(path: self.path, limits: self.limits)
             self.pinned.withLock { $0 = pin }
             return pin
         }

@@ -1,7 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import GRDB
-internal import GRDBSQLite
+internal import SQLite
 
 /// A file that another node sent, before anything in it is believed.
 ///
@@ -18,7 +17,7 @@ struct ReceivedLedger {
         try self.use(readonly: true) { database in
             let tables = try LedgerSchema.version(ofTablesIn: database, path: self.path)
             // Not quick_check: an index that lacks rows would hide them from everything below.
-            let report = try String.fetchOne(database, sql: "PRAGMA integrity_check(1)")
+            let report = try database.value(String.self, sql: "PRAGMA integrity_check(1)")
             guard report == "ok" else { throw self.refusal(report ?? "the integrity check failed") }
             let (version, owner) = try LedgerSchema.state(database, path: self.path)
             guard version.number == tables.number, version.format > 0 else {
@@ -29,7 +28,7 @@ struct ReceivedLedger {
             guard owner.cluster == identity.cluster else {
                 throw self.refusal("it belongs to cluster \"\(owner.cluster)\"")
             }
-            let rows = try Int.fetchOne(database, sql: Self.stateRows) ?? 0
+            let rows = try database.value(Int.self, sql: Self.stateRows) ?? 0
             guard rows <= self.limits.stateRowsMax else {
                 throw self.refusal("it has too many rows: \(rows)")
             }
@@ -95,20 +94,13 @@ struct ReceivedLedger {
         readonly: Bool,
         _ body: (Database) throws -> Void
     ) throws(LedgerError) {
-        var configuration = Configuration()
-        configuration.label = "bandera.ledger.received"
-        configuration.foreignKeysEnabled = false
-        configuration.readonly = readonly
-        let limits = self.limits
-        configuration.prepareDatabase { database in
-            try database.distrust(limits)
-            guard !readonly else { return }
-            try database.execute(sql: "PRAGMA journal_mode = OFF")
-        }
         do {
-            let queue = try DatabaseQueue(path: self.path, configuration: configuration)
-            defer { try? queue.close() }
-            if readonly { try queue.read(body) } else { try queue.write(body) }
+            let database = try Database(path: self.path, mode: readonly ? .readOnly : .readWrite)
+            defer { database.close() }
+            try database.distrust(self.limits)
+            guard !readonly else { return try database.read(body) }
+            try database.execute(sql: "PRAGMA journal_mode = OFF")
+            try database.write(body)
         } catch {
             throw self.refusal(error)
         }
@@ -120,7 +112,7 @@ struct ReceivedLedger {
         switch worded.code {
         case .corrupted, .foreign, .newerSchema: return self.refusal(worded.message)
         case .failed:
-            guard let database = error as? DatabaseError, database.resultCode == .SQLITE_NOMEM
+            guard let database = error as? DatabaseError, database.kind == .outOfMemory
             else { return self.refusal(worded.message) }
             return worded
         default: return worded
@@ -140,12 +132,8 @@ extension Database {
         try self.execute(sql: "PRAGMA cell_size_check = ON")
         // Reading mapped pages of a file that gets shorter is a signal, not an error.
         try self.execute(sql: "PRAGMA mmap_size = 0")
-        unsafe sqlite3_limit(
-            self.sqliteConnection,
-            SQLITE_LIMIT_LENGTH,
-            Int32(clamping: limits.rowBytesMax)
-        )
-        unsafe sqlite3_limit(self.sqliteConnection, SQLITE_LIMIT_ATTACHED, 0)
-        unsafe sqlite3_limit(self.sqliteConnection, SQLITE_LIMIT_TRIGGER_DEPTH, 0)
+        try self.setLimit(.rowBytes, to: limits.rowBytesMax)
+        try self.setLimit(.attachedDatabases, to: 0)
+        try self.setLimit(.triggerDepth, to: 0)
     }
 }

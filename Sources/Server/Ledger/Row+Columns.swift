@@ -1,7 +1,7 @@
 internal import Flags
-internal import GRDB
+internal import SQLite
 
-/// Columns read with an error for a value of the wrong type, where a plain subscript would trap.
+/// Columns by type; a value of another type throws.
 extension Row {
     /// The environment that the row's thing lives in.
     var environment: EnvironmentID {
@@ -23,34 +23,34 @@ extension Row {
                     beside: new.utf8.span
                 )
             else {
-                throw DatabaseError(resultCode: .SQLITE_CORRUPT, message: "an old_value is damaged")
+                throw DatabaseError.corrupt("an old_value is damaged")
             }
             return String(decoding: old, as: UTF8.self)
         }
     }
 
     func text(_ column: String) throws -> String {
-        try self.decode(String.self, forColumn: column)
+        try self.decode(column)
     }
 
     func textIfAny(_ column: String) throws -> String? {
-        try self.decode(String?.self, forColumn: column)
+        try self.decode(column)
     }
 
     func integer(_ column: String) throws -> Int64 {
-        try self.decode(Int64.self, forColumn: column)
+        try self.decode(column)
     }
 
     func integerIfAny(_ column: String) throws -> Int64? {
-        try self.decode(Int64?.self, forColumn: column)
+        try self.decode(column)
     }
 
     func number(_ column: String) throws -> Double {
-        try self.decode(Double.self, forColumn: column)
+        try self.decode(column)
     }
 
     func flag(_ column: String) throws -> Bool {
-        try self.decode(Bool.self, forColumn: column)
+        try self.decode(column)
     }
 
     func revision(_ column: String) throws -> Revision {

@@ -1,11 +1,9 @@
 internal import Flags
-internal import GRDB
-internal import GRDBSQLite
+internal import SQLite
 
 /// Runs one prepared statement for many rows, whose values it gathers in memory that it keeps.
 ///
-/// GRDB's arguments box each value and copy each text twice, and a batch has tens of thousands of
-/// values.
+/// A batch has tens of thousands of values, so its JSON is written once and SQLite reads it in place.
 struct RowStatement: ~Copyable {
     private enum Value {
         case null
@@ -19,7 +17,6 @@ struct RowStatement: ~Copyable {
     private let statement: Statement
     /// What is run with the same values when `statement` changed no row.
     private let alternative: Statement?
-    private let valueCount: Int
     private var values: [Value] = []
     private var writer: JSONWriter
 
@@ -29,15 +26,7 @@ struct RowStatement: ~Copyable {
         self.database = database
         self.statement = statement
         self.alternative = other
-        self.valueCount = Int(unsafe sqlite3_bind_parameter_count(statement.sqliteStatement))
-        self.values.reserveCapacity(self.valueCount)
         self.writer = JSONWriter(reservingBytes: 4_096)
-    }
-
-    deinit {
-        // The statements are the connection's and outlive this: they must not keep its addresses.
-        _ = unsafe sqlite3_clear_bindings(self.statement.sqliteStatement)
-        if let alternative { _ = unsafe sqlite3_clear_bindings(alternative.sqliteStatement) }
     }
 
     mutating func null() { self.values.append(.null) }
@@ -88,68 +77,25 @@ struct RowStatement: ~Copyable {
 
     /// Runs the statement with the values since the last run, given in its parameters' order.
     mutating func run() throws {
-        precondition(
-            self.values.count == self.valueCount,
-            "\(self.values.count) values for \(self.valueCount) parameters"
-        )
-        // Unsafe: SQLite reads the texts where they are, and only while a statement runs.
-        var error = unsafe self.writer.bytes.withUnsafeBufferPointer {
-            unsafe self.run(self.statement, $0)
-        }
-        if error == nil, let alternative, self.database.changesCount == 0 {
-            error = unsafe self.writer.bytes.withUnsafeBufferPointer {
-                unsafe self.run(alternative, $0)
-            }
-        }
-        if let error { throw error }
+        try self.run(self.statement)
+        if let alternative, self.database.changesCount == 0 { try self.run(alternative) }
         self.values.removeAll(keepingCapacity: true)
         self.writer.removeAll()
     }
 
-    private func run(
-        _ prepared: Statement,
-        _ bytes: UnsafeBufferPointer<UInt8>
-    ) -> DatabaseError? {
-        let statement = unsafe prepared.sqliteStatement
-        for index in self.values.indices {
-            let column = Int32(truncatingIfNeeded: index + 1)
-            let outcome =
-                switch self.values[index] {
-                case .null: unsafe sqlite3_bind_null(statement, column)
-                case .integer(let value): unsafe sqlite3_bind_int64(statement, column, value)
-                case .real(let value): unsafe sqlite3_bind_double(statement, column, value)
+    private func run(_ statement: Statement) throws {
+        // Unsafe: SQLite reads the texts where they are, and only while the statement runs.
+        try unsafe self.writer.bytes.withUnsafeBufferPointer { bytes in
+            for value in self.values {
+                switch value {
+                case .null: statement.bind(.null)
+                case .integer(let number): statement.bind(number)
+                case .real(let number): statement.bind(.real(number))
                 case .text(let start, let count):
-                    unsafe Self.bind(bytes, start, count, to: statement, column)
+                    unsafe statement.bind(borrowing: bytes.extracting(start..<start + count))
                 }
-            guard outcome == SQLITE_OK else { return self.error(outcome) }
+            }
+            while try statement.step() {}
         }
-        let outcome = unsafe sqlite3_step(statement)
-        // What went wrong is known only until the statement is reset.
-        let error = outcome == SQLITE_DONE ? nil : self.error(outcome)
-        _ = unsafe sqlite3_reset(statement)
-        return error
-    }
-
-    private static func bind(
-        _ bytes: UnsafeBufferPointer<UInt8>,
-        _ start: Int,
-        _ count: Int,
-        to statement: SQLiteStatement,
-        _ column: Int32
-    ) -> Int32 {
-        guard let base = bytes.baseAddress, let count = Int32(exactly: count) else {
-            return SQLITE_TOOBIG
-        }
-        return unsafe (base + start).withMemoryRebound(to: CChar.self, capacity: Int(count)) {
-            // No destructor: the text is not copied.
-            unsafe sqlite3_bind_text(statement, column, $0, count, nil)
-        }
-    }
-
-    private func error(_ outcome: Int32) -> DatabaseError {
-        DatabaseError(
-            resultCode: ResultCode(rawValue: outcome),
-            message: self.database.lastErrorMessage
-        )
     }
 }

@@ -2,7 +2,7 @@ internal import BanderaReleases
 internal import BanderaUsage
 internal import FlagStore
 internal import Flags
-internal import GRDB
+internal import SQLite
 
 /// A thing with a table of its own: a document, after columns for whoever looks into the file.
 protocol StoredObject {
@@ -25,8 +25,7 @@ extension StoredObject {
     static var order: String { Self.columns.prefix(Self.keyCount).joined(separator: ", ") }
 
     fileprivate static var insertion: String {
-        let marks = [String](repeating: "?", count: Self.columns.count + 1)
-        return "INSERT OR REPLACE INTO \(Self.table) VALUES (\(marks.joined(separator: ", ")))"
+        "INSERT OR REPLACE INTO \(Self.table) VALUES (\(Statement.placeholders(Self.columns.count + 1)))"
     }
 
     /// Reads a row.
@@ -35,10 +34,9 @@ extension StoredObject {
     static func read(_ row: Row) throws -> Self {
         let document = try JSONReader.value(try row.text("document"))
         let object = try Self(document: document, row: row)
-        guard row.databaseValues.dropLast().elementsEqual(object.values) else {
-            throw DatabaseError(
-                resultCode: .SQLITE_CORRUPT,
-                message: "a row of \(Self.table) does not match its document"
+        guard row.values.dropLast().elementsEqual(object.values) else {
+            throw DatabaseError.corrupt(
+                "a row of \(Self.table) does not match its document"
             )
         }
         return object
@@ -61,7 +59,7 @@ extension Database {
     func write(_ object: some StoredObject) throws {
         let statement = try self.cachedStatement(sql: type(of: object).insertion)
         try statement.execute(
-            arguments: StatementArguments(object.values + [object.text.databaseValue])
+            arguments: object.values + [object.text.databaseValue]
         )
     }
 
@@ -71,7 +69,7 @@ extension Database {
         let statement = try self.cachedStatement(
             sql: "DELETE FROM \(Object.table) WHERE \(condition.joined(separator: " AND "))"
         )
-        try statement.execute(arguments: StatementArguments(key))
+        try statement.execute(arguments: key)
     }
 
     /// Removes the row whose id is `id`, if there is one.
@@ -83,8 +81,7 @@ extension Database {
     /// Every object of a kind, sorted by its key.
     func objects<Object: StoredObject>(_ type: Object.Type = Object.self) throws -> [Object] {
         var objects: [Object] = []
-        let rows = try Row.fetchCursor(
-            self,
+        let rows = try self.cursor(
             sql: "SELECT * FROM \(Object.table) ORDER BY \(Object.order)"
         )
         while let row = try rows.next() {

@@ -1,8 +1,8 @@
 import BanderaClient
 import BanderaClientProtocol
 import Flags
-import GRDB
 import LocalCluster
+import SQLite
 import Testing
 
 extension ClusterTests {
@@ -105,7 +105,7 @@ extension ClusterTests {
                 )
                 try await program.succeed("cluster", "verify")
                 #expect(try await cluster.terminate(2) == .exited(0))
-                try await Self.change(try cluster.node(2).dataFolder)
+                try Self.change(try cluster.node(2).dataFolder)
                 try cluster.start(2)
                 try await cluster.caughtUp(2, to: revision)
                 let outcome = try await program.outcome(["cluster", "verify", "-o", "table"])
@@ -127,9 +127,9 @@ extension ClusterTests {
             }
         }
 
-        private static func change(_ folder: String) async throws {
-            let ledger = try DatabaseQueue(path: "\(folder)/ledger.sqlite")
-            try await ledger.write { database in
+        private static func change(_ folder: String) throws {
+            let ledger = try Database(path: "\(folder)/ledger.sqlite")
+            try ledger.write { database in
                 // A node does not start with a row that does not match its document.
                 try database.execute(
                     sql: """
@@ -140,7 +140,7 @@ extension ClusterTests {
                 )
                 #expect(database.changesCount == 1)
             }
-            try ledger.close()
+            ledger.close()
         }
     }
 }

@@ -53,7 +53,7 @@ check_installation() {
         systemctl is-enabled bandera-node
         test -s /usr/share/man/man1/bandera-node.1.gz
         test -s /usr/share/doc/bandera/Sources/Documentation/Internals/History.md
-        test -s /usr/share/doc/bandera/licenses/GRDB.swift.txt
+        test -s /usr/share/doc/bandera/licenses/swift-nio.txt
         bash -n /usr/share/bash-completion/completions/bandera
         [[ "$(bandera --version)" =~ ^[0-9.]+$ ]]
         bandera --version 2>&1 | grep -E "^commit: [0-9a-f]{12}"

@@ -1,10 +1,10 @@
 import BanderaChecksum
 import Flags
 import FoundationEssentials
-import GRDB
 import Ledger
 import LocalCluster
 import Raft
+import SQLite
 import Synchronization
 import Testing
 
@@ -56,9 +56,8 @@ struct LedgerRecorderTests {
             if case .locked = event { locks.withLock { $0 += 1 } }
         }
         defer { recorder.close() }
-        try DatabaseQueue(path: files.ledgerPath).inTransaction(.immediate) { _ in
+        try Database(path: files.ledgerPath).write { _ in
             recorder.perform([.record([], through: Revision(7))])
-            return .rollback
         }
         #expect(locks.withLock { $0 } == 1)
         recorder.perform([.retry])

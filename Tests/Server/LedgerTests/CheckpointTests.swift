@@ -2,9 +2,9 @@ import Dispatch
 import FlagStore
 import Flags
 import FoundationEssentials
-import GRDB
 import Glibc
 import Ledger
+import SQLite
 import Synchronization
 import Testing
 
@@ -119,13 +119,13 @@ import Testing
         try log.record(in: ledger)
         let path = folder.path + "/copy"
         let copied = Mutex<Result<LedgerCopy, LedgerError>?>(nil)
-        let other = try DatabaseQueue(path: folder.file)
+        let other = try Database(path: folder.file)
         try ShimmedDisk.before(.sync, of: folder.file + "-wal") {
             let copy = Result { () throws(LedgerError) in try ledger.copy(to: path) }
             copied.withLock { $0 = copy }
             return 0
         } _: {
-            _ = try other.writeWithoutTransaction { try $0.checkpoint() }
+            _ = try other.row(sql: "PRAGMA wal_checkpoint(PASSIVE)")
         }
         let copy = try #require(copied.withLock { $0 })
         #expect(try copy.get().revision == log.store.applied)
@@ -172,10 +172,12 @@ import Testing
         let isOver = Mutex(false)
         let readers = DispatchGroup()
         for _ in 0..<2 {
-            let reader = try DatabaseQueue(path: folder.file)
+            let reader = ConnectionPool(capacity: 1) { [path = folder.file] in
+                try Database(path: path)
+            }
             DispatchQueue.global().async(group: readers) {
                 while !isOver.withLock({ $0 }) {
-                    _ = try? reader.read { try Int.fetchOne($0, sql: Self.longQuery) }
+                    _ = try? reader.use { try $0.value(Int.self, sql: Self.longQuery) }
                 }
             }
         }

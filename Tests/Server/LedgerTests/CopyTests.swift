@@ -2,8 +2,8 @@ import BanderaChecksum
 import FlagStore
 import Flags
 import FoundationEssentials
-import GRDB
 import Ledger
+import SQLite
 import Testing
 
 @Suite struct CopyTests {

@@ -2,8 +2,8 @@ import BanderaUsage
 import FlagStore
 import Flags
 import FoundationEssentials
-import GRDB
 import Ledger
+import SQLite
 
 /// A store and the records of what was applied to it since the last batch.
 struct RecordedLog {
@@ -161,16 +161,16 @@ final class TemporaryFolder {
 
     /// Changes the file behind the ledger's back.
     func edit(_ sql: String) throws {
-        let editor = try DatabaseQueue(path: self.file)
+        let editor = try Database(path: self.file)
         try editor.write { try $0.execute(sql: sql) }
-        try editor.close()
+        editor.close()
     }
 
     /// A number in the file, read beside the ledger.
     func count(_ sql: String) throws -> Int {
-        let reader = try DatabaseQueue(path: self.file)
-        defer { try? reader.close() }
-        return try reader.read { try Int.fetchOne($0, sql: sql) ?? 0 }
+        let reader = try Database(path: self.file)
+        defer { reader.close() }
+        return try reader.read { try $0.value(Int.self, sql: sql) ?? 0 }
     }
 
     func open(

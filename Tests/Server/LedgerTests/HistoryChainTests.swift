@@ -2,8 +2,8 @@ import BanderaChecksum
 import FlagStore
 import Flags
 import FoundationEssentials
-import GRDB
 import Ledger
+import SQLite
 import Testing
 
 /// Rows of history that were changed behind the ledger's back.
@@ -213,26 +213,26 @@ private struct Tampering {
         #expect(try ledger.verifyHistory("acme").firstBad == nil)
         try ledger.close()
         // Whichever connection was closed last: everything is in the file itself.
-        let file = try DatabaseQueue(path: self.folder.file)
-        try file.writeWithoutTransaction { try $0.execute(sql: "PRAGMA wal_checkpoint(TRUNCATE)") }
-        try file.close()
+        let file = try Database(path: self.folder.file)
+        try file.execute(sql: "PRAGMA wal_checkpoint(TRUNCATE)")
+        file.close()
         self.original = try Data(contentsOf: URL(filePath: self.folder.file))
     }
 
     func text(_ column: String, of id: Int64) throws -> String {
-        let file = try DatabaseQueue(path: self.folder.file)
+        let file = try Database(path: self.folder.file)
         return try file.read { database in
             let sql = "SELECT \(column) FROM release_history WHERE id = \(id)"
-            return try String.fetchOne(database, sql: sql) ?? ""
+            return try database.value(String.self, sql: sql) ?? ""
         }
     }
 
     func open() throws -> Ledger { try self.folder.open() }
 
     func edit(_ sql: String, _ arguments: [String]) throws {
-        let file = try DatabaseQueue(path: self.folder.file)
-        try file.write { try $0.execute(sql: sql, arguments: StatementArguments(arguments)) }
-        try file.close()
+        let file = try Database(path: self.folder.file)
+        try file.write { try $0.execute(sql: sql, arguments: arguments) }
+        file.close()
     }
 
     /// Runs `sql` on the file, expects that it is found out, and puts everything back.

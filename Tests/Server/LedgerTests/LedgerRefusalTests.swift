@@ -1,8 +1,8 @@
 import FlagStore
 import Flags
 import FoundationEssentials
-import GRDB
 import Ledger
+import SQLite
 import Testing
 
 @Suite struct LedgerRefusalTests {
@@ -30,15 +30,11 @@ import Testing
         try log.record(in: first)
         try first.close()
 
-        var configuration = Configuration()
-        configuration.allowsUnsafeTransactions = true
-        let dying = try DatabaseQueue(path: folder.file, configuration: configuration)
-        try dying.writeWithoutTransaction { database in
-            try database.beginTransaction(.immediate)
-            try database.execute(sql: "UPDATE ledger_state SET applied_index = 99")
-            try database.execute(sql: "DELETE FROM feature_flags")
-        }
-        try dying.close()
+        let dying = try Database(path: folder.file)
+        try dying.execute(sql: "BEGIN IMMEDIATE")
+        try dying.execute(sql: "UPDATE ledger_state SET applied_index = 99")
+        try dying.execute(sql: "DELETE FROM feature_flags")
+        dying.close()
         #expect(try folder.open().load() == log.store.contents())
     }
 
@@ -60,18 +56,18 @@ import Testing
 
     @Test func anSQLiteFileThatIsNoLedgerIsRefused() throws {
         let folder = try TemporaryFolder()
-        let other = try DatabaseQueue(path: folder.file)
+        let other = try Database(path: folder.file, mode: .create)
         try other.write { try $0.execute(sql: "CREATE TABLE songs (name TEXT)") }
-        try other.close()
+        other.close()
         Self.expect(.foreign, "not a ledger") { _ = try folder.open() }
     }
 
     @Test func aNewerSchemaIsRefused() throws {
         let folder = try TemporaryFolder()
         try folder.open().close()
-        let later = try DatabaseQueue(path: folder.file)
+        let later = try Database(path: folder.file)
         try later.write { try $0.execute(sql: "UPDATE ledger_state SET schema_version = 99") }
-        try later.close()
+        later.close()
         Self.expect(.newerSchema, "schema 99") { _ = try folder.open() }
     }
 
@@ -114,9 +110,9 @@ import Testing
             let ledger = try folder.open()
             try log.record(in: ledger)
             try ledger.close()
-            let editor = try DatabaseQueue(path: folder.file)
+            let editor = try Database(path: folder.file)
             try editor.write { try $0.execute(sql: change) }
-            try editor.close()
+            editor.close()
             Self.expect(.corrupted, change) { _ = try folder.open().load() }
         }
     }

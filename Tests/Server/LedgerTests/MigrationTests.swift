@@ -1,8 +1,8 @@
 import FlagStore
 import Flags
 import FoundationEssentials
-import GRDB
 import Ledger
+import SQLite
 import Testing
 
 /// Files of schema version 1, opened by this version.
@@ -108,14 +108,12 @@ import Testing
         let rows = log
         try log.record(in: ledger)
         try ledger.close()
-        let file = try DatabaseQueue(path: folder.file)
-        try file.writeWithoutTransaction { database in
-            try database.execute(sql: "PRAGMA application_id = \(0x424E_4452)")
-            try database.execute(sql: Self.tables)
-            try database.execute(sql: "ATTACH '\(today.file)' AS today")
-            try database.execute(sql: Self.rows)
-        }
-        try file.close()
+        let database = try Database(path: folder.file, mode: .create)
+        try database.execute(sql: "PRAGMA application_id = \(0x424E_4452)")
+        try database.execute(sql: Self.tables)
+        try database.execute(sql: "ATTACH '\(today.file)' AS today")
+        try database.execute(sql: Self.rows)
+        database.close()
         return rows
     }
 

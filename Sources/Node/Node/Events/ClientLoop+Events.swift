@@ -145,7 +145,7 @@ private struct ClusterEvents: EventSource {
             let erasures = try await keeper.withFile(following: self.store) { _, policies in
                 policies.recentErasures(of: stream, now: now)
             }
-            return try await self.node.events.queries.attempt { [ticket] () throws(EventError) in
+            return try await self.node.events.queries.attempt { [ticket] in
                 guard ticket.isWaitedFor else { throw EventError("the caller stopped waiting") }
                 return try query(engine, erasures ?? [])
             }
@@ -186,14 +186,12 @@ extension EventThreads {
         following store: FlagStore
     ) async throws(Status) -> LocalEventsResponse {
         do throws(EventError) {
-            let exists: Void? = try await self.keeper.withFile(following: store) {
-                file,
-                policies throws(EventError) in
+            let exists: Void? = try await self.keeper.withFile(following: store) { file, policies in
                 try file.erase(in: request.selection.stream, policies)
             }
             var page = LocalEventsResponse()
             if exists != nil {
-                page = try await self.readers.attempt { () throws(EventError) in
+                page = try await self.readers.attempt {
                     try EventReader.read(request, in: self.keeper.folder)
                 }
             }
@@ -204,8 +202,8 @@ extension EventThreads {
                 throw Status(code: .unavailable, message: error.message)
             }
             // A reader can find the damage before the writer does.
-            _ = try? await self.keeper.withFile(following: store) { _, _ throws(EventError) in
-                throw .damaged
+            _ = try? await self.keeper.withFile(following: store) { _, _ in
+                throw EventError.damaged
             }
             throw .damagedEvents
         }

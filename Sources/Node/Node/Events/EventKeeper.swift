@@ -74,7 +74,7 @@ final class EventKeeper: Sendable {
     @discardableResult
     func withFile<Found: Sendable>(
         following store: FlagStore,
-        _ use: @escaping @Sendable (EventFile, EventPolicies) throws(EventError) -> Found
+        _ use: @escaping @Sendable (EventFile, EventPolicies) throws -> Found
     ) async throws(EventError) -> Found? {
         try await withCheckedContinuation {
             (done: CheckedContinuation<Result<Found?, EventError>, Never>) in
@@ -104,8 +104,7 @@ final class EventKeeper: Sendable {
                 DiskUseResponse.freeBytes(in: self.folder) >= EventLimits.freeBytesMin,
                 self.time.now
             )
-            let result = self.attempt(following: nil) {
-                [changes] file, policies throws(EventError) in
+            let result = self.attempt(following: nil) { [changes] file, policies in
                 try file.apply(changes, policies, hasRoom: hasRoom, now: now)
             }
             if case .failure = result {
@@ -120,12 +119,12 @@ final class EventKeeper: Sendable {
     /// Opens the file if it is needed; changes, which come without a store, always need it.
     private func attempt<Found: Sendable>(
         following store: FlagStore?,
-        _ use: @Sendable (EventFile, EventPolicies) throws(EventError) -> Found
+        _ use: @Sendable (EventFile, EventPolicies) throws -> Found
     ) -> Result<Found?, EventError> {
         self.disk.withLock { disk in
             if let store { disk.policies.update(from: store) }
-            do throws(EventError) {
-                guard !disk.isDamaged else { throw .damaged }
+            do {
+                guard !disk.isDamaged else { throw EventError.damaged }
                 if disk.file == nil,
                     store == nil || !disk.policies.streams.isEmpty
                         || EventFile.exists(in: self.folder)
@@ -151,6 +150,7 @@ final class EventKeeper: Sendable {
                 }
                 return .success(found)
             } catch {
+                let error = EventError(wrapping: error)
                 (disk.file, disk.isDamaged) = (nil, error == .damaged)
                 if self.metrics.withLock({ exchange(&$0.diskProblem, with: error.message) })
                     != error.message

@@ -38,9 +38,11 @@ final class EventThreads: Sendable {
 extension NIOThreadPool {
     /// Runs blocking work on raw events.
     func attempt<Found: Sendable>(
-        _ work: @escaping @Sendable () throws(EventError) -> Found
+        _ work: @escaping @Sendable () throws -> Found
     ) async throws(EventError) -> Found {
-        let result = try? await self.runIfActive { Result(catching: work) }
+        let result = try? await self.runIfActive {
+            Result(catching: work).mapError(EventError.init(wrapping:))
+        }
         return try (result ?? .failure(EventError("the node stops"))).get()
     }
 }

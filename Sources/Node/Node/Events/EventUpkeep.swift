@@ -34,9 +34,7 @@ struct EventUpkeep {
         async let delivery: Void = Self(host: host).deliver()
         while !Task.isCancelled, let store = await host.store() {
             let now = host.now
-            _ = try? await host.node.events.keeper.withFile(following: store) {
-                file,
-                policies throws(EventError) in
+            _ = try? await host.node.events.keeper.withFile(following: store) { file, policies in
                 try file.maintain(policies, store, now: now)
             }
             try? await Task.sleep(for: Self.interval)
@@ -73,12 +71,12 @@ struct EventUpkeep {
         )
         if start >= self.nextCheck { try await self.check(engine, store) }
         let duties =
-            try await keeper.withFile(following: store) { file, policies throws(EventError) in
+            try await keeper.withFile(following: store) { file, policies in
                 [try file.nextInsert(), file.nextDeletion(policies, now: now)].compactMap(\.self)
             } ?? []
         for duty in duties {
-            try await thread.attempt { () throws(EventError) in try engine.perform(duty) }
-            try await keeper.withFile(following: store) { file, _ throws(EventError) in
+            try await thread.attempt { try engine.perform(duty) }
+            try await keeper.withFile(following: store) { file, _ in
                 try file.finish(duty)
             }
         }
@@ -103,9 +101,7 @@ struct EventUpkeep {
         let (keeper, now, known, isPrepared) = (
             self.threads.keeper, self.host.now, self.witness, self.isPrepared
         )
-        let rows = try await keeper.withFile(following: store) {
-            file,
-            policies throws(EventError) in
+        let rows = try await keeper.withFile(following: store) { file, policies in
             [
                 known?.isKept(by: policies, now: now) == true ? known : nil,
                 try file.lastDeliveredRow(),
@@ -113,13 +109,13 @@ struct EventUpkeep {
         }
         let (sought, newest) = (rows?[0], rows?[1])
         let wasAway = exchange(&self.wasAway, with: true)
-        let (hasLost, identity) = try await self.threads.delivery.attempt { () throws(EventError) in
+        let (hasLost, identity) = try await self.threads.delivery.attempt {
             if !isPrepared { try engine.prepare() }
             return (try engine.lacks(sought), try (engine as? Postgres)?.tableIdentity())
         }
         let isReplaced = exchange(&self.tableIdentity, with: identity) != identity
         if hasLost || wasAway || isReplaced {
-            try await keeper.withFile(following: store) { file, _ throws(EventError) in
+            try await keeper.withFile(following: store) { file, _ in
                 if hasLost { try file.repeatDeliveries(now: now) }
                 file.repeatErasures()
             }
@@ -147,7 +143,7 @@ struct EventUpkeep {
         )
         let last =
             if let known { known } else {
-                try await thread.attempt { () throws(EventError) in
+                try await thread.attempt {
                     try postgres.lastHistoryRow(of: stream)
                 }
             }
@@ -159,7 +155,7 @@ struct EventUpkeep {
         else { return }
         let rows = page.rows.filter { $0.revision <= store.applied }
         guard known == nil || !rows.isEmpty else { return }
-        try await thread.attempt { () throws(EventError) in
+        try await thread.attempt {
             let flags = store.flags(in: place, includeArchived: true)?.map(\.flag) ?? []
             try postgres.copy(flags, at: store.applied, history: rows, of: stream)
         }

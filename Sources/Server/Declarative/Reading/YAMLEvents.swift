@@ -1,4 +1,4 @@
-internal import CYaml
+internal import CLibYAML
 
 /// The events of the parser libyaml, which reads a text without recursion and leaves aliases as they are.
 final class YAMLEvents {

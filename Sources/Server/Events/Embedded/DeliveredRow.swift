@@ -1,4 +1,5 @@
 package import Flags
+internal import SQLite
 
 /// A row that an engine has taken; if it lacks it later, its database was replaced or restored.
 package struct DeliveredRow: Sendable {
@@ -32,25 +33,26 @@ extension EventEngine {
 
 extension EventFile {
     /// The newest delivered row that the file still has.
-    package func lastDeliveredRow() throws(EventError) -> DeliveredRow? {
+    package func lastDeliveredRow() throws -> DeliveredRow? {
         let row = try self.database.prepare(
-            "SELECT stream, time_ms, origin, seq, user_hash FROM feature_usage WHERE seq <= \(self.delivered) ORDER BY seq DESC LIMIT 1"
+            sql:
+                "SELECT stream, time_ms, origin, seq, user_hash FROM feature_usage WHERE seq <= \(self.delivered) ORDER BY seq DESC LIMIT 1"
         )
         var found: DeliveredRow?
         while try row.step() {
             found = DeliveredRow(
-                stream: UInt64(row[0]),
-                time: row[1],
-                userHash: row[4],
+                stream: UInt64(row.integer(0)),
+                time: row.integer(1),
+                userHash: row.integer(4),
                 condition:
-                    "stream = \(row[0]) AND time_ms = \(row[1]) AND origin = \(row[2]) AND seq = \(row[3])"
+                    "stream = \(row.integer(0)) AND time_ms = \(row.integer(1)) AND origin = \(row.integer(2)) AND seq = \(row.integer(3))"
             )
         }
         return found
     }
 
     /// Makes all rows that the file still has due for delivery again.
-    package func repeatDeliveries(now: Timestamp) throws(EventError) {
+    package func repeatDeliveries(now: Timestamp) throws {
         let first = try self.database.number(
             "SELECT coalesce(min(seq), \(self.last + 1)) FROM feature_usage"
         )

@@ -1,4 +1,5 @@
 package import Flags
+internal import SQLite
 
 /// One step that brings an engine up to date with a node's file; repeating it does no harm.
 package enum EngineDuty: Sendable {
@@ -21,22 +22,22 @@ package enum EngineDuty: Sendable {
 
 extension EventFile {
     /// The next delivery; `nil` if the engine has all settled events.
-    package func nextInsert() throws(EventError) -> EngineDuty? {
+    package func nextInsert() throws -> EngineDuty? {
         let settled = try self.database.lastSettledRow()
         let end = min(settled, self.delivered + Int64(EventLimits.deliveryRowsMax))
         guard end > self.delivered else { return nil }
         let rows = try self.database.prepare(
-            """
-            SELECT \(SQLDialect.deliveredColumns) FROM feature_usage CROSS JOIN streams USING (stream)
-            WHERE seq > \(self.delivered) AND seq <= \(end) ORDER BY seq
-            """
+            sql: """
+                SELECT \(SQLDialect.deliveredColumns) FROM feature_usage CROSS JOIN streams USING (stream)
+                WHERE seq > \(self.delivered) AND seq <= \(end) ORDER BY seq
+                """
         )
         var text = TabSeparatedText()
         while try rows.step() {
             for column in rows.columns { text.add(rows.bytes(column)) }
             text.endRow()
             if text.bytes.count >= EventLimits.deliveryBytesMax {
-                return .insert(text.bytes, through: rows[5], isLast: false)
+                return .insert(text.bytes, through: rows.integer(5), isLast: false)
             }
         }
         return .insert(text.bytes, through: end, isLast: end == settled)
@@ -64,7 +65,7 @@ extension EventFile {
     }
 
     /// Records that the engine has done a duty.
-    package func finish(_ duty: EngineDuty) throws(EventError) {
+    package func finish(_ duty: EngineDuty) throws {
         try self.transaction {
             switch duty {
             case .insert(_, let last, _): self.delivered = last
@@ -78,12 +79,5 @@ extension EventFile {
             case .remove(let stream): self.update(stream, to: nil)
             }
         }
-    }
-}
-
-extension SQLiteConnection {
-    /// The number of the last row before any hidden one.
-    func lastSettledRow() throws(EventError) -> Int64 {
-        try self.number("SELECT coalesce((SELECT min(first) - 1 FROM pending), last) FROM progress")
     }
 }

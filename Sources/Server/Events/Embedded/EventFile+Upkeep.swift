@@ -1,5 +1,6 @@
 package import FlagStore
 package import Flags
+internal import SQLite
 
 /// Quotas, retention, erasure, and reports whose outcome a crash has hidden.
 extension EventFile {
@@ -23,12 +24,12 @@ extension EventFile {
         _ policies: EventPolicies,
         _ store: FlagStore,
         now: Timestamp
-    ) throws(EventError) {
+    ) throws {
         let isExpiring = now >= self.upkeep.expiry
         if isExpiring {
             (self.upkeep.expiry, self.upkeep.hasTraces) = (now.advanced(by: 60_000), true)
         }
-        try self.transaction { () throws(EventError) in
+        try self.transaction {
             try self.settleOrphans(store, now: now)
             for stream in policies.streams.values where self.accounts[stream.id] == nil {
                 self.open(stream, day: 0)
@@ -58,11 +59,11 @@ extension EventFile {
     }
 
     /// Deletes the events of the users that were erased since the last call.
-    package func erase(in stream: UInt64, _ policies: EventPolicies) throws(EventError) {
+    package func erase(in stream: UInt64, _ policies: EventPolicies) throws {
         while let done = self.accounts[stream]?.erased,
             let (condition, revision) = policies.erasure(of: stream, after: done)
         {
-            try self.transaction { () throws(EventError) in
+            try self.transaction {
                 try self.delete(condition)
                 self.accounts[stream]?.erased = revision
                 self.changed.insert(stream)
@@ -72,7 +73,7 @@ extension EventFile {
     }
 
     /// Deletes the oldest events of the largest organization's largest environment until all fit.
-    func evict() throws(EventError) {
+    func evict() throws {
         while self.bytes > min(self.quotas.bytes, self.quotas.organizationBytes) {
             let organizations = Dictionary(
                 grouping: self.accounts,
@@ -96,12 +97,13 @@ extension EventFile {
         }
     }
 
-    private func oldestRows(of stream: UInt64, holding bytes: Int64) throws(EventError) -> Int {
+    private func oldestRows(of stream: UInt64, holding bytes: Int64) throws -> Int {
         let sizes = try self.database.prepare(
-            "SELECT size FROM feature_usage WHERE stream = \(stream) ORDER BY time_ms LIMIT \(Self.chunk)"
+            sql:
+                "SELECT size FROM feature_usage WHERE stream = \(stream) ORDER BY time_ms LIMIT \(Self.chunk)"
         )
         var (count, sum) = (0, Int64(0))
-        while sum < bytes, try sizes.step() { (count, sum) = (count + 1, sum + sizes[0]) }
+        while sum < bytes, try sizes.step() { (count, sum) = (count + 1, sum + sizes.integer(0)) }
         return count
     }
 
@@ -109,7 +111,7 @@ extension EventFile {
         "seq IN (SELECT seq FROM feature_usage WHERE seq <= \(last) ORDER BY seq LIMIT \(Self.chunk))"
     }
 
-    private func deleteDelivered(now: Timestamp) throws(EventError) {
+    private func deleteDelivered(now: Timestamp) throws {
         let (sequence, time) = self.upkeep.delivered
         guard now.milliseconds(since: time) >= EventLimits.tailMilliseconds,
             try self.delete(self.firstRows(through: sequence)) < Self.chunk
@@ -122,7 +124,7 @@ extension EventFile {
         _ count: Int,
         before time: Int64 = .max,
         isLoss: Bool = false
-    ) throws(EventError) -> Int {
+    ) throws -> Int {
         try self.delete(
             "seq IN (SELECT seq FROM feature_usage WHERE stream = \(stream) AND time_ms < \(time) ORDER BY time_ms LIMIT \(count))",
             isLoss: isLoss
@@ -130,16 +132,18 @@ extension EventFile {
     }
 
     /// A report without a mark was not committed, once a later entry is applied.
-    private func settleOrphans(_ store: FlagStore, now: Timestamp) throws(EventError) {
+    private func settleOrphans(_ store: FlagStore, now: Timestamp) throws {
         for (ticket, since) in self.orphans {
             let row = try self.database.prepare(
-                "SELECT organization, marks, mark FROM pending WHERE ticket = \(Int64(bitPattern: ticket))"
+                sql:
+                    "SELECT organization, marks, mark FROM pending WHERE ticket = \(Int64(bitPattern: ticket))"
             )
             var value: UInt64?
             while try row.step() {
-                let table = EventMarks.Table(rawValue: .init(clamping: row[1])) ?? .serverBatches
+                let table =
+                    EventMarks.Table(rawValue: .init(clamping: row.integer(1))) ?? .serverBatches
                 value = store.marks(of: row.text(0), in: table).value(
-                    of: UInt64(bitPattern: row[2]),
+                    of: UInt64(bitPattern: row.integer(2)),
                     now: store.time
                 )
             }

@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 package import Flags
 internal import Glibc
+internal import SQLite
 
 /// The raw events on a node's disk; one thread writes them.
 ///
@@ -27,7 +28,7 @@ package final class EventFile {
     package var losses: [EventLoss: UInt64] = [:]
     /// Whether it did not exist, or was empty.
     package let isNew: Bool
-    let database: SQLiteConnection
+    let database: Database
     let quotas: EventQuotas
     let hasEngine: Bool
     var accounts: [UInt64: Account] = [:]
@@ -55,42 +56,44 @@ package final class EventFile {
         quotas: EventQuotas,
         hasEngine: Bool,
         now: Timestamp
-    ) throws(EventError) {
+    ) throws {
         // SQLite gives its journal the permissions of the file.
         if !Self.exists(in: folder) {
             close(Glibc.open(Self.path(in: folder), O_CREAT | O_RDWR | O_CLOEXEC, 0o600))
         }
-        let database = try SQLiteConnection(path: Self.path(in: folder))
+        let database = try Database(eventsIn: folder)
         try database.execute(
-            """
-            PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;
-            PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
-            """
+            sql: """
+                PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;
+                PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
+                """
         )
         let version = try database.number("PRAGMA user_version")
         guard version <= Self.version else {
             throw EventError("a later release has written events.sqlite")
         }
-        if version == 0 { try database.execute(Self.schema(origin: Int64.random(in: 1..<1 << 40))) }
+        if version == 0 {
+            try database.execute(sql: Self.schema(origin: Int64.random(in: 1..<1 << 40)))
+        }
         (self.database, self.quotas, self.hasEngine) = (database, quotas, hasEngine)
         self.isNew = version == 0
         self.last = try database.number("SELECT last FROM progress")
         self.delivered = try database.number("SELECT delivered FROM progress")
-        let rows = try database.prepare("SELECT * FROM streams")
+        let rows = try database.prepare(sql: "SELECT * FROM streams")
         while try rows.step() {
-            self.accounts[UInt64(rows[0])] = Account(
+            self.accounts[UInt64(rows.integer(0))] = Account(
                 environment: EnvironmentID(organization: rows.text(1), environment: rows.text(2)),
-                revision: rows[3],
-                bytes: rows[4],
-                lost: rows[5],
-                day: rows[6],
-                rows: rows[7],
-                erased: rows[8],
-                erasedInEngine: rows[9]
+                revision: rows.integer(3),
+                bytes: rows.integer(4),
+                lost: rows.integer(5),
+                day: rows.integer(6),
+                rows: rows.integer(7),
+                erased: rows.integer(8),
+                erasedInEngine: rows.integer(9)
             )
         }
-        let tickets = try database.prepare("SELECT ticket FROM pending")
-        while try tickets.step() { self.orphans[UInt64(bitPattern: tickets[0])] = now }
+        let tickets = try database.prepare(sql: "SELECT ticket FROM pending")
+        while try tickets.step() { self.orphans[UInt64(bitPattern: tickets.integer(0))] = now }
     }
 
     private static func schema(origin: Int64) -> String {
@@ -126,8 +129,8 @@ package final class EventFile {
         _ policies: EventPolicies,
         hasRoom: Bool,
         now: Timestamp
-    ) throws(EventError) {
-        try self.transaction { () throws(EventError) in
+    ) throws {
+        try self.transaction {
             for change in changes {
                 switch change {
                 case .append(let stream, let rows, let lost, let ticket):
@@ -164,7 +167,7 @@ package final class EventFile {
         to stream: KeptStream,
         _ policies: EventPolicies,
         hasRoom: Bool
-    ) throws(EventError) {
+    ) throws {
         guard var account = self.accounts[stream.id], !rows.isEmpty else { return }
         let today = self.accounts.values.reduce(0) {
             $0
@@ -175,7 +178,7 @@ package final class EventFile {
         let room = hasRoom ? Int(max(0, self.quotas.organizationEventsPerDay - today)) : 0
         let erased = self.erasedUsers(of: stream.id, policies)
         let insert = try self.database.prepare(
-            "INSERT INTO feature_usage VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"
+            sql: "INSERT INTO feature_usage VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"
         )
         var user = (given: "", stored: "", hash: stream.hash(ofStored: ""))
         for row in rows.prefix(room) {
@@ -188,7 +191,7 @@ package final class EventFile {
             let size = Int64(row.size - event.user.utf8.count + user.stored.utf8.count)
             self.last += 1
             insert.bind(self.last)
-            insert.bind(stream.id)
+            insert.bind(Int64(bitPattern: stream.id))
             insert.bind(event.time.milliseconds)
             insert.bind(event.name)
             insert.bind(event.flag)
@@ -201,7 +204,7 @@ package final class EventFile {
             insert.bind(event.plan)
             insert.bind(event.role)
             insert.bind(event.region)
-            insert.bind(event.count)
+            insert.bind(Int64(bitPattern: event.count))
             insert.bind(event.total.sum)
             insert.bind(size)
             insert.bind(row.metadata)
@@ -232,21 +235,21 @@ package final class EventFile {
         _ rows: ClosedRange<Int64>,
         of stream: KeptStream,
         _ ticket: EventTicket
-    ) throws(EventError) {
-        let insert = try self.database.prepare("INSERT INTO pending VALUES (?,?,?,?,?,?)")
-        insert.bind(ticket.number)
+    ) throws {
+        let insert = try self.database.prepare(sql: "INSERT INTO pending VALUES (?,?,?,?,?,?)")
+        insert.bind(Int64(bitPattern: ticket.number))
         insert.bind(stream.environment.organization)
-        insert.bind(ticket.mark)
-        insert.bind(ticket.table.rawValue)
+        insert.bind(Int64(bitPattern: ticket.mark))
+        insert.bind(Int64(ticket.table.rawValue))
         insert.bind(rows.lowerBound)
         insert.bind(rows.upperBound)
         try insert.step()
     }
 
-    func settle(_ ticket: UInt64, isKept: Bool) throws(EventError) {
+    func settle(_ ticket: UInt64, isKept: Bool) throws {
         let row = "FROM pending WHERE ticket = \(Int64(bitPattern: ticket))"
         if !isKept { try self.delete("seq BETWEEN (SELECT first \(row)) AND (SELECT last \(row))") }
-        try self.database.execute("DELETE \(row)")
+        try self.database.execute(sql: "DELETE \(row)")
         self.orphans[ticket] = nil
     }
 
@@ -254,17 +257,18 @@ package final class EventFile {
     ///
     /// - Parameter isLoss: whether events that no engine has count as lost.
     @discardableResult
-    func delete(_ condition: String, isLoss: Bool = false) throws(EventError) -> Int {
+    func delete(_ condition: String, isLoss: Bool = false) throws -> Int {
         let rows = try self.database.prepare(
-            "DELETE FROM feature_usage WHERE \(condition) RETURNING stream, size, seq, occurrences"
+            sql:
+                "DELETE FROM feature_usage WHERE \(condition) RETURNING stream, size, seq, occurrences"
         )
         var count = 0
         while try rows.step() {
-            let stream = UInt64(rows[0])
-            self.accounts[stream]?.bytes -= rows[1]
+            let stream = UInt64(rows.integer(0))
+            self.accounts[stream]?.bytes -= rows.integer(1)
             self.changed.insert(stream)
-            if isLoss, !self.hasEngine || rows[2] > self.delivered {
-                self.lose(UInt64(rows[3]), of: stream, to: .quota)
+            if isLoss, !self.hasEngine || rows.integer(2) > self.delivered {
+                self.lose(UInt64(rows.integer(3)), of: stream, to: .quota)
             }
             count += 1
         }
@@ -284,17 +288,17 @@ package final class EventFile {
         self.changed.insert(stream)
     }
 
-    func transaction(_ work: () throws(EventError) -> Void) throws(EventError) {
+    func transaction(_ work: () throws -> Void) throws {
         let before = (self.last, self.delivered)
-        try self.database.execute("BEGIN")
+        try self.database.execute(sql: "BEGIN")
         try work()
         for stream in self.changed {
-            try self.database.execute("DELETE FROM streams WHERE stream = \(stream)")
+            try self.database.execute(sql: "DELETE FROM streams WHERE stream = \(stream)")
             guard let account = self.accounts[stream] else { continue }
             let insert = try self.database.prepare(
-                "INSERT INTO streams VALUES (?,?,?,?,?,?,?,?,?,?)"
+                sql: "INSERT INTO streams VALUES (?,?,?,?,?,?,?,?,?,?)"
             )
-            insert.bind(stream)
+            insert.bind(Int64(bitPattern: stream))
             insert.bind(account.environment.organization)
             insert.bind(account.environment.environment)
             for number in [
@@ -308,10 +312,10 @@ package final class EventFile {
         self.changed = []
         if before != (self.last, self.delivered) {
             try self.database.execute(
-                "UPDATE progress SET last = \(self.last), delivered = \(self.delivered)"
+                sql: "UPDATE progress SET last = \(self.last), delivered = \(self.delivered)"
             )
         }
-        try self.database.execute("COMMIT")
+        try self.database.execute(sql: "COMMIT")
     }
 }
 

@@ -1,10 +1,11 @@
 internal import BanderaChecksum
 package import BanderaClientProtocol
 internal import Flags
+internal import SQLite
 
 /// Answers one request from a node's file, beside its writer.
 package struct EventReader {
-    private let database: SQLiteConnection
+    private let database: Database
     private let request: LocalEventsRequest
     private var response = LocalEventsResponse()
 
@@ -12,12 +13,12 @@ package struct EventReader {
     package static func read(
         _ request: LocalEventsRequest,
         in folder: String
-    ) throws(EventError) -> LocalEventsResponse {
+    ) throws -> LocalEventsResponse {
         var reader = Self(
-            database: try SQLiteConnection(path: EventFile.path(in: folder)),
+            database: try Database(eventsIn: folder),
             request: request
         )
-        try reader.database.execute("PRAGMA query_only = ON; BEGIN")
+        try reader.database.execute(sql: "PRAGMA query_only = ON; BEGIN")
         let stream = request.selection.stream
         reader.response.lost = UInt64(
             try reader.database.number("SELECT lost FROM streams WHERE stream = \(stream)")
@@ -46,7 +47,7 @@ package struct EventReader {
         _ columns: String,
         and condition: String = "1",
         limit: Int
-    ) throws(EventError) -> String {
+    ) throws -> String {
         let (position, isNewestFirst) = (
             EventPosition(self.request.after), self.request.reading == .newest
         )
@@ -63,8 +64,8 @@ package struct EventReader {
     }
 
     /// Fills the page, and returns its last event if more follow.
-    private mutating func readEvents(_ sql: String) throws(EventError) -> RawEvent? {
-        let rows = try self.database.prepare(sql)
+    private mutating func readEvents(_ sql: String) throws -> RawEvent? {
+        let rows = try self.database.prepare(sql: sql)
         var bytes = 0
         while try rows.step() {
             guard self.response.events.count < self.limit, bytes < EventLimits.pageBytesMax else {
@@ -77,7 +78,7 @@ package struct EventReader {
         return nil
     }
 
-    private mutating func readArrivals() throws(EventError) {
+    private mutating func readArrivals() throws {
         let end = try self.database.lastSettledRow()
         let last = try self.readEvents(
             """
@@ -89,20 +90,20 @@ package struct EventReader {
         self.response.next = "\(last?.position.sequence ?? end)"
     }
 
-    private mutating func readUnits() throws(EventError) {
+    private mutating func readUnits() throws {
         let unit = CohortQuery.unitColumns(isByCompany: self.request.isByCompany)
         let labels =
             self.request.reading == .members
             ? "\(self.request.dimension.column), variation" : "name, ''"
         let columns = "\(unit.key), time_ms, \(labels), occurrences, thousandths, origin, seq"
         let rows = try self.database.prepare(
-            try self.page(columns, and: "\(unit.text) <> ''", limit: -1)
+            sql: try self.page(columns, and: "\(unit.text) <> ''", limit: -1)
         )
         var (known, numbers, room) = ([UInt64: Int64](), [Int64](), EventLimits.pageBytesMax)
         func hash(_ column: Int32) -> UInt64 { XXH64.hash(rows.bytes(column).span, seed: 0) }
         while try rows.step() {
-            numbers.append(self.request.isByCompany ? Int64(bitPattern: hash(0)) : rows[0])
-            numbers.append(rows[1])
+            numbers.append(self.request.isByCompany ? Int64(bitPattern: hash(0)) : rows.integer(0))
+            numbers.append(rows.integer(1))
             for column in Int32(2)...3 {
                 let key = hash(column)
                 if known[key] == nil {
@@ -112,12 +113,16 @@ package struct EventReader {
                 }
                 numbers.append(known[key] ?? 0)
             }
-            numbers.append(rows[4])
-            numbers.append(rows[5])
+            numbers.append(rows.integer(4))
+            numbers.append(rows.integer(5))
             room -= 8 * CohortJoin.width
             guard room <= 0 else { continue }
             self.response.next =
-                EventPosition(time: rows[1], origin: rows[6], sequence: rows[7]).description
+                EventPosition(
+                    time: rows.integer(1),
+                    origin: rows.integer(6),
+                    sequence: rows.integer(7)
+                ).description
             break
         }
         self.response.units = numbers.map(\.littleEndian).withUnsafeBytes(Array.init)

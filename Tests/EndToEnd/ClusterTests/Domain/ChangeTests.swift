@@ -2,8 +2,8 @@ import BanderaClient
 import BanderaClientProtocol
 import Flags
 import FoundationEssentials
-import GRDB
 import LocalCluster
+import SQLite
 import Testing
 
 extension ClusterTests {
@@ -233,14 +233,14 @@ extension ClusterTests {
             #expect(outcome.code == 1 && outcome.error.contains("altered"))
 
             _ = try await cluster.terminate(3)
-            let ledger = try DatabaseQueue(path: "\(cluster.node(3).dataFolder)/ledger.sqlite")
-            try await ledger.write { database in
+            let ledger = try Database(path: "\(cluster.node(3).dataFolder)/ledger.sqlite")
+            try ledger.write { database in
                 try database.execute(
                     sql: "UPDATE release_history SET reason = 'forst' WHERE reason = 'first'"
                 )
                 #expect(database.changesCount == 1)
             }
-            try ledger.close()
+            ledger.close()
             try cluster.start(3)
             try await cluster.caughtUp(3, to: Revision(1))
             let altered = try await program.outcome(["history", "verify"])

@@ -1,8 +1,8 @@
 import BanderaClient
 import BanderaClientProtocol
 import Flags
-import GRDB
 import LocalCluster
+import SQLite
 import Testing
 
 extension ClusterTests {
@@ -177,22 +177,16 @@ extension ClusterTests {
             _ cluster: LocalCluster
         ) async throws {
             let folder = try cluster.node(1).dataFolder
-            var configuration = Configuration()
-            configuration.readonly = true
-            let ledger = try DatabaseQueue(
-                path: "\(folder)/ledger.sqlite",
-                configuration: configuration
-            )
             try await Patience.wait(.seconds(30), for: "the refused calls in the records") {
-                let count = try? await ledger.read { database in
-                    try Int.fetchOne(
-                        database,
+                let count = try? Database(path: "\(folder)/ledger.sqlite", mode: .readOnly).read {
+                    database in
+                    try database.value(
+                        Int.self,
                         sql: "SELECT sum(count) FROM denied_attempts WHERE actor LIKE '%viewer%'"
                     )
                 }
                 return (count.flatMap(\.self) ?? 0) >= EveryCommand.count ? () : nil
             }
-            try ledger.close()
         }
     }
 }

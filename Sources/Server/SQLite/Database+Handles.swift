@@ -1,5 +1,4 @@
-internal import GRDB
-internal import GRDBSQLite
+internal import CSQLite
 
 /// SQLite's own handles of a database's files.
 ///
@@ -9,19 +8,19 @@ extension Database {
     private static let handleReadBytesMax = 65_536
 
     /// Syncs the write-ahead log; SQLite then also syncs the folder, if it made the log.
-    func syncLog() throws {
-        let log = try unsafe self.handle(SQLITE_FCNTL_JOURNAL_POINTER)
-        let outcome = unsafe log.pointee.pMethods.pointee.xSync(log, SQLITE_SYNC_NORMAL)
+    package func syncLog() throws {
+        let log = try self.handle(SQLITE_FCNTL_JOURNAL_POINTER)
+        let outcome = log.pointee.pMethods.pointee.xSync(log, SQLITE_SYNC_NORMAL)
         try Self.check(outcome, "the write-ahead log cannot be synced")
     }
 
     /// Bytes of the database's file as it is on the disk, without what the write-ahead log holds.
-    func readFile(_ count: Int, at offset: Int) throws -> [UInt8] {
-        let file = try unsafe self.handle(SQLITE_FCNTL_FILE_POINTER)
-        return try unsafe [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
+    package func readFile(_ count: Int, at offset: Int) throws -> [UInt8] {
+        let file = try self.handle(SQLITE_FCNTL_FILE_POINTER)
+        return try [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
             while filled < count {
                 let part = min(count - filled, Self.handleReadBytesMax)
-                let outcome = unsafe file.pointee.pMethods.pointee.xRead(
+                let outcome = file.pointee.pMethods.pointee.xRead(
                     file,
                     buffer.baseAddress?.advanced(by: filled),
                     Int32(part),
@@ -36,15 +35,15 @@ extension Database {
     /// Unsafe: the handle is the connection's, and may be used only while the connection is ours.
     private func handle(_ request: Int32) throws -> UnsafeMutablePointer<sqlite3_file> {
         var file: UnsafeMutablePointer<sqlite3_file>?
-        let found = unsafe sqlite3_file_control(self.sqliteConnection, "main", request, &file)
-        guard found == SQLITE_OK, let file = unsafe file, unsafe file.pointee.pMethods != nil else {
-            throw DatabaseError(resultCode: .SQLITE_ERROR, message: "the file is not open")
+        let found = sqlite3_file_control(try self.connection, "main", request, &file)
+        guard found == SQLITE_OK, let file, file.pointee.pMethods != nil else {
+            throw DatabaseError(SQLITE_ERROR, "the file is not open")
         }
-        return unsafe file
+        return file
     }
 
     private static func check(_ outcome: Int32, _ message: String) throws {
         guard outcome != SQLITE_OK else { return }
-        throw DatabaseError(resultCode: ResultCode(rawValue: outcome), message: message)
+        throw DatabaseError(outcome, message)
     }
 }

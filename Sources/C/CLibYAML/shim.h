@@ -1,0 +1,2 @@
+/* libyaml, which parses files of flags and drills. */
+#include <yaml.h>
