@@ -153,7 +153,7 @@ def write(contract: Contract) -> str:
         "}",
         "",
         "extension TenancyCommand {",
-        "package enum Kind: Hashable, Sendable {",
+        "package indirect enum Kind: Hashable, Sendable {",
         *declaration(kinds),
         "}",
         "",

@@ -1,15 +1,14 @@
 package import Flags
-internal import HashTreeCollections
 
 /// The flags and segments of one environment at one moment.
 ///
 /// A copy costs nothing, and it holds nothing of other environments: whoever sends a slow client
 /// the flags of an earlier revision keeps only those.
 package struct EnvironmentView: Sendable, EvaluationScope {
-    private let stored: TreeDictionary<FlagKey, FlagStore.StoredFlag>
+    private let stored: PersistentDictionary<FlagKey, FlagStore.StoredFlag>
     private let keys: SortedChunks<FlagKey>
     private let segmentKeys: SortedChunks<String>
-    private let storedSegments: TreeDictionary<String, FlagStore.StoredSegment>
+    private let storedSegments: PersistentDictionary<String, FlagStore.StoredSegment>
 
     init(_ state: FlagStore.EnvironmentState) {
         self.stored = state.flags

@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Refuses what the caller may not do at all, or not with what the command names: the words are

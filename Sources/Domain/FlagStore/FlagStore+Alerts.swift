@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Raises an alert about the flag of a row; forgets the oldest of too many.

@@ -1,6 +1,5 @@
 package import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 /// The result of a command that starts a release.
 package enum ReleaseAttempt: Sendable {

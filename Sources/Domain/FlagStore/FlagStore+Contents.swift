@@ -1,7 +1,6 @@
 internal import BanderaReleases
 internal import BanderaUsage
 internal import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Restores what `contents()` gave.

@@ -1,6 +1,5 @@
 package import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 /// Proposals that are approved, made or rejected.
 extension FlagStore {

@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// The first flag that has a flag as a prerequisite; archived flags do not count.

@@ -1,6 +1,5 @@
 internal import BanderaReleases
 internal import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Takes a flag away from everybody, whatever state it is in, and raises an alert.

@@ -1,6 +1,5 @@
 internal import BanderaReleases
 internal import Flags
-internal import HashTreeCollections
 
 /// People whose names are taken out of the records.
 extension FlagStore {

@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 /// The records that make every event count once, and the counts of those that did not count.
 extension FlagStore {

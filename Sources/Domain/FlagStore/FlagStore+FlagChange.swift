@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Replaces a flag by what `changed` makes of it; does nothing when that is `nil`.

@@ -1,6 +1,5 @@
 internal import BanderaReleases
 internal import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Whether restoring a revision undoes the completion of a flag; earlier releases refuse that.

@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 /// The store of a relay, which follows a watch instead of applying commands.
 extension FlagStore {

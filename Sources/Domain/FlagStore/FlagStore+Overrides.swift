@@ -1,6 +1,5 @@
 internal import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Removes overrides, and then puts others in the place of those of the same level and subject.

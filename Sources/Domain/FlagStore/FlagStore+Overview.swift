@@ -1,6 +1,5 @@
 internal import BanderaUsage
 internal import Flags
-internal import HashTreeCollections
 
 /// How much there is of what people look at first.
 package struct StoreOverview: Hashable, Sendable {

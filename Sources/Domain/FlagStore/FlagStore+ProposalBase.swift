@@ -1,6 +1,5 @@
 package import BanderaReleases
 internal import Flags
-internal import HashTreeCollections
 
 /// Whether what a proposal changes is still as it was.
 extension FlagStore {

@@ -1,6 +1,5 @@
 internal import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 /// Changes of what users get that others must approve first.
 extension FlagStore {

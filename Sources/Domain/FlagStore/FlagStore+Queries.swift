@@ -1,7 +1,6 @@
 package import BanderaReleases
 package import BanderaUsage
 package import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// The flag named `key`, archived or not; `nil` when there is none.

@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// How much of everything an organization may have; `nil` when there is no such.

@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// What flags and segments of an environment name of one another.
 extension FlagStore {

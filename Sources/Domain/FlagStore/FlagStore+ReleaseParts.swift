@@ -1,7 +1,6 @@
 package import BanderaReleases
 internal import BanderaUsage
 internal import Flags
-internal import HashTreeCollections
 
 extension FlagStore: Identities {
     /// How many evaluations of a flag were ever reported.

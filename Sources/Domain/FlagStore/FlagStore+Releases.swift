@@ -1,6 +1,5 @@
 internal import BanderaReleases
 internal import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     mutating func startRelease(

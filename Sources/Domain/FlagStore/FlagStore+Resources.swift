@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 /// Resources, which the state machine keeps without interpreting them: nodes check their content before they write it.
 extension FlagStore {

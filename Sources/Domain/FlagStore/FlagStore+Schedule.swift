@@ -1,6 +1,5 @@
 internal import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// What a leader should propose at `now`, earliest first, at most so many: dates of flags that

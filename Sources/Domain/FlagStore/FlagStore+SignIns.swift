@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 /// The panel's sessions and one-time links.
 extension FlagStore {

@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 /// The last revision at which a flag or segment may have left an environment without a trace.
 package struct LastRemoval: Documented, Hashable {

@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// Each of these creates or replaces; what it belongs to must be there. What is the same as before
 /// has no effect.

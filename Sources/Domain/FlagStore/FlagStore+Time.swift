@@ -1,6 +1,5 @@
 internal import BanderaReleases
 internal import Flags
-internal import HashTreeCollections
 
 /// The replicated time, put right after wrong clocks had moved it ahead.
 ///

@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Stores a token, of whose secret only the hash is known.

@@ -1,7 +1,6 @@
 internal import BanderaReleases
 internal import BanderaUsage
 internal import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Adds what a node counted; passes over what is about flags and alerts that there are not.

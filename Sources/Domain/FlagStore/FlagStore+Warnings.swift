@@ -1,6 +1,5 @@
 internal import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Objects that are looked at to learn which regions and roles there are.

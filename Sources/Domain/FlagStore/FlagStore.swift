@@ -1,7 +1,6 @@
 internal import BanderaReleases
 internal import BanderaUsage
 package import Flags
-internal import HashTreeCollections
 
 /// The replicated state machine: the only judge of commands, and the flags as they are.
 ///
@@ -29,15 +28,15 @@ package struct FlagStore: Sendable {
     /// An environment with its flags and segments.
     struct EnvironmentState: Sendable, EvaluationScope {
         var environment: Environment
-        var flags: TreeDictionary<FlagKey, StoredFlag> = [:]
+        var flags: PersistentDictionary<FlagKey, StoredFlag> = [:]
         /// The keys of all flags, archived ones too: whoever lists a part need not sort all.
         var keys = SortedChunks<FlagKey>()
         /// Flags that are not archived.
         var unarchivedCount = 0
-        private(set) var segments: TreeDictionary<String, StoredSegment> = [:]
+        private(set) var segments: PersistentDictionary<String, StoredSegment> = [:]
         private(set) var segmentKeys = SortedChunks<String>()
         /// Of flags that were ever used.
-        var totals: TreeDictionary<FlagKey, UsageTotals> = [:]
+        var totals: PersistentDictionary<FlagKey, UsageTotals> = [:]
         /// Sorted by cause.
         var uncounted: [EventCount] = []
         /// See ``LastRemoval``; zero without one.
@@ -47,7 +46,7 @@ package struct FlagStore: Sendable {
         /// The flags, archived ones aside, and segments whose rules name a segment.
         var segmentUsers = ReferenceIndex<String, SegmentUser>()
         /// The latest scan of each repository.
-        var codeScans: TreeDictionary<String, CodeScan> = [:]
+        var codeScans: PersistentDictionary<String, CodeScan> = [:]
 
         func compiledFlag(_ key: FlagKey) -> CompiledFlag? { self.flags[key]?.compiled }
 
@@ -85,15 +84,15 @@ package struct FlagStore: Sendable {
 
     /// An organization with what it owns.
     struct Tenant: Sendable {
-        var organization: Organization
+        @Indirect var organization: Organization
         var environmentCount = 0
         /// Flags of all environments, archived ones aside.
         var flagCount = 0
         /// Flags that are active and enabled.
         var servingCount = 0
-        var plans: TreeDictionary<String, Plan> = [:]
-        var companies: TreeDictionary<String, Company> = [:]
-        var members: TreeDictionary<String, TeamMember> = [:]
+        var plans: PersistentDictionary<String, Plan> = [:]
+        var companies: PersistentDictionary<String, Company> = [:]
+        var members: PersistentDictionary<String, TeamMember> = [:]
         var releases = RecentItems<StoredRelease>()
         var alerts = RecentItems<Alert>()
         var proposals = RecentItems<Proposal>()
@@ -115,36 +114,38 @@ package struct FlagStore: Sendable {
     /// What all nodes of the cluster agree on.
     package let limits: FlagStoreLimits
     /// What the nodes have agreed on about the cluster itself.
-    package internal(set) var cluster: ClusterState
+    @Indirect package internal(set) var cluster: ClusterState
     /// Evaluations and events that nobody had room to count.
     package internal(set) var dropped: UInt64
-    var tenants: TreeDictionary<String, Tenant>
-    var states: TreeDictionary<EnvironmentID, EnvironmentState>
+    var tenants: PersistentDictionary<String, Tenant>
+    var states: PersistentDictionary<EnvironmentID, EnvironmentState>
     /// Which organization a host shows.
-    var hosts: TreeDictionary<String, String>
-    var tokens: TokenTable
-    var signIns = SignInTable()
+    var hosts: PersistentDictionary<String, String>
+    @Indirect var tokens: TokenTable
+    @Indirect var signIns = SignInTable()
     /// By kind, organization and name.
     var resources:
-        TreeDictionary<String, TreeDictionary<String, TreeDictionary<String, Resource>>> = [:]
-    var receipts = ReceiptOrder()
+        PersistentDictionary<
+            String, PersistentDictionary<String, PersistentDictionary<String, Resource>>
+        > = [:]
+    @Indirect var receipts = ReceiptOrder()
     /// The organizations that the kept alerts are of.
-    var alertHomes: TreeDictionary<Revision, String>
+    var alertHomes: PersistentDictionary<Revision, String>
     /// The organizations of the experiments without a final result.
-    var openExperimentHomes: TreeDictionary<Revision, String> = [:]
+    var openExperimentHomes: PersistentDictionary<Revision, String> = [:]
     /// For each open guarded release, the usage of contexts that lack a field of its audience.
     ///
     /// It is no part of the replicated state: each node counts from its own start, and no command reads it.
     package internal(set) var usageLackingFields: [Revision: [UsageDimension: ErrorCounts]] = [:]
-    var agenda: Agenda
-    var changeSets = ChangeSetTable()
+    @Indirect var agenda: Agenda
+    @Indirect var changeSets = ChangeSetTable()
     /// Dates that are recorded and have not come: the time was ahead, and was corrected.
     var earlyDates = SortedChunks<Agenda.Item>()
     /// Organizations with a quota of writes: while there are none, no write looks for one.
     var writeQuotaCount: Int
     /// Environments that ask for approvals.
     var guardedCount: Int
-    var sessions: SessionTable
+    @Indirect var sessions: SessionTable
 
     /// Creates an empty store.
     package init(limits: FlagStoreLimits = FlagStoreLimits()) {

@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 /// One step of pruning.
 ///

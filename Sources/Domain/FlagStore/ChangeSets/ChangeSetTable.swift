@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 /// A change set with the parts that it has not applied yet.
 package struct StoredChangeSet: Hashable, Sendable {
@@ -28,9 +27,10 @@ struct ChangeSetTable: Sendable {
         static func < (lhs: Self, rhs: Self) -> Bool { (lhs.time, lhs.id) < (rhs.time, rhs.id) }
     }
 
-    private(set) var sets: TreeDictionary<String, RecentItems<StoredChangeSet>> = [:]
+    private(set) var sets: PersistentDictionary<String, RecentItems<StoredChangeSet>> = [:]
     /// The claims of the sets that can still run, by organization and ID.
-    private(set) var claims: TreeDictionary<String, TreeDictionary<Revision, Claims>> = [:]
+    private(set) var claims: PersistentDictionary<String, PersistentDictionary<Revision, Claims>> =
+        [:]
     private(set) var deadlines = SortedChunks<Deadline>()
 
     subscript(organization: String, id: Revision) -> StoredChangeSet? {

@@ -1,6 +1,5 @@
 internal import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 /// Change sets: staged in portions, and then applied, proposed or scheduled by one entry.
 extension FlagStore {
@@ -19,7 +18,9 @@ extension FlagStore {
     package func changeSets(changing object: ChangedObject, of organization: String) -> [ChangeSet]
     {
         let ids = self.changeSets.claims[organization]?.filter { $0.value.objects[object] != nil }
-        return (ids?.keys.sorted() ?? []).compactMap { self.changeSets[organization, $0]?.set }
+        return (ids?.map(\.key).sorted() ?? []).compactMap {
+            self.changeSets[organization, $0]?.set
+        }
     }
 
     /// The number of revisions that must be reserved right before the entry of a command.

@@ -1,6 +1,5 @@
 internal import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 /// The consequences of a change for the changes that wait: only one that conflicts stops them.
 extension FlagStore {

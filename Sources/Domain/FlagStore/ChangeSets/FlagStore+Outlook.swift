@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 /// The state that a schedule starts from: a flag that is activated on Monday can be paused on Tuesday.
 package struct Outlook: Sendable {

@@ -1,6 +1,5 @@
 internal import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 /// The parts of a plan that follow from the state.
 extension FlagStore {

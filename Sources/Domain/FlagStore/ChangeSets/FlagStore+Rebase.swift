@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// Scheduled edits of one list build on each other: a user who is added on Monday stays when another is added on Tuesday.
 extension FlagStore {

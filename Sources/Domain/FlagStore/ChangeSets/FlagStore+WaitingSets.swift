@@ -1,6 +1,5 @@
 package import BanderaReleases
 package import Flags
-internal import HashTreeCollections
 
 /// The ends of change sets that wait: approval, their time, or cancellation.
 extension FlagStore {

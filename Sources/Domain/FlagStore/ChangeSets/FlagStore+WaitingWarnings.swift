@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 /// A change that somebody is about to make, as far as the change sets that wait are concerned.
 package struct IntendedChange {

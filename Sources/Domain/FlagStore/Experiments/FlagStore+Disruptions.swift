@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// Notes the changes that can move the units of an experiment to another variation.
 ///

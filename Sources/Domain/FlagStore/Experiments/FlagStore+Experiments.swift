@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// Starting and stopping experiments.
 ///

@@ -1,6 +1,5 @@
 internal import BanderaReleases
 internal import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// Warns of users that an experiment or a guarded release will miss, and of changes that move its units.

@@ -1,5 +1,4 @@
 package import Flags
-internal import HashTreeCollections
 
 extension FlagStore {
     /// The time for which a report is merely under way, such as from a service that sends batches.

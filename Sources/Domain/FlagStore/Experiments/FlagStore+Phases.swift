@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// Keeps experiments in step with the phases of their flags.
 extension FlagStore {

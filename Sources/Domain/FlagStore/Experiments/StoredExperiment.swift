@@ -2,9 +2,9 @@ package import Flags
 
 /// An experiment with the observations of its current phase.
 package struct StoredExperiment: Hashable, Sendable {
-    package var experiment: Experiment
+    @Indirect package var experiment: Experiment
     /// Without units once the experiment has its final result.
-    package var data: PhaseData
+    @Indirect package var data: PhaseData
 
     /// Creates an experiment without observations.
     package init(_ experiment: Experiment) {
@@ -22,7 +22,7 @@ package struct StoredExperiment: Hashable, Sendable {
 
 /// A change of a `StoredExperiment`, for the record store.
 package enum ExperimentEffect: Hashable, Sendable {
-    case changed(Experiment)
+    indirect case changed(Experiment)
     /// The new records of some units, and the new totals of late and dropped events.
     case observed(Revision, [Observations.Row], late: UInt64, dropped: UInt64)
     case unitsRemoved(Revision)

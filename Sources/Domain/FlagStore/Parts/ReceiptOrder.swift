@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// The receipts in the order of their writes, all together and each organization's own.
 ///
@@ -34,7 +33,7 @@ struct ReceiptOrder: Sendable {
     }
 
     private var all = SortedChunks<Entry>()
-    private var shares: TreeDictionary<String, Share> = [:]
+    private var shares: PersistentDictionary<String, Share> = [:]
 
     var oldest: Entry? { self.all.first }
 

@@ -1,10 +1,9 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// Things by id, of which those that are over are kept up to a number: what was over first goes
 /// first.
 struct RecentItems<Item: Sendable>: Sendable {
-    private var items: TreeDictionary<Revision, Item> = [:]
+    private var items: PersistentDictionary<Revision, Item> = [:]
     /// The ids of what is over, in the order in which it ended.
     private var ended: [Revision] = []
 
@@ -19,7 +18,7 @@ struct RecentItems<Item: Sendable>: Sendable {
     var hasUnended: Bool { self.count > self.endedCount }
 
     /// In no order.
-    var values: TreeDictionary<Revision, Item>.Values { self.items.values }
+    var values: some Sequence<Item> { self.items.values }
 
     /// Sorted by id.
     var sorted: [Item] {
@@ -30,7 +29,7 @@ struct RecentItems<Item: Sendable>: Sendable {
 
     /// Forgets those for which `isGone` holds.
     mutating func removeAll(where isGone: (Item) -> Bool) {
-        self.items = self.items.filter { !isGone($0.value) }
+        for (id, item) in self.items where isGone(item) { self.items[id] = nil }
         self.ended.removeAll { self.items[$0] == nil }
     }
 

@@ -1,12 +1,11 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// Who names what: the other direction of references that are stored with who names.
 struct ReferenceIndex<
     Name: Hashable & Sendable,
     User: Hashable & Comparable & Sendable
 >: Sendable {
-    private var users: TreeDictionary<Name, TreeSet<User>> = [:]
+    private var users: PersistentDictionary<Name, PersistentDictionary<User, Void>> = [:]
 
     init() {}
 
@@ -14,17 +13,17 @@ struct ReferenceIndex<
     mutating func replace(_ before: [Name], by after: [Name], of user: User) {
         guard before != after else { return }
         for name in before where !after.contains(name) {
-            self.users[name]?.remove(user)
+            self.users[name]?[user] = nil
             if self.users[name]?.isEmpty == true { self.users[name] = nil }
         }
-        for name in after { self.users[name, default: []].insert(user) }
+        for name in after { self.users[name, default: [:]][user] = () }
     }
 
     /// The first of those who name it; `nil` when nobody does.
-    func firstUser(of name: Name) -> User? { self.users[name]?.min() }
+    func firstUser(of name: Name) -> User? { self.users[name]?.keys.min() }
 
     /// All who name it, in order.
-    func users(of name: Name) -> [User] { self.users[name]?.sorted() ?? [] }
+    func users(of name: Name) -> [User] { self.users[name]?.keys.sorted() ?? [] }
 }
 
 extension ReferenceIndex where Name == String, User == SegmentUser {

@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// The open sessions, in the order of their last use, all together and each actor's own.
 ///
@@ -15,7 +14,7 @@ struct SessionTable: Sendable {
         fileprivate static let none = Slot(index: -1)
     }
 
-    private var slots: TreeDictionary<Revision, Slot> = [:]
+    private var slots: PersistentDictionary<Revision, Slot> = [:]
     /// `nil` in free slots.
     private var sessions = ChunkedArray<Session?>()
     private var links = ChunkedArray<SessionLink>()
@@ -23,7 +22,7 @@ struct SessionTable: Sendable {
     private var actorLinks = ChunkedArray<SessionLink>()
     private var order = SessionOrder()
     /// Of those who have sessions.
-    private var actorOrders: TreeDictionary<String, SessionOrder> = [:]
+    private var actorOrders: PersistentDictionary<String, SessionOrder> = [:]
     private var firstFree = Slot.none
 
     init() {}

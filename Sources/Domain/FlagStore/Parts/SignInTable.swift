@@ -1,10 +1,9 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// The panel's sessions and one-time links, by hash and by organization.
 struct SignInTable: Sendable {
-    private var byHash: TreeDictionary<String, SignIn> = [:]
-    private var hashes: TreeDictionary<String, TreeSet<String>> = [:]
+    private var byHash: PersistentDictionary<String, SignIn> = [:]
+    private var hashes: PersistentDictionary<String, PersistentDictionary<String, Void>> = [:]
 
     init() {}
 
@@ -20,17 +19,17 @@ struct SignInTable: Sendable {
 
     /// Those of one organization, in an order that differs between nodes.
     func unsorted(of organization: String) -> some Sequence<SignIn> {
-        (self.hashes[organization] ?? []).lazy.compactMap { self.byHash[$0] }
+        (self.hashes[organization]?.keys ?? []).lazy.compactMap { self.byHash[$0] }
     }
 
     mutating func insert(_ signIn: SignIn) {
         self.byHash[signIn.sha256] = signIn
-        self.hashes[signIn.organization, default: []].insert(signIn.sha256)
+        self.hashes[signIn.organization, default: [:]][signIn.sha256] = ()
     }
 
     mutating func remove(_ signIn: SignIn) {
         self.byHash[signIn.sha256] = nil
-        self.hashes[signIn.organization]?.remove(signIn.sha256)
+        self.hashes[signIn.organization]?[signIn.sha256] = nil
         if self.hashes[signIn.organization]?.isEmpty == true {
             self.hashes[signIn.organization] = nil
         }

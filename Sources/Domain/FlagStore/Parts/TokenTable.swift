@@ -1,5 +1,4 @@
 internal import Flags
-internal import HashTreeCollections
 
 /// The access tokens of all organizations, and of the platform, found by name and by hash.
 struct TokenTable: Sendable {
@@ -8,8 +7,9 @@ struct TokenTable: Sendable {
         let id: String
     }
 
-    private var tokens: TreeDictionary<String, TreeDictionary<String, AccessToken>> = [:]
-    private var names: TreeDictionary<String, Name> = [:]
+    private var tokens: PersistentDictionary<String, PersistentDictionary<String, AccessToken>> =
+        [:]
+    private var names: PersistentDictionary<String, Name> = [:]
     private(set) var changes: UInt64 = 0
 
     init() {}

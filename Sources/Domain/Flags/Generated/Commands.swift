@@ -219,7 +219,7 @@ public indirect enum Command: Hashable, Sendable {
 }
 
 extension TenancyCommand {
-    package enum Kind: Hashable, Sendable {
+    package indirect enum Kind: Hashable, Sendable {
         /// Delete an archived flag permanently.
         ///
         /// Its history stays, and its key can be used again.

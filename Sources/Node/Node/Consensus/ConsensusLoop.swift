@@ -22,7 +22,7 @@ final class ConsensusLoop {
     ///
     /// Set once, before the first turn.
     struct Surroundings {
-        let configuration: NodeConfiguration
+        @Indirect private(set) var configuration: NodeConfiguration
         let log: LogThread
         let ledger: LedgerThread
         let applier: JobThread

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaValues
 internal import BanderaWire
 internal import Logging
 internal import PeerProtocol
@@ -10,7 +11,7 @@ internal import Raft
 /// empty. Two requests can therefore not form two clusters. All other nodes are added as learners.
 struct Newcomer {
     /// Changes when the node gets another id.
-    var configuration: NodeConfiguration
+    @Indirect var configuration: NodeConfiguration
     let logger: Logger
 
     private var caller: MemberCaller { MemberCaller(self.configuration) }

@@ -14,7 +14,7 @@ internal import WebClient
 /// Each returns at once when its task is cancelled, so that no receiver delays the stop of a node.
 struct NotificationHost: Sendable {
     let loop: NIOLoopBound<ClientLoop>
-    let node: ClientLoop.Surroundings
+    @Indirect private(set) var node: ClientLoop.Surroundings
     /// The organization whose channel it serves; empty for the operator's channels.
     var organization = ""
 

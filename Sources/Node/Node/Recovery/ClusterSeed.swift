@@ -15,7 +15,7 @@ package struct ClusterSeed {
     /// The subject of the history row.
     enum Kind: String { case recovery, restore }
 
-    let configuration: NodeConfiguration
+    @Indirect private(set) var configuration: NodeConfiguration
     let files = PosixFileSystem()
     private let actor: String
     private let reason: String

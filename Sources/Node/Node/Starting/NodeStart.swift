@@ -19,7 +19,7 @@ internal import Service
 ///
 /// Whatever fails, nothing is left open.
 struct NodeStart {
-    var configuration: NodeConfiguration
+    @Indirect var configuration: NodeConfiguration
     /// Whether an empty data folder may be made into that of a new cluster's node.
     let mayInitialize: Bool
     var environment: NodeEnvironment

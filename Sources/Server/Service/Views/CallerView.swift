@@ -12,11 +12,11 @@ package import TimeZones
 /// returns the same objects, and without it answers as if they did not exist. The view shares the
 /// store's memory, so creating one copies nothing.
 package struct CallerView: Sendable {
-    package let caller: Caller
+    @Indirect package private(set) var caller: Caller
     /// The cluster's time.
     package let now: Timestamp
-    private var store: FlagStore
-    private let access: AccessPolicy
+    @Indirect private var store: FlagStore
+    @Indirect private var access: AccessPolicy
     /// `nil` outside a running node.
     var clientLevels: ClientLevels?
 

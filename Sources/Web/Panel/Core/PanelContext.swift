@@ -11,14 +11,14 @@ internal import TimeZones
 struct PanelContext: Sendable {
     /// Private, because it also serves requests without a caller.
     private let backend: any PanelBackend
-    let request: WebRequest
-    let visit: PanelVisit
-    private(set) var address: PanelAddress
+    @Indirect private(set) var request: WebRequest
+    @Indirect private(set) var visit: PanelVisit
+    @Indirect private(set) var address: PanelAddress
     /// The part of the state that the caller may read.
     let store: CallerView
     /// Whether the node is cut off from the cluster, or behind it.
     let isBehind: Bool
-    let format: ReaderFormat
+    @Indirect private(set) var format: ReaderFormat
 
     /// Finds the caller, who must belong to the environment of the address.
     init(
@@ -29,9 +29,10 @@ struct PanelContext: Sendable {
         self.backend = backend
         self.request = request
         self.address = address
-        self.visit = PanelVisit(request, backend.settings)
+        let visit = PanelVisit(request, backend.settings)
+        self.visit = visit
         let state = await backend.state()
-        let store = try state.view.view(session: self.visit.credentials.session)
+        let store = try state.view.view(session: visit.credentials.session)
         self.store = store
         self.isBehind = state.isBehind
         let id = address.environment
@@ -44,10 +45,10 @@ struct PanelContext: Sendable {
             id.environment == PanelAddress.none && !address.section.needsEnvironment
             && (organization != nil || id.organization == PanelAddress.none)
         guard store.hasEnvironment(id) || isPlaceholder else { throw .noEnvironment(id) }
-        let zones = self.visit.timeZones + [organization?.timeZone ?? ""]
+        let zones = visit.timeZones + [organization?.timeZone ?? ""]
         self.format = ReaderFormat(
-            language: self.visit.language(default: organization?.branding.locale ?? ""),
-            region: self.visit.region,
+            language: visit.language(default: organization?.branding.locale ?? ""),
+            region: visit.region,
             zone: zones.compactMap(backend.timeZone).first ?? .utc,
             now: store.now
         )
