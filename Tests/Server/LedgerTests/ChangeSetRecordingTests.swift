@@ -16,7 +16,9 @@ struct ChangeSetRecordingTests {
 
         init(format: UInt32 = FormatLevel.newest) throws {
             self.folder = try TemporaryFolder()
-            self.ledger = try self.folder.open()
+            var limits = LedgerLimits()
+            limits.rowBytesMax = 100_000
+            self.ledger = try self.folder.open(limits: limits)
             for raise in Command.formatRaises.prefix(Int(format) - 1) { self.log.apply(raise) }
             try self.log.record(in: self.ledger)
         }
@@ -124,12 +126,11 @@ struct ChangeSetRecordingTests {
     @Test(arguments: [FormatLevel.events, FormatLevel.newest])
     func aScheduleThatOutgrowsOneRowIsKeptAndRuns(format: UInt32) throws {
         let twin = try Twin(format: format)
-        func put(_ users: [String]) -> Command {
-            .putSegment(Self.production, SegmentDefinition(key: "many", included: users))
+        func put(_ users: [String], in number: Int) -> Command {
+            .putSegment(Self.production, SegmentDefinition(key: "s\(number)", included: users))
         }
-        func schedule(_ users: [String], times: Int = 1, in delay: Int64) throws -> Revision {
-            let part = ChangePart(put(users), basedOn: twin.log.store.applied)
-            let parts = Array(repeating: part, count: times)
+        func schedule(_ commands: [Command], in delay: Int64) throws -> Revision {
+            let parts = commands.map { ChangePart($0, basedOn: twin.log.store.applied) }
             let submission = ChangeSubmission(
                 organization: "acme",
                 portion: ChangeSetPortion(organization: "acme", parts: parts),
@@ -138,15 +139,20 @@ struct ChangeSetRecordingTests {
             )
             return try twin.apply(.submitChanges(submission))
         }
-        try twin.apply(put(["ana"]))
-        let later = try schedule(["ana", "luis"], times: 14, in: 60_000)
-        let crowd = (0..<3_500).map { String(repeating: "u", count: 200) + "\($0)" }
-        for (users, rows) in [(crowd, 14), (["eva"], 1), (crowd, 14)] {
-            try twin.apply(.runChangeSet("acme", schedule(["ana"] + users, in: 100)), after: 100)
+        for number in 0..<4 { try twin.apply(put(["ana"], in: number)) }
+        let later = try schedule((0..<4).map { put(["ana", "luis"], in: $0) }, in: 60_000)
+        // Three such lists fit into a row.
+        let crowd = (0..<140).map { String(repeating: "u", count: 200) + "\($0)" }
+        let steps = [
+            (0, crowd, 1), (1, crowd, 1), (2, crowd, 1), (3, crowd, 4), (3, [], 1), (3, crowd, 4),
+        ]
+        for (number, users, rows) in steps {
+            let id = try schedule([put(["ana"] + users, in: number)], in: 100)
+            try twin.apply(.runChangeSet("acme", id), after: 100)
             #expect(try twin.portionCount() == rows)
         }
         try twin.apply(.runChangeSet("acme", later), after: 60_000)
-        let segment = twin.log.store.segment(Self.production, "many")
+        let segment = twin.log.store.segment(Self.production, "s3")
         #expect(segment?.definition.included.count == crowd.count + 2)
     }
 

@@ -61,9 +61,14 @@ import Testing
             try log.record(in: ledger)
             #expect(try ledger.load() == log.store.contents())
             try ledger.close()
+            // Only a new ledger needs room to open.
+            try ShimmedDisk.failing(.write, of: folder.file + "-wal", with: systemError) {
+                try folder.open().close()
+            }
+            let empty = try TemporaryFolder()
             Self.expect(.diskFull) {
-                try ShimmedDisk.failing(.write, of: folder.file + "-wal", with: systemError) {
-                    _ = try folder.open()
+                try ShimmedDisk.failing(.write, of: empty.file + "-wal", with: systemError) {
+                    _ = try empty.open()
                 }
             }
         }

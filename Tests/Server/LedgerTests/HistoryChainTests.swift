@@ -231,7 +231,11 @@ private struct Tampering {
 
     func edit(_ sql: String, _ arguments: [String]) throws {
         let file = try Database(path: self.folder.file)
-        try file.write { try $0.execute(sql: sql, arguments: arguments) }
+        try file.write { database in
+            for statement in sql.split(separator: ";") {
+                try database.execute(sql: String(statement), arguments: arguments)
+            }
+        }
         file.close()
     }
 

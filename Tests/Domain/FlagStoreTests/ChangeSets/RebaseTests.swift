@@ -84,16 +84,17 @@ import Testing
     @Test(arguments: [([100, 1], [true, false]), ([80, 80, 80], [false, false, true])])
     func aSetThatWouldOutgrowTheLimitsIsStopped(edits: [Int], areStopped: [Bool]) {
         var log = Log.withTwoFlags()
-        func put(_ users: [String]) -> Command {
-            .putSegment(Log.production, SegmentDefinition(key: "beta", included: users))
+        func put(_ users: [String], segments: Int) -> [Command] {
+            (0..<segments).map {
+                .putSegment(Log.production, SegmentDefinition(key: "s\($0)", included: users))
+            }
         }
-        log.apply(put([]))
+        log.submit(put([], segments: edits[0]))
         let ids = edits.enumerated().map { index, count in
-            let commands = Array(repeating: put(["u\(index)"]), count: count)
-            return log.submit(commands, inDays: 2, isEdit: true).answer
+            log.submit(put(["u\(index)"], segments: count), inDays: 2, isEdit: true).answer
         }
         let crowd = (0..<3_500).map { String(repeating: "u", count: 200) + "\($0)" }
-        log.submit([put(crowd)], inDays: 1)
+        log.submit(put(crowd, segments: edits[0]), inDays: 1)
         log.pass(days: 1)
         #expect(ids.map { log.set($0)?.conflict != nil } == areStopped)
     }
