@@ -27,9 +27,9 @@ struct DrillTenant: Sendable {
         for left in try await client.tenancy().organizations
         where left.id.hasPrefix(DrillOrganization.prefix) && left.name == Self.name {
             let age = now - (DrillOrganization.start(of: left.id) ?? 0)
-            // One that has just begun writes nothing yet.
+            // One that has just begun writes nothing yet, and the last writes of a killed one may still arrive.
             let wait = DrillRunLimits.startMilliseconds - max(0, age)
-            if wait > 0 { try await Task.sleep(for: .milliseconds(wait)) }
+            try await Task.sleep(for: max(.milliseconds(wait), DrillRunLimits.writesExpectedWithin))
             let environment = EnvironmentID(organization: left.id, environment: "drill")
             let before = try await Self.newest(in: environment, client)
             try await Task.sleep(for: DrillRunLimits.writesExpectedWithin)
