@@ -5,7 +5,8 @@
 @propertyWrapper @usableFromInline
 package struct Indirect<Value> {
     @usableFromInline final class Storage {
-        @usableFromInline var value: Value
+        /// Only its sole owner changes it, whose accesses the compiler checks.
+        @safe @exclusivity(unchecked) @usableFromInline var value: Value
 
         @inlinable init(_ value: Value) { self.value = value }
     }

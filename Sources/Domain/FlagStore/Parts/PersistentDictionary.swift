@@ -110,7 +110,9 @@ private class AnyBox: @unchecked Sendable {
 
 private final class Box<Value>: AnyBox, @unchecked Sendable {
     /// `nil` only during a change.
-    var value: Value?
+    ///
+    /// Only its sole owner changes it, whose accesses the compiler checks.
+    @safe @exclusivity(unchecked) var value: Value?
 
     init(_ value: Value?) { self.value = value }
 
