@@ -243,6 +243,7 @@ let layers: KeyValuePairs<String, [Target]> = [
 /// The folders of `Tests`, with their targets.
 let testFolders: KeyValuePairs<String, [Target]> = [
     "Support": [
+        .target(name: "CTestDefaults", publicHeadersPath: "."),
         kit("PropertyTestKit", "BanderaValues"),
         kit("RepositoryTestKit"),
         kit("TransportTestKit", "Logging NIOCore NIOPosix"),
@@ -472,7 +473,7 @@ func program(_ name: String, _ imports: String) -> Target {
 func tests(_ name: String, _ imports: String = "", exclude: [String] = []) -> Target {
     .testTarget(
         name: name,
-        dependencies: dependencies(imports),
+        dependencies: dependencies(imports + " CTestDefaults"),
         exclude: exclude,
         swiftSettings: settings(safe: false),
         // Unoptimized rounding calls libm, which nothing brings in if only pure targets are tested.

@@ -64,7 +64,7 @@ run_suite() {
     case "$name" in
         Lint) lint ;;
         Linkage) counted check_linkage ;;
-        Units) run_units "$pattern" ;;
+        Units) run_tests .build/release --skip '^ClusterTests\.' ${pattern:+--filter "$pattern"} ;;
         ClusterTests) run_tests .build/release --filter "^ClusterTests\..*$pattern" ;;
         Simulation) simulate 500 ;;
         LongSimulation) simulate 2000 ;;
@@ -77,21 +77,6 @@ run_suite() {
         Engines) (claim_ports && Tests/EndToEnd/Engines/run ${pattern:+-k "$pattern"} 8>&-) ;;
         *) with_cluster "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
     esac
-}
-
-# Runs the test targets of the release build, or their tests that match a pattern.
-run_units() {
-    local waiting status=0
-    if [[ -n "$1" ]]; then
-        run_tests .build/release --skip '^ClusterTests\.' --filter "$1"
-        return
-    fi
-    # Tests of one process share a few threads. Those that compute for seconds would starve those
-    # that have sockets and timeouts.
-    waiting="$(basename -a Tests/{Network,SDK,Web,Node}/*Tests Tests/Tools/CLITests | paste -sd '|')"
-    run_tests .build/release --skip "^(ClusterTests|$waiting)\." || status=$?
-    run_tests .build/release --filter "^($waiting)\." || status=$?
-    return "$status"
 }
 
 # Builds test targets in debug mode and runs them: NAME, or NAME/PATTERN.
