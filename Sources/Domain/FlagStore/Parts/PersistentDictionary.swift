@@ -13,7 +13,7 @@ package struct PersistentDictionary<Key: Hashable & Sendable, Value: Sendable>: 
     var isEmpty: Bool { self.count == 0 }
 
     /// In no order.
-    package var keys: [Key] { self.tree.keys() }
+    package var keys: some Collection<Key> { self.tree.boxes.keys }
 
     /// In no order.
     package var values: some Sequence<Value> { self.lazy.map { $0.value } }
@@ -83,8 +83,6 @@ private struct BoxTree<Key: Hashable & Sendable>: Sendable {
     var boxes: TreeDictionary<Key, AnyBox> = [:]
 
     @inline(never) func box(for key: Key) -> AnyBox? { self.boxes[key] }
-
-    @inline(never) func keys() -> [Key] { Array(self.boxes.keys) }
 
     @inline(never) mutating func set(_ box: AnyBox?, for key: Key) {
         self.boxes.updateValue(forKey: key) { $0 = box }

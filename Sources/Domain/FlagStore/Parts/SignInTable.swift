@@ -19,7 +19,7 @@ struct SignInTable: Sendable {
 
     /// Those of one organization, in an order that differs between nodes.
     func unsorted(of organization: String) -> some Sequence<SignIn> {
-        (self.hashes[organization]?.keys ?? []).lazy.compactMap { self.byHash[$0] }
+        (self.hashes[organization] ?? [:]).keys.lazy.compactMap { self.byHash[$0] }
     }
 
     mutating func insert(_ signIn: SignIn) {
