@@ -13,6 +13,7 @@ extension FlagStore {
         guard let waiting = self.changeSets.claims[organization] else { return [] }
         let changes = Dictionary(grouping: effects.compactMap(Alteration.init), by: \.object)
         let countsGrowth = self.cluster.format >= FormatLevel.fourth
+        // Growth that is discarded counts too, which bounds the work of one log entry.
         var unfinishedBytes = self.changeSets.unfinished(of: organization)
             .reduce(0) { $0 + Int($1.set.bytes) }
         return waiting.sorted { $0.key < $1.key }.flatMap { id, claims -> [Effect] in
@@ -24,11 +25,12 @@ extension FlagStore {
             for (index, parts) in stored.portions.enumerated() {
                 var portion = ChangeSetPortion(organization: organization, offset: UInt32(offset))
                 offset += parts.count
+                var bytes = Int(stored.set.bytes)
                 for var part in parts {
                     if part.basedOn != nil, let change = changes[part.object]?.last {
                         let command = try? self.rebased(part.command, since: before)
                         let growth = countsGrowth ? command?.growth(since: part.command) ?? 0 : 0
-                        let bytes = max(0, Int(stored.set.bytes) + growth)
+                        bytes = max(0, bytes + growth)
                         guard let command, bytes <= ChangeSetLimits.bytesMax,
                             growth <= 0
                                 || unfinishedBytes + growth <= ChangeSetLimits.unfinishedBytesMax
@@ -37,13 +39,13 @@ extension FlagStore {
                             return rewritten + self.keep(stored)
                         }
                         part.command = command
-                        stored.set.bytes = UInt64(bytes)
                         unfinishedBytes += growth
                     }
                     portion.parts.append(part)
                 }
                 guard portion.parts != parts else { continue }
                 stored.portions[index] = portion.parts
+                stored.set.bytes = UInt64(bytes)
                 rewritten.append(.changeSetPortion(portion, of: id))
             }
             guard !rewritten.isEmpty else { return [] }
