@@ -4,12 +4,33 @@ package import Flags
 /// The rights with which a proposed or scheduled change runs: those that its author has then.
 extension FlagStore {
     /// The origin of a change that waits.
-    private struct Author {
+    struct Author {
         let actor: String
         let token: String
         let organization: String
         let time: Timestamp
         let revision: Revision
+
+        init(of set: ChangeSet) {
+            self.actor = set.author
+            self.token = set.authorToken
+            self.organization = set.organization
+            self.time = set.createdAt
+            self.revision = set.id
+        }
+
+        init(of proposal: Proposal) {
+            self.actor = proposal.proposedBy
+            self.token = proposal.proposedWith
+            self.organization = proposal.environment.organization
+            self.time = proposal.proposedAt
+            self.revision = proposal.id
+        }
+    }
+
+    /// Whether a waiting change may answer a repeated request: not if its credentials were revoked.
+    func canStandIn(_ author: Author) -> Bool {
+        self.cluster.format < FormatLevel.fourth || self.authority(of: author) != nil
     }
 
     /// The stamp with which a set runs later.
@@ -18,13 +39,7 @@ extension FlagStore {
         reason: String,
         _ stamp: CommandStamp
     ) throws(Refusal) -> CommandStamp {
-        let author = Author(
-            actor: set.author,
-            token: set.authorToken,
-            organization: set.organization,
-            time: set.createdAt,
-            revision: set.id
-        )
+        let author = Author(of: set)
         guard let authority = self.authority(of: author) else {
             throw Refusal(code: .illegalTransition, message: .authorLostRight(set.author))
         }
@@ -37,13 +52,7 @@ extension FlagStore {
         reason: String,
         _ stamp: CommandStamp
     ) throws(Refusal) -> CommandStamp {
-        let author = Author(
-            actor: proposal.proposedBy,
-            token: proposal.proposedWith,
-            organization: proposal.environment.organization,
-            time: proposal.proposedAt,
-            revision: proposal.id
-        )
+        let author = Author(of: proposal)
         // Nodes of earlier releases use the platform's rights, and all nodes must get the same result.
         let authority =
             self.cluster.format >= FormatLevel.fourth ? self.authority(of: author) : .platform
@@ -61,8 +70,11 @@ extension FlagStore {
         if author.actor.hasPrefix("member/"), !author.token.isEmpty,
             !SignIn.ownCredentials.contains(author.token)
         {
-            authority = self.tokens[author.organization, author.token].flatMap {
-                self.authority(of: $0, now: author.time)
+            authority = self.tokens[author.organization, author.token].flatMap { token in
+                // The ID of a forgotten token can be given to another member.
+                let isOwn = author.actor == "member/\(token.organization)/\(token.member)"
+                guard isOwn || self.cluster.format < FormatLevel.fourth else { return nil }
+                return self.authority(of: token, now: author.time)
             }
         }
         let isRevoked = self.cluster.revocations.contains {

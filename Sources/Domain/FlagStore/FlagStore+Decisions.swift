@@ -111,7 +111,7 @@ extension FlagStore {
     /// Makes the change that was proposed, in the name of who proposed it.
     ///
     /// What it changes must be as it was then: so nothing else is made than what was approved.
-    mutating func make(
+    private mutating func make(
         _ proposal: Proposal,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
@@ -120,13 +120,7 @@ extension FlagStore {
         }
         let author = try self.authorStamp(of: proposal, reason: proposal.recordedReason, stamp)
         do {
-            switch proposal.change {
-            case .command(let command):
-                try self.authorize(command, by: author.authority)
-                return try self.effects(of: command, author)
-            case .definition(let definition):
-                return try self.adopt(definition, of: proposal, author)
-            }
+            return try self.perform(proposal, as: author)
         } catch {
             // The reviewer gets this refusal, and lacks no permission.
             guard error.code == .permissionDenied else { throw error }
@@ -134,6 +128,17 @@ extension FlagStore {
                 code: .illegalTransition,
                 message: .proposerLacksPermission(proposal.proposedBy, error.phrase)
             )
+        }
+    }
+
+    /// Applies the proposal of a single change with the rights of a stamp.
+    mutating func perform(_ proposal: Proposal, as author: CommandStamp) throws(Refusal) -> [Effect]
+    {
+        switch proposal.change {
+        case .command(let command):
+            try self.authorize(command, by: author.authority)
+            return try self.effects(of: command, author)
+        case .definition(let definition): return try self.adopt(definition, of: proposal, author)
         }
     }
 

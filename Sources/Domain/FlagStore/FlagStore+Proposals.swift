@@ -138,7 +138,7 @@ extension FlagStore {
                 && old.environment == new.environment && old.proposedBy == new.proposedBy
                 && old.flag == new.flag && old.segment == new.segment && old.plan == new.plan
                 && old.setting == new.setting && old.experiment == new.experiment
-                && self.current(old).state == .open
+                && self.current(old).state == .open && self.canStandIn(Author(of: old))
         }.map(\.id).min()
     }
 

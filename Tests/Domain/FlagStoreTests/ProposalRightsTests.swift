@@ -83,5 +83,24 @@ import Testing
         log.apply(.revokeToken("acme", "laptop"))
         #expect(log.approve(id).refusal == .illegalTransition)
         #expect(log.flag("limit")?.enabled == true)
+        let again = log.apply(change, actor: "member/acme/marta", isProposal: true).answer
+        #expect(again != id && log.approve(again).refusal == nil)
+    }
+
+    @Test func aScheduleWhoseTokenWasRevokedCanBeMadeAgain() throws {
+        let change = Log.update("limit") { $0.enabled = false }
+        var (log, _) = try self.proposed(change, by: .releaseManager)
+        let authority = Authority(role: .releaseManager, organization: "acme")
+        let first = log.submit(
+            [change],
+            inDays: 1,
+            actor: "member/acme/marta",
+            as: authority,
+            token: "laptop"
+        )
+        log.apply(.revokeToken("acme", "laptop"))
+        log.submit([change], inDays: 1, actor: "member/acme/marta", as: authority)
+        log.pass(days: 1)
+        #expect(log.set(first.answer)?.state == .failed && log.flag("limit")?.enabled == false)
     }
 }

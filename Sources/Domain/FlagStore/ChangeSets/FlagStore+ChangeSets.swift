@@ -251,7 +251,7 @@ extension FlagStore {
         self.changeSets.unfinished(of: new.set.organization).filter { old in
             old.set.state == new.set.state && old.set.conflict == nil
                 && old.set.author == new.set.author && old.set.at == new.set.at
-                && old.set.counts == new.set.counts
+                && old.set.counts == new.set.counts && self.canStandIn(Author(of: old.set))
                 && old.parts.elementsEqual(new.parts) { $0.command == $1.command }
         }.map(\.set.id).min()
     }

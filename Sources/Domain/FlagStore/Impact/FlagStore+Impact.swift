@@ -28,7 +28,8 @@ extension FlagStore {
         if let stored = self.changeSet(of: proposal) {
             return self.impact(of: stored, stamp).onceApproved
         }
-        let effects = (try? trial.make(proposal, stamp)) ?? []
+        // Not with the author's rights, which may return before the last approval.
+        let effects = (try? trial.perform(proposal, as: stamp)) ?? []
         return self.impact(of: effects.result, in: proposal.environment, at: stamp.time)
             .onceApproved
     }
