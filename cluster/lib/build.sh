@@ -23,6 +23,8 @@ count_modules() {
 show_progress() {
     local line="" part status total=0 quarter=0 started=$SECONDS state="preparing" erase=""
     local routine='^(\[[0-9]+/[0-9]+\]|(Fetch|Comput|Updat)(ing|ed) |Creating working|Working copy|Building for|Build .*complete!)'
+    # On Debian 13, pkg-config names headers of Kerberos that the build does not need.
+    routine+='|^warning: prohibited flag.*mit-krb5$'
     local -A seen=()
     [[ ! -t 1 || "${TERM:-dumb}" == dumb ]] || erase=$'\r\e[K'
     while true; do
