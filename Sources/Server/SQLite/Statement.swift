@@ -19,7 +19,8 @@ package final class Statement {
     }
 
     private let raw: OpaquePointer
-    private var bindings = Bindings()
+    /// A write binds dozens of values, and no access spans a call.
+    @exclusivity(unchecked) private var bindings = Bindings()
     /// The bytes of bound texts; SQLite would allocate a copy of each.
     private let texts: UnsafeMutableBufferPointer<UInt8>
 
