@@ -75,8 +75,9 @@ build_program() {
         build_release bandera
         return
     fi
-    [[ -f "$BANDERA_BINARY" && -x "$BANDERA_BINARY" ]] || fail "BANDERA_BINARY is not a program: $BANDERA_BINARY"
-    program="$(realpath "$BANDERA_BINARY")"
+    program="$(PATH=".:$PATH" type -P "$BANDERA_BINARY")" && [[ -x "$program" ]] ||
+        fail "BANDERA_BINARY is not a program: $BANDERA_BINARY"
+    program="$(realpath "$program")"
     local missing
     missing="$(ldd "$program" 2>/dev/null | sed -n 's/ => not found//p' | sort -u | xargs)" || true
     [[ -z "$missing" ]] || fail "$program needs shared libraries that this machine lacks: $missing

@@ -121,7 +121,7 @@ write_environment() {
     # It has a token.
     install -m 600 /dev/null "$home/env"
     cat >"$home/env" <<ENV
-export PATH="$(dirname "$program"):\$PATH"
+[ "\$(command -v bandera)" = "$program" ] || export PATH="$(dirname "$program"):\$PATH"
 export BANDERA_ENDPOINTS="$endpoints"
 export BANDERA_CLUSTER="$cluster_name"
 export BANDERA_CA="$home/certificates/ca.pem"
