@@ -1,3 +1,4 @@
+import BanderaValues
 internal import Glibc
 internal import WebClient
 
@@ -9,7 +10,7 @@ struct AWSEnvironment: Sendable {
 
     /// The value without surrounding blanks, which secrets made from files often have.
     subscript(name: String) -> String? {
-        let value = BackupSecrets.trimmed((self.lookUp(name) ?? "")[...])
+        let value = self.lookUp(name)?.trimmed ?? ""
         return value.isEmpty ? nil : value
     }
 

@@ -34,7 +34,7 @@ package enum BackupSecrets {
         var isChosen = profile == "default"
         for line in try self.lines(in: path) ?? [] {
             if line.hasPrefix("[") { isChosen = line == "[\(profile)]" }
-            let pair = line.split(separator: "=", maxSplits: 1).map(self.trimmed)
+            let pair = line.split(separator: "=", maxSplits: 1).map(\.trimmed)
             if isChosen, pair.count == 2 { values[pair[0].lowercased()] = pair[1] }
         }
         guard let id = values["aws_access_key_id"], let secret = values["aws_secret_access_key"]
@@ -55,13 +55,7 @@ package enum BackupSecrets {
         }
         return SavedText.utf8(bytes).map { text in
             String(decoding: text, as: UTF8.self).split(whereSeparator: \.isNewline)
-                .map(self.trimmed).filter { !$0.isEmpty }
+                .map(\.trimmed).filter { !$0.isEmpty }
         }
-    }
-
-    static func trimmed(_ text: Substring) -> String {
-        var text = text.drop(while: \.isWhitespace)
-        while text.last?.isWhitespace == true { text.removeLast() }
-        return String(text)
     }
 }

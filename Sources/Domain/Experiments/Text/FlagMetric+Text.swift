@@ -72,7 +72,7 @@ extension FlagMetric {
         let events = (call?.argument ?? subject).split(
             separator: "/",
             omittingEmptySubsequences: false
-        ).map(TextForm.trimmed)
+        ).map(\.trimmed)
         guard let aggregation = call.map({ Aggregation(rawValue: $0.name) }) ?? aggregation,
             events.count == (aggregation == .rate ? 2 : 1),
             events.allSatisfy({ !$0.isEmpty && !$0.contains(where: "()=<>".contains) })

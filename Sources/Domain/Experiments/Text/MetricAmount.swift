@@ -28,9 +28,7 @@ package struct MetricAmount: Hashable, Sendable {
     package init(text: String) throws(FlagsError) {
         let unit = Unit.allCases.first { text.hasSuffix($0.rawValue) } ?? .plain
         let isSeconds = unit == .plain && text.hasSuffix(Self.seconds)
-        let digits = TextForm.trimmed(
-            text.dropLast((isSeconds ? Self.seconds : unit.rawValue).count)
-        )
+        let digits = text.dropLast((isSeconds ? Self.seconds : unit.rawValue).count).trimmed
         let places = isSeconds ? 3 : -unit.exponent
         guard digits.allSatisfy("0123456789.+-e".contains), let number = Double(digits),
             number.isFinite, Self.shifted(number, by: places).isFinite

@@ -41,13 +41,7 @@ struct TextForm {
     /// Splits `name(argument)`.
     static func call(_ text: String) -> (name: String, argument: String)? {
         guard let open = text.firstIndex(of: "("), text.last == ")" else { return nil }
-        return (String(text[..<open]), Self.trimmed(text[open...].dropFirst().dropLast()))
-    }
-
-    static func trimmed(_ text: Substring) -> String {
-        var text = text.drop(while: \.isWhitespace)
-        while text.last?.isWhitespace == true { text.removeLast() }
-        return String(text)
+        return (String(text[..<open]), text[open...].dropFirst().dropLast().trimmed)
     }
 
     /// Removes and returns the first word that is one of `choices`.

@@ -55,7 +55,6 @@ final class UserSpace {
     private static let firstBucket = 1 << 30
     /// The length up to which the values of every list are told apart.
     private static let shortListMax = 256
-    private static let fields: Set = [Flag.targetingKeyName, "company", "plan", "role", "region"]
     /// The comparison of targets and segments, which also matches numbers by their digits.
     private static let isUnit = ClauseOperator("")
 
@@ -94,7 +93,7 @@ final class UserSpace {
         var clause = clause
         clause.attribute = Self.name(of: clause.attribute)
         guard self.diagram.spend(1) else { return .no }
-        if clause.comparison == .position, Self.fields.contains(clause.attribute) {
+        if clause.comparison == .position, EvaluationContext.fieldNames.contains(clause.attribute) {
             return self.users(withPosition: clause)
         }
         guard [.isIn, Self.isUnit].contains(clause.comparison), !clause.ignoresCase,
@@ -103,7 +102,7 @@ final class UserSpace {
             !clause.values.contains(where: Self.matchesDigits)
         else { return self.users(with: .clause(OpaqueClause(clause: clause))) }
         guard self.diagram.spend(clause.values.count / 8) else { return .no }
-        return Self.fields.contains(clause.attribute)
+        return EvaluationContext.fieldNames.contains(clause.attribute)
             ? self.users(withField: clause) : self.users(withElement: clause)
     }
 

@@ -4,8 +4,6 @@ internal import BanderaPatterns
 struct ContextReview {
     static let hintsMax = 10
 
-    private static let fields = [Flag.targetingKeyName, "company", "plan", "role", "region"]
-
     private let context: EvaluationContext
     /// The attributes and their members, by their folded names.
     private var spellings: [String: String] = [:]
@@ -68,7 +66,9 @@ struct ContextReview {
                 }
                 value = first
             }
-            let isField = Self.fields.contains(Explainer.attribute(clause.attribute))
+            let isField = EvaluationContext.fieldNames.contains(
+                Explainer.attribute(clause.attribute)
+            )
             return self.add(ContextHint(for: value, in: clause, isField: isField))
         }
         guard depth < FlagsLimits.segmentDepthMax else { return }
@@ -98,7 +98,7 @@ struct ContextReview {
     private func hint(forMissing name: String) -> ContextHint? {
         let parts = Self.parts(name)
         // A list or an object does not set the field of its name, and no path leads into it.
-        if let field = parts.first, Self.fields.contains(field),
+        if let field = parts.first, EvaluationContext.fieldNames.contains(field),
             let value = self.context.attribute(field)
         {
             return Self.hint(forField: field, value)

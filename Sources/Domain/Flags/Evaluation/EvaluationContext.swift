@@ -132,6 +132,11 @@ extension EvaluationContext {
         return merged
     }
 
+    /// The names of the built-in fields, which are always strings.
+    package static let fieldNames: Set = [
+        Flag.targetingKeyName, "company", "plan", "role", "region",
+    ]
+
     /// The text of a field; `nil` when `name` is none.
     private func field(named name: String) -> String? {
         switch name {

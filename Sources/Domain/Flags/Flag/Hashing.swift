@@ -45,7 +45,7 @@ extension Hashing {
     }
 
     /// The number of positions, with the default filled in.
-    var positionCount: UInt32 { self.positions == 0 ? Bucket.count : self.positions }
+    package var positionCount: UInt32 { self.positions == 0 ? Bucket.count : self.positions }
 
     /// The share of units whose bucket is below `end`, in buckets.
     ///

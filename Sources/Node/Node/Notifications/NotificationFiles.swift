@@ -17,8 +17,7 @@ struct NotificationFiles: SettingFiles {
             )
         }
         let text = String(decoding: SavedText.utf8(Array(contents)) ?? [], as: UTF8.self)
-        var line = text.drop(while: \.isWhitespace).prefix { !$0.isNewline }
-        while line.last?.isWhitespace == true { line.removeLast() }
+        let line = text.trimmed.prefix { !$0.isNewline }.trimmed
         let bytesMax = NotificationLimits.secretBytesMax
         guard !line.isEmpty, contents.count <= bytesMax else {
             throw FlagsError(
@@ -26,7 +25,7 @@ struct NotificationFiles: SettingFiles {
                 "\(path) must contain a text of 1 to \(bytesMax) bytes"
             )
         }
-        return String(line)
+        return line
     }
 
     func authority(at path: String) throws(FlagsError) -> String {

@@ -74,9 +74,7 @@ public struct TokenSource: Sendable {
 
     /// The token without the blanks and the line end around it; refuses what can be none.
     static func checked(_ text: String) throws(BanderaError) -> String {
-        let token = String(
-            text.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed()
-        )
+        let token = text.trimmed
         guard !token.isEmpty else {
             throw BanderaError(.invalidConfiguration, "the token is empty")
         }

@@ -20,9 +20,7 @@ package enum ClauseWarnings {
     }
 
     /// The parts of a context that are always strings.
-    private static let strings: Set<String> = [
-        "", Flags.Flag.targetingKeyName, "company", "plan", "role", "region",
-    ]
+    private static let strings = EvaluationContext.fieldNames.union([""])
 
     private static func warnings(about clauses: [Clause], of place: String) -> [String] {
         clauses.compactMap { clause in

@@ -8,8 +8,6 @@ struct ClauseWriter {
         let exceptions: [Phrase]
     }
 
-    private static let fields: Set<String> = ["company", "plan", "role", "region"]
-
     /// Whether the source's contexts have only strings, so that the built-in fields lose nothing.
     private let hasOnlyStrings: Bool
     private let budget: WorkBudget
@@ -66,7 +64,9 @@ struct ClauseWriter {
         let root =
             attribute.hasPrefix("/")
             ? String(attribute.dropFirst().prefix { $0 != "/" }) : attribute
-        if !self.hasOnlyStrings, Self.fields.contains(root) {
+        if !self.hasOnlyStrings, root != Flag.targetingKeyName,
+            EvaluationContext.fieldNames.contains(root)
+        {
             self.exceptions.append(.exceptOtherField(root))
         }
     }

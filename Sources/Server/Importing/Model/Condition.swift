@@ -193,7 +193,7 @@ extension Hashing {
 
     /// The first bucket of a position, so that exactly the earlier positions are below it.
     func bucket(at position: Int) -> UInt32 {
-        let count = Int(self.positions == 0 ? Self.buckets : self.positions)
+        let count = Int(self.positionCount)
         return UInt32(min(max(0, position), count) * Int(Self.buckets) / count)
     }
 }

@@ -43,9 +43,7 @@ struct RuleWriter {
             on != off,
             clauses.count == 1, let range = Self.firstShare(clauses[0])
         else { return nil }
-        let positions = Int(
-            range.hashing.positions == 0 ? Hashing.buckets : range.hashing.positions
-        )
+        let positions = Int(range.hashing.positionCount)
         return SourceFlag.Division(
             unit: Flag.targetingKeyName,
             hashing: range.hashing,
@@ -58,7 +56,7 @@ struct RuleWriter {
     private static func firstShare(_ clause: Clause) -> PositionRange? {
         guard clause.comparison == .position, !clause.isNegated, clause.values.count == 1,
             clause.attribute == Flag.targetingKeyName, let range = PositionRange(clause.values[0]),
-            range.from == 0, Hashing.buckets.isMultiple(of: max(1, range.hashing.positions))
+            range.from == 0, Hashing.buckets.isMultiple(of: range.hashing.positionCount)
         else { return nil }
         return range
     }

@@ -93,9 +93,9 @@ struct SourceFlag {
     }
 
     /// The variation with a value, which is added if there is none.
-    mutating func variation(_ value: Value, named name: String = "") throws -> String {
+    mutating func variation(_ value: Value) throws -> String {
         let known = self.definition.variations.first { $0.value == value }
-        return try known?.name ?? self.addVariation(value, named: name)
+        return try known?.name ?? self.addVariation(value, named: "")
     }
 
     mutating func add(

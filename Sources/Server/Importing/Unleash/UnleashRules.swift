@@ -64,14 +64,7 @@ struct UnleashRules {
 
     private static func rule(_ strategy: Part, feature: String) throws -> Condition {
         func listed(_ name: String) throws -> [Value] {
-            try (strategy.parameter(name) ?? "").split(separator: ",").map {
-                .string(
-                    String(
-                        $0.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace)
-                            .reversed()
-                    )
-                )
-            }
+            try (strategy.parameter(name) ?? "").split(separator: ",").map { .string($0.trimmed) }
         }
         func rollout(_ share: String, _ stickiness: String) throws -> Condition {
             guard let percent = try strategy.parameter(share).flatMap({ Int($0) }),

@@ -115,8 +115,7 @@ struct ConnectionSettings: Equatable, Sendable {
         guard let authority = given.authority?.text else { return nil }
         if let token = given.token?.text {
             // Copied from a message or a file, it may come with blanks or a line end.
-            let pasted = token.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace)
-            return .token(String(pasted.reversed()), authority: authority)
+            return .token(token.trimmed, authority: authority)
         }
         guard let certificate = given.certificate?.text, let key = given.key?.text else {
             return nil

@@ -1,4 +1,5 @@
 internal import BanderaCrypto
+import BanderaValues
 internal import BanderaWire
 internal import Gateway
 internal import Markup
@@ -89,14 +90,5 @@ struct PanelForm: Sendable {
     /// Browsers send every line break as CR LF.
     private static func text(_ bytes: [UInt8]) -> String {
         String(decoding: bytes.filter { $0 != 0x0D }, as: UTF8.self)
-    }
-}
-
-extension StringProtocol {
-    /// Without white space at both ends.
-    var trimmed: String {
-        var rest = self.drop(while: \.isWhitespace)
-        while rest.last?.isWhitespace == true { rest = rest.dropLast() }
-        return String(rest)
     }
 }

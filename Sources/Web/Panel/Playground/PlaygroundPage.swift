@@ -1,3 +1,4 @@
+import BanderaValues
 internal import Markup
 internal import TimeZones
 
