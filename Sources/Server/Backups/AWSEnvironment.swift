@@ -1,4 +1,4 @@
-import BanderaValues
+internal import BanderaValues
 internal import Glibc
 internal import WebClient
 

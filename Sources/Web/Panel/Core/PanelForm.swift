@@ -1,5 +1,5 @@
 internal import BanderaCrypto
-import BanderaValues
+internal import BanderaValues
 internal import BanderaWire
 internal import Gateway
 internal import Markup

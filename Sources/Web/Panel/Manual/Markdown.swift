@@ -1,4 +1,4 @@
-import BanderaValues
+internal import BanderaValues
 internal import Markup
 
 /// Renders the Markdown that the manual uses: headings, lists, tables, code, emphasis, links and images.

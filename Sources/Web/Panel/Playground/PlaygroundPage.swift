@@ -1,4 +1,4 @@
-import BanderaValues
+internal import BanderaValues
 internal import Markup
 internal import TimeZones
 
