@@ -118,10 +118,13 @@ write_environment() {
         endpoints+="${endpoints:+,}$(client_address "$id")"
         urls+="${urls:+,}http://$(web_address "$id")"
     done
+    # The link gives the program its usual name, and the next start finds it.
+    mkdir -p "$home/bin"
+    [[ "$program" -ef "$home/bin/bandera" ]] || ln -sfn "$program" "$home/bin/bandera"
     # It has a token.
     install -m 600 /dev/null "$home/env"
     cat >"$home/env" <<ENV
-[ "\$(command -v bandera)" = "$program" ] || export PATH="$(dirname "$program"):\$PATH"
+export PATH="$home/bin:\$PATH"
 export BANDERA_ENDPOINTS="$endpoints"
 export BANDERA_CLUSTER="$cluster_name"
 export BANDERA_CA="$home/certificates/ca.pem"

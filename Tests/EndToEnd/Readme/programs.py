@@ -50,12 +50,13 @@ class Program:
         run(shell(*commands(FOLDER), f"cat >{self.name}", self.install), text=self.source)
 
     def check(self):
-        run(["bandera", "flag", "enable", "crm_advanced_features"], os.environ)
         command = shell(*(f"{{ {line}\n}} >&2" for line in commands(FIRST_CHANGE + FOLDER)), f"exec {self.start}")
+        source, disable, enable = commands(PUSH)
         with running(command) as expect:
             expect(self.output)
-            run(shell(*commands(PUSH)))
+            run(shell(source, disable))
             expect(f"{self.output}{self.changed}\n")
+            run(shell(source, enable))
 
 
 @contextmanager
