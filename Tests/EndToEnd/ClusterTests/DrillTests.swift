@@ -2,6 +2,7 @@ import BanderaClient
 import BanderaClientProtocol
 import Flags
 import FoundationEssentials
+import Glibc
 import LocalCluster
 import Testing
 
@@ -82,10 +83,27 @@ extension ClusterTests {
                 #expect(report.timeline.first { $0.kind == "injected" }?.node == leader)
                 // Nobody who supervises the process has noticed.
                 #expect(try cluster.process(leader).exit == nil)
-                #expect(cluster.log(of: leader).contains("a drill holds this node"))
+                #expect(cluster.log(of: leader).contains("start=2"))
                 // Nothing of the drill stays.
                 let organizations = try await client.tenancy().organizations
                 #expect(organizations.map(\.id) == ["acme"])
+            }
+        }
+
+        @Test func aKilledNodeIsHeldUntilItIsReleased() async throws {
+            try await ClusterTests.withCluster(Self.configuration) { cluster, _ in
+                _ = try await cluster.client(of: 1)
+                    .call(InjectRequest(milliseconds: 120_000, fault: .kill))
+                try await Patience.wait(.seconds(60), for: "the node to be held") {
+                    cluster.log(of: 1).contains("a drill holds this node") ? () : nil
+                }
+                #expect(!cluster.log(of: 1).contains("start=2"))
+                let process = try cluster.process(1)
+                try await Patience.wait(.seconds(60), for: "the node to start") { () -> Void? in
+                    process.signal(SIGCONT)
+                    return cluster.log(of: 1).contains("start=2") ? () : nil
+                }
+                try await cluster.waitUntilAllAreHealthy()
             }
         }
 
