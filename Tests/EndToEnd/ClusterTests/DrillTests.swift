@@ -144,14 +144,16 @@ extension ClusterTests {
                 }
                 drill.signal(9)
                 _ = try await drill.exit(within: .seconds(5))
-                try await Patience.wait(.seconds(20), for: "all nodes to be well again") {
-                    let nodes = await cluster.status(from: leader)?.nodes ?? []
-                    return nodes.count == 3 && nodes.allSatisfy { $0.health == .healthy } ? () : nil
-                }
+                try await cluster.waitUntilAllAreHealthy()
                 // The next drill removes what is left of this one.
                 #expect(try await client.tenancy().organizations.count == 2)
                 let next = try Self.file("{transfer: leader}", in: cluster)
-                let outcome = try await program.outcome(["drill", "run", next])
+                // A drill is refused while any node still reports a broken link.
+                let outcome = try await Patience.wait(.seconds(60), for: "a drill to be accepted") {
+                    () async -> CommandOutcome? in
+                    let outcome = try? await program.outcome(["drill", "run", next])
+                    return outcome?.code == 2 ? nil : outcome
+                }
                 #expect(outcome.code == 0, "\(outcome.error)")
                 #expect(try await client.tenancy().organizations.map(\.id) == ["acme"])
             }
