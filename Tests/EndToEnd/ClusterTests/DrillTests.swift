@@ -2,7 +2,6 @@ import BanderaClient
 import BanderaClientProtocol
 import Flags
 import FoundationEssentials
-import Glibc
 import LocalCluster
 import Testing
 
@@ -98,9 +97,9 @@ extension ClusterTests {
                     cluster.log(of: 1).contains("a drill holds this node") ? () : nil
                 }
                 #expect(!cluster.log(of: 1).contains("start=2"))
-                let process = try cluster.process(1)
-                try await Patience.wait(.seconds(60), for: "the node to start") { () -> Void? in
-                    process.signal(SIGCONT)
+                try await Patience.wait(.seconds(60), for: "the node to start") {
+                    () throws(LocalClusterError) -> Void? in
+                    try cluster.resume(1)
                     return cluster.log(of: 1).contains("start=2") ? () : nil
                 }
                 try await cluster.waitUntilAllAreHealthy()
@@ -145,6 +144,9 @@ extension ClusterTests {
                 drill.signal(9)
                 _ = try await drill.exit(within: .seconds(5))
                 try await cluster.waitUntilAllAreHealthy()
+                try await Patience.wait(.seconds(20), for: "the status of three nodes") {
+                    await cluster.status(from: leader)?.nodes.count == 3 ? () : nil
+                }
                 // The next drill removes what is left of this one.
                 #expect(try await client.tenancy().organizations.count == 2)
                 let next = try Self.file("{transfer: leader}", in: cluster)
