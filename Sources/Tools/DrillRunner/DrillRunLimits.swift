@@ -19,6 +19,8 @@ package enum DrillRunLimits {
     static let startMilliseconds: Int64 = 3_000
     /// A drill that runs writes at least once in this time.
     static let writesExpectedWithin = Duration.seconds(1)
+    /// How long nodes and links may take to become healthy before a drill is refused.
+    static let settleTimeout = Duration.seconds(10)
     /// How long clients may take to connect before a drill begins.
     static let readyTimeout = Duration.seconds(30)
     /// How long the nodes may take until they are well again after the last fault.

@@ -150,12 +150,7 @@ extension ClusterTests {
                 // The next drill removes what is left of this one.
                 #expect(try await client.tenancy().organizations.count == 2)
                 let next = try Self.file("{transfer: leader}", in: cluster)
-                // A drill is refused while any node still reports a broken link.
-                let outcome = try await Patience.wait(.seconds(60), for: "a drill to be accepted") {
-                    () async -> CommandOutcome? in
-                    let outcome = try? await program.outcome(["drill", "run", next])
-                    return outcome?.code == 2 ? nil : outcome
-                }
+                let outcome = try await program.outcome(["drill", "run", next])
                 #expect(outcome.code == 0, "\(outcome.error)")
                 #expect(try await client.tenancy().organizations.map(\.id) == ["acme"])
             }

@@ -63,16 +63,21 @@ package struct DrillRun: Sendable {
         }
     }
 
-    /// The status, after a few seconds for links that are still connecting after a start or a drill.
+    /// Waits a few seconds for busy nodes, and for links that reconnect after a start or a drill.
     private func settledStatus(_ client: AdministrationClient) async throws -> StatusResponse {
-        let end = ContinuousClock.now + .seconds(5)
+        let end = ContinuousClock.now + DrillRunLimits.settleTimeout
         while true {
             let status = try await client.status()
-            guard status.links.contains(where: \.isBroken), ContinuousClock.now < end,
-                !self.isInterrupted()
-            else { return status }
+            let isSettled =
+                !status.links.contains(where: \.isBroken)
+                && self.site.nodes.allSatisfy { Self.isHealthy($0, in: status) }
+            if isSettled || ContinuousClock.now >= end || self.isInterrupted() { return status }
             try await Task.sleep(for: .milliseconds(200))
         }
+    }
+
+    private static func isHealthy(_ node: DrillNode, in status: StatusResponse) -> Bool {
+        status.nodes.first { $0.id == node.id }?.health == .healthy
     }
 
     private func check(_ status: StatusResponse, _ faults: FaultInjector) async throws {
@@ -88,7 +93,7 @@ package struct DrillRun: Sendable {
                     allowsDrills = error.code == .refused ? false : nil
                 }
             }
-            let isHealthy = status.nodes.first { $0.id == node.id }?.health == .healthy
+            let isHealthy = Self.isHealthy(node, in: status)
             nodes.append(
                 DrillConditions.Node(node, isHealthy: isHealthy, allowsDrills: allowsDrills)
             )
