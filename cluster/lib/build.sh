@@ -79,10 +79,11 @@ build_program() {
     [[ -f "$program" ]] || program="$(type -P "$program")" || fail "BANDERA_BINARY names no file: $BANDERA_BINARY"
     [[ -x "$program" ]] || fail "BANDERA_BINARY is not executable: run chmod +x $(printf %q "$program")"
     program="$(realpath "$program")"
-    local missing
+    local missing help
     missing="$(ldd "$program" 2>/dev/null | sed -n 's/ => not found//p' | sort -u | xargs)" || true
     [[ -z "$missing" ]] || fail "$program needs shared libraries that this machine lacks: $missing
 Install them, or the .deb of cluster/package: it contains Swift's libraries, and apt adds the others."
-    quietly "BANDERA_BINARY does not run on this machine: $program" "$program" --version
-    [[ "$("$program" --help)" == *"USAGE: bandera "* ]] || fail "BANDERA_BINARY is not bandera: $program"
+    help="$("$program" --help 2>&1)" || fail "BANDERA_BINARY does not run on this machine: $program
+$help"
+    [[ "$help" == *"USAGE: bandera "* ]] || fail "BANDERA_BINARY is not bandera: $program"
 }
