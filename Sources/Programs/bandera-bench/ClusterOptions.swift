@@ -7,6 +7,8 @@ internal import LocalCluster
 struct ClusterOptions: ParsableArguments {
     static let binaryHelp: ArgumentHelp =
         "The bandera executable to start; otherwise BANDERA_BINARY, or the one beside."
+    static let againstHelp: ArgumentHelp =
+        "Another bandera executable: both are measured in turns, side by side."
 
     @Option(help: "Measure a running cluster: client addresses, host:port[,…].")
     var endpoints: String?

@@ -17,6 +17,9 @@ struct HTTPCommand: AsyncParsableCommand {
     @Option(help: ClusterOptions.binaryHelp)
     var binary: String?
 
+    @Option(help: ClusterOptions.againstHelp)
+    var against: String?
+
     @Option(help: "How long each load lasts, in seconds.")
     var seconds = 5
 
@@ -28,6 +31,14 @@ struct HTTPCommand: AsyncParsableCommand {
 
     @Option(help: "Flags of the environment, all of which a bulk evaluation answers.")
     var flags = 20
+
+    /// The outcomes of one kind of request, round by round.
+    private struct Rounds {
+        /// The outcomes of the program, then those of `--against`.
+        var programs: [[HTTPLoad.Outcome]]
+        var nginx: [HTTPLoad.Outcome] = []
+        var bodyBytes = 0
+    }
 
     private static let environmentName = "http"
 
@@ -52,18 +63,18 @@ struct HTTPCommand: AsyncParsableCommand {
                 identity: "spiffe://bench/sdk/\(LoadTenant.organization)/\(Self.environmentName)"
             )
         ]
-        let report = try await ClusterOptions.withCluster(of: self.binary, configuration) {
-            try await self.measure($0)
+        if let against { try await Program.requireBandera(against) }
+        let report = try await ClusterOptions.withCluster(of: self.binary, configuration) { own in
+            guard let against else { return try await self.measure([own]) }
+            return try await ClusterOptions.withCluster(of: against, configuration) {
+                try await self.measure([own, $0])
+            }
         }
         print(report.json())
     }
 
-    private func measure(_ cluster: LocalCluster) async throws -> Report {
-        let client = try cluster.access.client(timeout: .seconds(20))
-        defer { client.shutdown() }
-        let tenant = LoadTenant(client: client)
-        try await tenant.prepare()
-        try await tenant.fill(try await tenant.environment(Self.environmentName), flags: self.flags)
+    private func measure(_ clusters: [LocalCluster]) async throws -> Report {
+        for cluster in clusters { try await self.fill(cluster) }
         let scratch = try ScratchFolder(under: BenchProcess.temporaryFolder)
         defer { scratch.remove() }
         let load = HTTPLoad(
@@ -71,40 +82,54 @@ struct HTTPCommand: AsyncParsableCommand {
             seconds: self.seconds,
             connections: self.connections
         )
-        let node = cluster.nodes[0]
-        let port = try cluster.webPort(of: node.id)
-        var found: [String: [HTTPLoad.Outcome]] = [:]
-        for round in 1...self.rounds {
-            BenchProcess.progress("round \(round) of \(self.rounds)")
-            for (name, path) in [("single", "/load-0"), ("bulk", "")] {
-                let address = "http://127.0.0.1:\(port)/ofrep/v1/evaluate/flags\(path)"
-                let size = try await load.size(of: address)
-                var outcome = try await load.run(address) { try cluster.usage(of: node.id) }
-                outcome.bodyBytes = size
-                found[name, default: []].append(outcome)
-                found["\(name)_nginx", default: []].append(try await load.runNginx(bytes: size))
-            }
-        }
-        return self.report(found)
-    }
-
-    private func report(_ found: [String: [HTTPLoad.Outcome]]) -> Report {
         var report = Report()
         report.add("bench", "http")
-        for name in ["single", "bulk"] {
-            let (own, nginx) = (found[name] ?? [], found["\(name)_nginx"] ?? [])
-            var part = Report()
-            part.add("body_bytes", own.first?.bodyBytes ?? 0)
-            let cost = own.map(\.microseconds).median
-            let floor = nginx.map(\.microseconds).median
-            part.add("requests_per_second", own.map(\.perSecond).median, digits: 0)
-            part.add("p99_ms", own.map(\.p99Milliseconds).median)
-            part.add("cpu_us_per_request", cost)
-            part.add("per_second_and_core", 1e6 / cost, digits: 0)
-            part.add("nginx_requests_per_second", nginx.map(\.perSecond).median, digits: 0)
-            part.add("nginx_cpu_us_per_request", floor)
-            part.add("ratio_to_nginx", floor / cost)
-            report.add(name, .object(part))
+        for (name, path) in [("single", "/load-0"), ("bulk", "")] {
+            var found = Rounds(programs: clusters.map { _ in [] })
+            for round in 1...self.rounds {
+                BenchProcess.progress("\(name): round \(round) of \(self.rounds)")
+                for index in clusters.indices.map({ ($0 + round) % clusters.count }) {
+                    let cluster = clusters[index]
+                    let node = cluster.nodes[0].id
+                    let port = try cluster.webPort(of: node)
+                    let address = "http://127.0.0.1:\(port)/ofrep/v1/evaluate/flags\(path)"
+                    if index == 0 { found.bodyBytes = try await load.size(of: address) }
+                    let outcome = try await load.run(address) { try cluster.usage(of: node) }
+                    found.programs[index].append(outcome)
+                }
+                found.nginx.append(try await load.runNginx(bytes: found.bodyBytes))
+            }
+            report.add(name, .object(self.report(found)))
+        }
+        return report
+    }
+
+    private func fill(_ cluster: LocalCluster) async throws {
+        let client = try cluster.access.client(timeout: .seconds(20))
+        defer { client.shutdown() }
+        let tenant = LoadTenant(client: client)
+        try await tenant.prepare()
+        try await tenant.fill(try await tenant.environment(Self.environmentName), flags: self.flags)
+    }
+
+    private func report(_ found: Rounds) -> Report {
+        let own = found.programs[0]
+        let cost = own.map(\.microseconds).median
+        let floor = found.nginx.map(\.microseconds).median
+        var report = Report()
+        report.add("body_bytes", found.bodyBytes)
+        report.add("requests_per_second", own.map(\.perSecond).median, digits: 0)
+        report.add("p99_ms", own.map(\.p99Milliseconds).median)
+        report.add("cpu_us_per_request", cost)
+        report.add("per_second_and_core", 1e6 / cost, digits: 0)
+        report.add("nginx_requests_per_second", found.nginx.map(\.perSecond).median, digits: 0)
+        report.add("nginx_cpu_us_per_request", floor)
+        report.add("ratio_to_nginx", floor / cost)
+        if let others = found.programs.dropFirst().first {
+            var ratios = Report()
+            ratios.add("requests_per_second", own.map(\.perSecond), over: others.map(\.perSecond))
+            ratios.add("cpu_per_request", own.map(\.microseconds), over: others.map(\.microseconds))
+            report.add("ratios", .object(ratios))
         }
         return report
     }

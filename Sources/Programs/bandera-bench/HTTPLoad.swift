@@ -22,7 +22,6 @@ struct HTTPLoad {
         var p99Milliseconds: Double
         /// Processor time of the server for one request.
         var microseconds: Double
-        var bodyBytes: Int
     }
 
     let folder: String
@@ -105,8 +104,7 @@ struct HTTPLoad {
         return Outcome(
             perSecond: perSecond,
             p99Milliseconds: word(after: "99%").flatMap(Self.milliseconds) ?? .nan,
-            microseconds: Double(spent) / requests,
-            bodyBytes: 0
+            microseconds: Double(spent) / requests
         )
     }
 

@@ -22,7 +22,7 @@ struct PushesCommand: AsyncParsableCommand {
     )
     var http = false
 
-    @Option(help: "Another bandera executable: both are measured in turns, side by side.")
+    @Option(help: ClusterOptions.againstHelp)
     var against: String?
 
     @ArgumentParser.Flag(help: "Measure subscribers of a relay in turns with those of a node.")
