@@ -16,8 +16,8 @@ extension LogStorage {
     /// Drops the entries up to `base`, which the caller's durable state covers.
     ///
     /// `first` becomes `base.index + 1`; space is released by whole segments. `membership` is the
-    /// one in force at `base` (item 31), `membershipIndex` where it was appended. The record that
-    /// says so is durable before any segment is removed (item 36). A base that is not later than
+    /// one in force at `base`, `membershipIndex` where it was appended. The record that
+    /// says so is durable before any segment is removed. A base that is not later than
     /// the present one changes nothing. `.diskFull` is harmless; any other error is terminal,
     /// unless it is about reading the entry at `base`. Costs one sync: call it rarely.
     package func compact(
@@ -46,8 +46,8 @@ extension LogStorage {
     ///
     /// Entries after `base` stay if the log holds `base` itself, same term, and are discarded
     /// otherwise; term and vote stay. One record does it, so a crash leaves the old log or the new
-    /// one. The next entry is `base.index + 1`. An older or a repeated snapshot changes nothing
-    /// (item 38). Errors are those of `compact`.
+    /// one. The next entry is `base.index + 1`. An older or a repeated snapshot changes nothing.
+    /// Errors are those of `compact`.
     package func install(
         base: LogPosition,
         membership: [UInt8],

@@ -69,7 +69,7 @@ struct PendingReads: Sendable {
     /// the last one.
     ///
     /// A lost request is repeated under a new identity: a late answer to the first one names an
-    /// index from before reads that joined since (item 27).
+    /// index from before reads that joined since.
     mutating func nextRound(now: Tick) -> ReadID? {
         let limit = self.repeatMilliseconds
         let lost = self.rounds.filter { $0.askedAt + limit <= now }

@@ -264,8 +264,7 @@ extension Replica {
     /// Writes given to a leader that is gone: those in a session are given to the next one, where a
     /// second copy is recognised.
     ///
-    /// For the others nobody can tell, and the caller is told just that (never "failed": checklist
-    /// item 48).
+    /// The outcome of the others is reported as unknown, never as failed.
     mutating func takeBackHandedOver(onlyRepeatable: Bool) {
         let calls = self.pending.filter { $0.value.isHandedOver }.keys.sorted()
         var again: [CallID] = []

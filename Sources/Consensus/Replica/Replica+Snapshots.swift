@@ -160,7 +160,7 @@ extension Replica {
     /// What was handed to a leader may have been decided inside the snapshot, unseen.
     ///
     /// In a session it is handed over once more: the session, which is part of the state, answers
-    /// the second copy with the first one's result. Of the others nobody can tell (item 48).
+    /// the second copy with the first one's result. Of the others nobody can tell.
     private mutating func settleHidden() {
         self.takeBackHandedOver(onlyRepeatable: false)
     }
@@ -209,7 +209,7 @@ extension Replica {
     }
 
     /// The last entry that nobody needs: what a follower is being brought up to date with stays, so
-    /// that one snapshot is not followed by the next (item 40).
+    /// that one snapshot is not followed by the next.
     ///
     /// Within a bound: a follower that never gets there must not fill the disk.
     private var heldIndex: LogIndex {

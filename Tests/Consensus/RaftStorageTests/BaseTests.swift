@@ -10,7 +10,7 @@ import Testing
         return try openLog(files)
     }
 
-    @Test("item 37: the base is the entry right before the first one, its term known")
+    @Test("The base is the entry right before the first one, its term known")
     func theBaseIsTheEntryBeforeTheFirst() throws {
         // In the middle of a segment, at a change of term, behind it, and at the very end.
         for base in [(1, 17), (1, 30), (3, 35), (3, 60)].map({ position($0.0, $0.1) }) {
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test("item 40: compaction frees whole segments, and the rest still verifies its chain")
+    @Test("Compaction frees whole segments, and the rest still verifies its chain")
     func compactionFreesSegments() throws {
         let files = SimulatedFileSystem(seed: 2)
         let log = try openLog(files)
@@ -65,7 +65,7 @@ import Testing
         #expect(storageError { _ = try openLog(files) }?.code == .corrupt)
     }
 
-    @Test("item 31: memberships follow the log: appended, truncated, and kept with the base")
+    @Test("Memberships follow the log: appended, truncated, and kept with the base")
     func membershipsFollowTheLog() throws {
         let files = SimulatedFileSystem(seed: 4)
         var log = try openLog(files)
@@ -120,7 +120,7 @@ import Testing
         ),
     ]
 
-    @Test("item 37: an installed snapshot leaves no gap, whatever the log held before")
+    @Test("An installed snapshot leaves no gap, whatever the log held before")
     func aSnapshotReplacesTheLog() throws {
         for (name, batches, kept) in Self.situations {
             let files = SimulatedFileSystem(seed: 5)
@@ -148,7 +148,7 @@ import Testing
         }
     }
 
-    @Test("item 38: two snapshots in quick succession, then compaction and entries again")
+    @Test("Two snapshots in quick succession, then compaction and entries again")
     func twoSnapshotsInSuccession() throws {
         let files = SimulatedFileSystem(seed: 6)
         let log = try openLog(files)

@@ -42,7 +42,7 @@ import Testing
         }.filter { files.contents($0) != nil }
     }
 
-    @Test("items 36, 37, 42, 44: a crash at every operation loses nothing and leaves no gap")
+    @Test("A crash at every operation loses nothing and leaves no gap")
     func everythingAcknowledgedSurvivesACrashAtEveryOperation() throws {
         let complete = SimulatedFileSystem(seed: 0)
         let end = self.run(on: complete)
@@ -76,7 +76,7 @@ import Testing
             "seed \(seed), stop \(stop)"
         )
         if let step = progress.step, step.isRebase, found.base == progress.acknowledged.base {
-            // Item 36: nothing is removed before the record of it is durable.
+            // Nothing is removed before the record of it is durable.
             #expect(progress.segments.allSatisfy { left.contains($0) }, "seed \(seed), \(stop)")
         }
         let sizes = try files.list(folder).filter { $0.hasSuffix(".log") || $0 == "spare.tmp" }
@@ -92,7 +92,7 @@ import Testing
         #expect(try model(of: again).hardState == hardState(9))
     }
 
-    @Test("item 44: a crash at every operation of a recovery that finishes a removal")
+    @Test("A crash at every operation of a recovery that finishes a removal")
     func recoveryItselfMayCrashAtEveryOperation() throws {
         for seed in UInt64(0)..<20 {
             for stop in 0..<40 {
@@ -123,7 +123,7 @@ import Testing
         }
     }
 
-    @Test("item 1: term and vote are one record: a crash leaves both old or both new")
+    @Test("Term and vote are one record: a crash leaves both old or both new")
     func termAndVoteNeverPart() throws {
         for filler in stride(from: 0, to: 512, by: 8) {
             for seed in UInt64(0)..<12 {

@@ -127,7 +127,7 @@ import Testing
         }
     }
 
-    @Test("item 46: a last batch that landed behind its place is refused, not cut as torn")
+    @Test("A last batch that landed behind its place is refused, not cut as torn")
     func aLastBatchBehindItsPlaceIsRefused() throws {
         let (files, tail) = try self.twoBatches()
         guard let whole = files.contents(firstSegment) else { throw Missing() }

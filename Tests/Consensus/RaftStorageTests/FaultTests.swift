@@ -32,7 +32,7 @@ import Testing
         #expect(again.hardState == hardState(1))
     }
 
-    @Test("item 43: a torn batch whose erasure failed halfway is still a torn batch")
+    @Test("A torn batch whose erasure failed halfway is still a torn batch")
     func anErasureThatFailsIsRepeated() throws {
         for bytes in 0...120 {
             let files = SimulatedFileSystem(seed: UInt64(bytes))
@@ -51,7 +51,7 @@ import Testing
 
     /// A batch that is found may be in the page cache only: a node that acknowledged it would lose
     /// it with the next power failure.
-    @Test("items 21, 42: what an open finds is durable, although its sync failed or never began")
+    @Test("What an open finds is durable, although its sync failed or never began")
     func whatAnOpenFindsSurvivesThePowerFailure() throws {
         var found = 0
         for seed in UInt64(1)...60 {

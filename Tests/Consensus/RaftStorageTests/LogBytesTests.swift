@@ -28,7 +28,7 @@ import Testing
         #expect(LogBytes.outcome(segments: segments) == .opened(entries: 30))
     }
 
-    @Test("item 43: random bytes as segments never trap")
+    @Test("Random bytes as segments never trap")
     func randomBytes() {
         let seed = UInt64.random(in: 0...UInt64.max)
         print("randomBytes: seed \(seed)")
@@ -40,7 +40,7 @@ import Testing
         }
     }
 
-    @Test("item 43: mutated segments never trap, also where checksums hold again")
+    @Test("Mutated segments never trap, also where checksums hold again")
     func mutatedBytes() throws {
         let seed = UInt64.random(in: 0...UInt64.max)
         print("mutatedBytes: seed \(seed)")
@@ -63,7 +63,7 @@ import Testing
         #expect(outcomes[.refused(.corrupt), default: 0] > 100)
     }
 
-    @Test("item 37: a base that leaves a gap to the first entry is refused")
+    @Test("A base that leaves a gap to the first entry is refused")
     func aGapIsRefused() throws {
         let (first, segments) = try LogBytes.segments { log throws(StorageError) in
             for start in stride(from: UInt64(1), to: 81, by: 5) {

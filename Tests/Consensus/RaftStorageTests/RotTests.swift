@@ -36,7 +36,7 @@ import Testing
         return files
     }
 
-    @Test("item 43: a flipped byte anywhere in middle and last records is refused, never cut")
+    @Test("A flipped byte anywhere in middle and last records is refused, never cut")
     func everyFlipIsRefused() throws {
         for last in [LogStep.compact(position(2, 12)), .install(position(5, 90)), .prepare] {
             let files = try self.log(ending: last)
@@ -62,7 +62,7 @@ import Testing
         }
     }
 
-    @Test("item 43: a record of the base that is torn at any byte is cut: the old base holds")
+    @Test("A record of the base that is torn at any byte is cut: the old base holds")
     func aTornBaseIsCut() throws {
         for step in [LogStep.compact(position(2, 14)), .install(position(5, 90))] {
             let before = try self.log(ending: .prepare)
@@ -93,7 +93,7 @@ import Testing
 
     private func zeros(_ count: Int) -> [UInt8] { [UInt8](repeating: 0, count: count) }
 
-    @Test("item 46: misdirected and lost writes are refused as soon as another batch follows")
+    @Test("Misdirected and lost writes are refused as soon as another batch follows")
     func aWriteThatWentElsewhereIsRefused() throws {
         for fault in [SimulatedFileSystem.Fault.misdirected, .lost, .flipped] {
             for skipping in 0..<12 {
@@ -123,7 +123,7 @@ import Testing
         }
     }
 
-    @Test("item 46: a misdirected last batch is refused, or gone as if it had never been written")
+    @Test("A misdirected last batch is refused, or gone as if it had never been written")
     func aMisdirectedLastBatch() throws {
         var refused = 0
         for seed in UInt64(0)..<300 {
@@ -146,7 +146,7 @@ import Testing
         #expect(refused > 150)
     }
 
-    @Test("item 43: rot of any file of the folder is refused when it is opened")
+    @Test("Rot of any file of the folder is refused when it is opened")
     func rotIsRefused() throws {
         for seed in UInt64(0)..<200 {
             let files = SimulatedFileSystem(seed: seed)
@@ -159,7 +159,7 @@ import Testing
         }
     }
 
-    @Test("item 43: a read that returns a wrong bit is an error and not terminal")
+    @Test("A read that returns a wrong bit is an error and not terminal")
     func aFlippedReadIsAnError() throws {
         for seed in UInt64(0)..<50 {
             let files = SimulatedFileSystem(seed: seed)

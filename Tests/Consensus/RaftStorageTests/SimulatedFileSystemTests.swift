@@ -33,7 +33,7 @@ import Testing
         try files.synchronize(file)
     }
 
-    @Test("item 44: a name that no directory sync followed may be gone after a crash")
+    @Test("A name that no directory sync followed may be gone after a crash")
     func namesNeedADirectorySync() throws {
         let unsynced = try self.outcomes(0..<20) { seed in
             let files = try self.disk(seed)
@@ -58,7 +58,7 @@ import Testing
         #expect(renamed == [[true, false], [false, true]])
     }
 
-    @Test("item 44: changes of names survive in any combination, unless one builds on another")
+    @Test("Changes of names survive in any combination, unless one builds on another")
     func namesSurviveInAnyOrder() throws {
         let left = try self.outcomes(0..<200) { seed in
             let files = try self.disk(seed)
@@ -116,7 +116,7 @@ import Testing
         #expect(left.count == 8)
     }
 
-    @Test("item 42: what a failed sync dropped, no later sync makes durable")
+    @Test("What a failed sync dropped, no later sync makes durable")
     func aFailedSyncLosesForGood() throws {
         let files = try self.disk(1)
         try self.write(1, 512, files)
@@ -164,7 +164,7 @@ import Testing
         #expect(files.isWithoutPlannedFaults)
     }
 
-    @Test("item 34: a wiped disk holds nothing, and is a new node's")
+    @Test("A wiped disk holds nothing, and is a new node's")
     func aWipedDiskIsEmpty() throws {
         let files = SimulatedFileSystem(seed: 1)
         try openLog(files).append(hardState: hardState(3, vote: 1), entries: entries(1...9))
@@ -174,7 +174,7 @@ import Testing
         #expect(try model(of: log) == LogModel())
     }
 
-    @Test("item 50: the same seed and the same calls give the same disk")
+    @Test("The same seed and the same calls give the same disk")
     func theSameSeedGivesTheSameDisk() throws {
         func run(_ seed: UInt64) throws -> [[UInt8]?] {
             let files = SimulatedFileSystem(seed: seed)

@@ -96,7 +96,7 @@ import Testing
         return faults
     }
 
-    @Test("item 42: EIO at any call stops the log, loses nothing, and a restart continues")
+    @Test("EIO at any call stops the log, loses nothing, and a restart continues")
     func anInputOutputErrorAtEveryCall() throws {
         var restarts = 0
         let faults = try self.forEveryCall(.inputOutput) { operation, run in
@@ -107,7 +107,7 @@ import Testing
         #expect(restarts > 40)
     }
 
-    @Test("item 45: a full disk at any call harms nothing, and the same step succeeds later")
+    @Test("A full disk at any call harms nothing, and the same step succeeds later")
     func aFullDiskAtEveryCall() throws {
         let faults = try self.forEveryCall(.diskFull) { operation, run in
             // A sync that finds no space has lost data: terminal, like any failed sync.
@@ -117,7 +117,7 @@ import Testing
         #expect(faults > 60)
     }
 
-    @Test("item 45: a full disk refuses appends but not the compaction that makes space")
+    @Test("A full disk refuses appends but not the compaction that makes space")
     func aFullDiskCanBeCompacted() throws {
         for isInstalled in [false, true] {
             let files = SimulatedFileSystem(seed: 1, capacityBytes: 5 * 4_096)

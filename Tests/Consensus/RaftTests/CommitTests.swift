@@ -7,7 +7,7 @@ struct CommitTests {
         .appendResponse(.accepted(match: LogIndex(match)))
     }
 
-    @Test("An entry of an earlier term is not committed by counting (§5.4.2, Figure 8, item 14)")
+    @Test("An entry of an earlier term is not committed by counting (§5.4.2, Figure 8)")
     func figure8() {
         // S1 of Figure 8 (c): it leads term 4 and copies the entry of term 2 to a majority.
         var node = LoneNode(voters: 5, log: makeLog(1, 2), term: Term(3))
@@ -24,7 +24,7 @@ struct CommitTests {
         #expect(node.core.commit == LogIndex(3))
     }
 
-    @Test("A leader counts itself only for what its own disk has (item 20)")
+    @Test("A leader counts itself only for what its own disk has")
     func leaderDurability() {
         var node = LoneNode()
         node.becomeLeader()
@@ -49,7 +49,7 @@ struct CommitTests {
         #expect(node.core.takeReady().committed.count == 1)
     }
 
-    @Test("A single voter persists before it commits (etcd#14370, item 22)")
+    @Test("A single voter persists before it commits (etcd#14370)")
     func singleVoter() {
         var node = LoneNode(voters: 1)
         var ready = node.timeOut()
@@ -101,7 +101,7 @@ struct CommitTests {
         #expect(network.committed.count == before)
     }
 
-    @Test("A leader's proposals stop when it is deposed, with the new leader named (item 26)")
+    @Test("A leader's proposals stop when it is deposed, with the new leader named")
     func deposedLeader() {
         var node = LoneNode()
         node.becomeLeader()

@@ -4,7 +4,7 @@ import Testing
 @Suite("Configurations and their changes")
 struct ConfchangeSuiteTests {
     @Test(
-        "The 58 published changes give the published configurations, or are refused (item 35)",
+        "The 58 published changes give the published configurations, or are refused",
         .enabled(
             if: SuiteFolder.path != nil,
             "needs published vectors: set BANDERA_SUITES"
@@ -38,7 +38,7 @@ struct ConfchangeSuiteTests {
         #expect(count == 58)
     }
 
-    @Test("A change of several voters goes through both majorities, and ends by itself (item 35)")
+    @Test("A change of several voters goes through both majorities, and ends by itself")
     func automatic() throws {
         let three = Configuration(voters: [NodeID(1), NodeID(2), NodeID(3)])
         let one = try three.applying(MembershipChange([.addVoter(NodeID(4))]))

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Elections")
 struct ElectionTests {
-    @Test("One leader emerges and commits an empty entry (§5.2, dissertation §6.4, item 15)")
+    @Test("One leader emerges and commits an empty entry (§5.2, dissertation §6.4)")
     func electsOne() {
         for seed in 1...20 {
             let network = TestNetwork(5, seed: UInt64(seed))
@@ -16,7 +16,7 @@ struct ElectionTests {
     }
 
     @Test(
-        "A follower without a leader asks first, and changes neither term nor vote (§9.6, item 8)"
+        "A follower without a leader asks first, and changes neither term nor vote (§9.6)"
     )
     func preVoteChangesNothing() {
         var node = LoneNode()
@@ -31,7 +31,7 @@ struct ElectionTests {
         #expect(node.core.term == .zero)
     }
 
-    @Test("Requests for votes wait until term and own vote are durable, in one record (item 1)")
+    @Test("Requests for votes wait until term and own vote are durable, in one record")
     func votesAreDurableFirst() {
         var node = LoneNode()
         _ = node.timeOut()
@@ -49,7 +49,7 @@ struct ElectionTests {
         )
     }
 
-    @Test("A granted vote is sent only when it is durable, a refusal at once (§5.2, item 1)")
+    @Test("A granted vote is sent only when it is durable, a refusal at once (§5.2)")
     func grantsAreWithheld() {
         var node = LoneNode()
         node.receive(from: 2, term: 1, .voteRequest(.init(lastLog: .zero, isTransfer: false)))
@@ -62,7 +62,7 @@ struct ElectionTests {
         #expect(node.core.takeReady().messages.map(\.body) == [.voteResponse(granted: true)])
     }
 
-    @Test("A vote survives a crash before its answer (item 1)")
+    @Test("A vote survives a crash before its answer")
     func votesSurviveCrashes() {
         var node = LoneNode()
         node.receive(from: 2, term: 1, .voteRequest(.init(lastLog: .zero, isTransfer: false)))
@@ -72,7 +72,7 @@ struct ElectionTests {
         #expect(node.core.takeReady().messages.map(\.body) == [.voteResponse(granted: false)])
     }
 
-    @Test("Stepping down within a term keeps the vote (CCF pre_vote_double_leader, item 2)")
+    @Test("Stepping down within a term keeps the vote (CCF pre_vote_double_leader)")
     func stepDownKeepsVote() {
         var node = LoneNode()
         node.becomeCandidate()
@@ -85,7 +85,7 @@ struct ElectionTests {
         #expect(node.core.takeReady().messages.map(\.body) == [.voteResponse(granted: false)])
     }
 
-    @Test("Logs are compared by term first, then by index (§5.4.1, item 3)")
+    @Test("Logs are compared by term first, then by index (§5.4.1)")
     func logComparison() {
         var random = TestRandom(seed: 3)
         for _ in 0..<300 {
@@ -108,7 +108,7 @@ struct ElectionTests {
         }
     }
 
-    @Test("A refused vote leaves the election timer alone (etcd#12959, item 4)")
+    @Test("A refused vote leaves the election timer alone (etcd#12959)")
     func refusedVoteKeepsTimer() {
         var node = LoneNode(last: LogPosition(term: Term(3), index: LogIndex(3)))
         let deadline = node.core.nextDeadline
@@ -121,7 +121,7 @@ struct ElectionTests {
         #expect(node.core.nextDeadline == deadline)
     }
 
-    @Test("A node that was cut off for 100 timeouts rejoins without a new term (§9.6, item 5)")
+    @Test("A node that was cut off for 100 timeouts rejoins without a new term (§9.6)")
     func rejoiningNodeIsQuiet() {
         let network = TestNetwork(3)
         let leader = network.elect()
@@ -138,7 +138,7 @@ struct ElectionTests {
         #expect(network[other].applied.count == network.committed.count)
     }
 
-    @Test("A chain of five nodes keeps a stable leader (decentralizedthoughts 2020, item 6)")
+    @Test("A chain of five nodes keeps a stable leader (decentralizedthoughts 2020)")
     func chainTopology() {
         for seed in 1...10 {
             let network = TestNetwork(5, seed: UInt64(seed))
@@ -159,7 +159,7 @@ struct ElectionTests {
         }
     }
 
-    @Test("A pre-vote from a lower term is answered with the own term (etcd#8243, item 7)")
+    @Test("A pre-vote from a lower term is answered with the own term (etcd#8243)")
     func preVoteFromLowerTerm() {
         var node = LoneNode(last: LogPosition(term: Term(5), index: LogIndex(1)))
         let request = Message.VoteRequest(lastLog: .zero, isTransfer: false)
@@ -174,7 +174,7 @@ struct ElectionTests {
         #expect(asking.core.role == .follower)
     }
 
-    @Test("A node with a lower term and a dead leader still elect (etcd#8501, item 7)")
+    @Test("A node with a lower term and a dead leader still elect (etcd#8501)")
     func lowerTermNodeElects() {
         let network = TestNetwork(3)
         let first = network.elect()
@@ -189,7 +189,7 @@ struct ElectionTests {
         #expect(others.contains(second))
     }
 
-    @Test("Votes count once per peer and only in their term (§5.2, item 13)")
+    @Test("Votes count once per peer and only in their term (§5.2)")
     func duplicateVotes() {
         var node = LoneNode(voters: 5)
         node.becomeCandidate()
@@ -202,7 +202,7 @@ struct ElectionTests {
         #expect(node.core.role == .leader)
     }
 
-    @Test("A vote that contradicts the same peer's earlier one is ignored (item 13)")
+    @Test("A vote that contradicts the same peer's earlier one is ignored")
     func contradictingVotes() {
         var node = LoneNode(voters: 3)
         node.becomeCandidate()
@@ -211,7 +211,7 @@ struct ElectionTests {
         #expect(node.core.role == .candidate)
     }
 
-    @Test("A late grant of an earlier pre-vote does not count (delayed_vote_requests, item 13)")
+    @Test("A late grant of an earlier pre-vote does not count (delayed_vote_requests)")
     func latePreVote() {
         var node = LoneNode()
         _ = node.timeOut()
@@ -226,7 +226,7 @@ struct ElectionTests {
     }
 
     @Test(
-        "A learner that is asked votes, and never campaigns (campaign_learner_must_vote, item 11)"
+        "A learner that is asked votes, and never campaigns (campaign_learner_must_vote)"
     )
     func learnersVote() {
         var node = LoneNode(id: 4, voters: 3, learners: [4])
@@ -239,7 +239,7 @@ struct ElectionTests {
         #expect(node.core.role == .learner)
     }
 
-    @Test("A stranger cannot disturb (dissertation §4.2.3, item 10)")
+    @Test("A stranger cannot disturb (dissertation §4.2.3)")
     func strangersAreIgnored() {
         let network = TestNetwork(3)
         let leader = network.elect()

@@ -76,7 +76,7 @@ struct FailoverTests {
         #expect(node.core.term == Term(7))
     }
 
-    @Test("A leader without a quorum steps down within an election timeout (§6.2, item 26)")
+    @Test("A leader without a quorum steps down within an election timeout (§6.2)")
     func checkQuorum() {
         let network = TestNetwork(5)
         let old = network.elect()
@@ -119,7 +119,7 @@ struct FailoverTests {
         #expect(node.core.takeReady().messages.isEmpty)
     }
 
-    @Test("A leader whose disk hangs gives up, and does not campaign (item 25)")
+    @Test("A leader whose disk hangs gives up, and does not campaign")
     func stalledDisk() {
         let network = TestNetwork(3)
         let old = network.elect()
@@ -133,7 +133,7 @@ struct FailoverTests {
         #expect(network.leader == new)
     }
 
-    @Test("A slow follower disk causes no election (item 25)")
+    @Test("A slow follower disk causes no election")
     func slowFollower() {
         let network = TestNetwork(3)
         let leader = network.elect()
@@ -200,7 +200,7 @@ struct FailoverTests {
         #expect(node.core.takeReady().messages.map(\.body) == [.preVoteResponse(granted: true)])
     }
 
-    @Test("The hint to a leader is dropped with its term (dissertation §6.2, item 49)")
+    @Test("The hint to a leader is dropped with its term (dissertation §6.2)")
     func leaderHintIsCleared() {
         var node = LoneNode()
         node.receive(from: 3, term: 1, .heartbeat(.init(commit: .zero, round: 1)))

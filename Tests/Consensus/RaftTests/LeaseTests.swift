@@ -20,7 +20,7 @@ struct LeaseTests {
         return !node.core.takeReady().reads.isEmpty
     }
 
-    @Test("item 28: a lease counts from when the acknowledged round was sent, less the drift")
+    @Test("A lease counts from when the acknowledged round was sent, less the drift")
     func datedBySending() {
         var node = self.leader()
         #expect(!self.isServed(&node, 1), "no round was acknowledged yet")
@@ -36,7 +36,7 @@ struct LeaseTests {
         #expect(!self.isServed(&node, 3), "checked for every read, with the time of the read")
     }
 
-    @Test("item 28: after a pause of the process the lease is over (tikv#964, etcd#20418)")
+    @Test("After a pause of the process the lease is over (tikv#964, etcd#20418)")
     func pause() {
         var node = self.leader()
         node.receive(from: 2, term: 1, .heartbeatResponse(.init(round: node.core.round)))
@@ -45,7 +45,7 @@ struct LeaseTests {
         #expect(!self.isServed(&node, 2))
     }
 
-    @Test("item 27: no lease before a commit in the own term")
+    @Test("No lease before a commit in the own term")
     func ownTermFirst() {
         var node = LoneNode(configure: self.lease)
         node.becomeLeader()
@@ -65,7 +65,7 @@ struct LeaseTests {
         #expect(node.core.quorumConfirmed != nil)
     }
 
-    @Test("item 28: who answered a heartbeat elects nobody until the lease is over, come what may")
+    @Test("A node that answered a heartbeat does not vote or campaign until the lease ends")
     func held() {
         var node = LoneNode(configure: self.lease)
         node.receive(from: 3, term: 1, .heartbeat(.init(commit: .zero, round: 1)))
@@ -87,7 +87,7 @@ struct LeaseTests {
         #expect(node.persistAll().map(\.body) == [.voteResponse(granted: true)])
     }
 
-    @Test("item 28: a restarted node holds off, too, and one that never ran does not")
+    @Test("A restarted node refuses pre-votes for one lease period, and a new node does not")
     func restart() {
         var node = LoneNode(log: [], term: Term(3), configure: self.lease)
         let request = Message.VoteRequest(lastLog: at(3, 9), isTransfer: false)
@@ -101,7 +101,7 @@ struct LeaseTests {
         #expect(fresh.persistAll().map(\.body) == [.preVoteResponse(granted: true)])
     }
 
-    @Test("item 34: a node that restarted elects nobody for a moment, also without leases")
+    @Test("A node that restarted elects nobody for a moment, also without leases")
     func restartHold() {
         var node = LoneNode(log: [], term: Term(3)) { $0.restartHold = 80 }
         let request = Message.VoteRequest(lastLog: at(3, 9), isTransfer: false)
@@ -113,7 +113,7 @@ struct LeaseTests {
         #expect(node.persistAll().map(\.body) == [.preVoteResponse(granted: true)])
     }
 
-    @Test("item 28: the only voter that is left holds off after a restart, too")
+    @Test("The only remaining voter also waits for the lease to end after a restart")
     func restartAlone() {
         let alone = Membership(
             index: LogIndex(1),
@@ -136,7 +136,7 @@ struct LeaseTests {
         #expect(node.core.role == .leader)
     }
 
-    @Test("item 28: a node that never ran acknowledges nothing that its next life would not keep")
+    @Test("A node that never ran acknowledges nothing that its next life would not keep")
     func firstTerm() {
         var node = LoneNode(configure: self.lease)
         node.receive(from: 3, term: 1, .heartbeat(.init(commit: .zero, round: 1)))
@@ -151,7 +151,7 @@ struct LeaseTests {
         #expect(node.persistAll().map(\.body) == [.preVoteResponse(granted: false)])
     }
 
-    @Test("item 12: the lease ends before TimeoutNow is sent, for the whole term")
+    @Test("The lease ends before TimeoutNow is sent, for the whole term")
     func transferEndsLease() {
         var node = self.leader()
         node.receive(from: 3, term: 1, .heartbeatResponse(.init(round: node.core.round)))
@@ -170,7 +170,7 @@ struct LeaseTests {
         }
     }
 
-    @Test("item 12: the heir is elected at once, though others hold their vote for the lease")
+    @Test("The heir is elected at once, though others hold their vote for the lease")
     func transferPassesHold() {
         let network = TestNetwork(3, configure: self.lease)
         let old = network.elect()

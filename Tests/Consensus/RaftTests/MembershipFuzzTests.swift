@@ -8,8 +8,6 @@ import Testing
 /// anybody had applied when it was asked for.
 @Suite("Random changes and faults")
 struct MembershipFuzzTests {
-    /// Against chance: item 5, item 10, item 17, item 18, item 26, item 27, item 31, item 32,
-    /// item 35, item 38, item 40.
     @Test("Members, snapshots, reads and transfers change at random, and no promise is broken")
     func fuzz() {
         for seed in UInt64(1)...16 {
@@ -18,7 +16,7 @@ struct MembershipFuzzTests {
         }
     }
 
-    @Test("item 26, item 28: the same with leases, and clocks that differ as far as is allowed")
+    @Test("Random changes and faults break no invariant with leases and maximum clock drift")
     func leases() {
         for seed in UInt64(1)...10 {
             print("lease fuzz, seed \(seed)")

@@ -38,7 +38,7 @@ struct MembershipTests {
         node.persistAll()
     }
 
-    @Test("item 15, item 30: no change before the leader has committed in its own term")
+    @Test("No change before the leader has committed in its own term")
     func ownTermFirst() {
         var node = LoneNode(log: makeLog(1, 1), term: Term(1))
         node.becomeLeader()
@@ -49,7 +49,7 @@ struct MembershipTests {
         #expect(result == .appended(index: LogIndex(4), term: Term(2)))
     }
 
-    @Test("item 31: a change is in effect at once, and the next waits until it is committed")
+    @Test("A change is in effect at once, and the next waits until it is committed")
     func oneAtATime() {
         var node = LoneNode()
         node.becomeLeader()
@@ -67,7 +67,7 @@ struct MembershipTests {
         #expect(third == .appended(index: LogIndex(3), term: Term(1)))
     }
 
-    @Test("item 31: a configuration whose entry is truncated is taken back, a joint one too")
+    @Test("A configuration whose entry is truncated is taken back, a joint one too")
     func rollBack() throws {
         let swap = MembershipChange([.remove(NodeID(3)), .addVoter(NodeID(4))])
         let joint = try self.voters(1, 2, 3).applying(swap)
@@ -123,7 +123,7 @@ struct MembershipTests {
         #expect(node.core.last == .zero)
     }
 
-    @Test("item 33: only a learner that is level and heard becomes a voter")
+    @Test("Only a learner that is level and heard becomes a voter")
     func catchUp() {
         var node = LoneNode { $0.catchUpEntriesMax = 2 }
         node.becomeLeader()
@@ -146,7 +146,7 @@ struct MembershipTests {
         #expect(result == .appended(index: LogIndex(6), term: Term(1)))
     }
 
-    @Test("item 33: adding a fourth voter to three with one down goes through a level learner")
+    @Test("Adding a fourth voter to three with one down goes through a level learner")
     func oneDown() {
         let network = TestNetwork(3)
         let leader = network.elect()
@@ -163,7 +163,7 @@ struct MembershipTests {
         #expect(network.node(new).isVoter)
     }
 
-    @Test("item 32: a leader without a quorum changes nothing that lasts")
+    @Test("A leader without a quorum changes nothing that lasts")
     func minority() {
         let network = TestNetwork(5)
         let old = network.elect()
@@ -179,7 +179,7 @@ struct MembershipTests {
         }
     }
 
-    @Test("item 35: a joint configuration is left by the leader that began it")
+    @Test("A joint configuration is left by the leader that began it")
     func autoLeave() {
         let network = TestNetwork(3)
         let leader = network.elect()
@@ -194,7 +194,7 @@ struct MembershipTests {
         }
     }
 
-    @Test("item 35: a new leader leaves the joint configuration that its predecessor began")
+    @Test("A new leader leaves the joint configuration that its predecessor began")
     func autoLeaveByTheNext() throws {
         let swap = MembershipChange([.remove(NodeID(3)), .addVoter(NodeID(4))])
         let joint = try self.voters(1, 2, 3).applying(swap)
@@ -217,7 +217,7 @@ struct MembershipTests {
         #expect(node.core.membership.index == LogIndex(4))
     }
 
-    @Test("item 35: one without automatic leave stays until it is told, and takes no other change")
+    @Test("A joint configuration without automatic leave stays and rejects other changes")
     func explicitLeave() {
         let network = TestNetwork(3)
         let leader = network.elect()
@@ -231,7 +231,7 @@ struct MembershipTests {
         #expect(network.node(leader).membership.configuration.learners == [other])
     }
 
-    @Test("item 9: a leader that is removed leads until that is committed, uncounted, then goes")
+    @Test("A leader that is removed leads until that is committed, uncounted, then goes")
     func removedLeader() {
         var node = LoneNode()
         node.becomeLeader()
@@ -250,7 +250,7 @@ struct MembershipTests {
         #expect(node.core.nextDeadline == .never)
     }
 
-    @Test("item 9: removing the leader of three costs no more than a handover, joint or not")
+    @Test("Removing the leader of three costs no more than a handover, joint or not")
     func removesLeaders() {
         for isJoint in [false, true] {
             let network = TestNetwork(4)
@@ -273,7 +273,7 @@ struct MembershipTests {
         }
     }
 
-    @Test("item 9: who removed itself leads once more if only it knows (§4.2.2, Figure 4.6)")
+    @Test("A removed leader leads again if only it has the change (§4.2.2, Figure 4.6)")
     func onlyTheRemovedOneKnows() {
         let network = TestNetwork(2)
         let old = network.elect()
@@ -288,7 +288,7 @@ struct MembershipTests {
         #expect(network.node(other).committedMembership.configuration == self.voters(other))
     }
 
-    @Test("item 10: a removed node that campaigns for ever disturbs nobody")
+    @Test("A removed node that campaigns for ever disturbs nobody")
     func removedNode() {
         let network = TestNetwork(4)
         let leader = network.elect()
@@ -308,7 +308,7 @@ struct MembershipTests {
         #expect(network.node(leader).term == term)
     }
 
-    @Test("item 10: a stranger's transfer does not get past stickiness, nor its answers anywhere")
+    @Test("A stranger's transfer does not get past stickiness, nor its answers anywhere")
     func strangers() {
         var node = LoneNode()
         node.receive(from: 3, term: 1, .heartbeat(.init(commit: .zero, round: 1)))
@@ -319,7 +319,7 @@ struct MembershipTests {
         #expect(node.core.leader == NodeID(3))
     }
 
-    @Test("item 11: a node votes for, and follows, whom its configuration does not name yet")
+    @Test("A node votes for, and follows, whom its configuration does not name yet")
     func unknownCandidates() {
         var node = LoneNode()
         node.receive(from: 9, term: 1, .preVoteRequest(.init(lastLog: .zero, isTransfer: false)))
@@ -335,7 +335,7 @@ struct MembershipTests {
         #expect(node.core.last == at(1, 1))
     }
 
-    @Test("item 11, item 34: a new node knows nobody, waits, and follows who adds it")
+    @Test("A new node knows nobody, waits, and follows who adds it")
     func joins() {
         let network = TestNetwork(3)
         let leader = network.elect()

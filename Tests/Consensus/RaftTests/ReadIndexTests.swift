@@ -28,7 +28,7 @@ struct ReadIndexTests {
         ReadResult(id: ReadID(id), outcome: .index(LogIndex(index)))
     }
 
-    @Test("item 27: a read waits for a commit in the leader's own term (raft-rs#141)")
+    @Test("A read waits for a commit in the leader's own term (raft-rs#141)")
     func ownTermFirst() {
         var node = LoneNode(log: makeLog(1, 1), term: Term(1))
         node.becomeLeader()
@@ -49,7 +49,7 @@ struct ReadIndexTests {
         #expect(node.core.takeReady().reads == [self.index(1, 3)])
     }
 
-    @Test("item 27: only a round that began after the read counts, and it begins at once")
+    @Test("Only a round that began after the read counts, and it begins at once")
     func roundAfterRead() {
         var node = self.leader()
         let before = node.core.round
@@ -90,7 +90,7 @@ struct ReadIndexTests {
         #expect(node.core.takeReady().reads == [self.index(1, 1)])
     }
 
-    @Test("item 26: a leader that is deposed answers none, and says so")
+    @Test("A deposed leader reports its pending reads as dropped")
     func deposed() {
         var node = self.leader()
         node.core.readIndex(ReadID(1), now: node.now)
@@ -102,7 +102,7 @@ struct ReadIndexTests {
         #expect(ready.reads == [ReadResult(id: ReadID(1), outcome: .dropped)])
     }
 
-    @Test("item 26: a leader that is cut off answers nothing while another one commits")
+    @Test("A leader that is cut off answers nothing while another one commits")
     func cutOff() {
         let network = TestNetwork(5)
         let old = network.elect()
@@ -116,7 +116,7 @@ struct ReadIndexTests {
         #expect(network.readOutcomes[late].map { $0 == .dropped || $0 == .noLeader } ?? true)
     }
 
-    @Test("item 22: a single voter answers at once, from what its disk has")
+    @Test("A single voter answers at once, from what its disk has")
     func singleVoter() {
         var node = LoneNode(voters: 1)
         node.persist(node.timeOut())
@@ -127,7 +127,7 @@ struct ReadIndexTests {
         #expect(node.core.takeReady().reads == [self.index(1, 1)])
     }
 
-    @Test("item 29: followers and learners ask the leader; the answer names what to wait for")
+    @Test("Followers and learners ask the leader; the answer names what to wait for")
     func followers() {
         let network = TestNetwork(3, learners: 1)
         let leader = network.elect()
@@ -142,7 +142,7 @@ struct ReadIndexTests {
         }
     }
 
-    @Test("item 27: an answer counts once, for its own request, from the leader that was asked")
+    @Test("An answer counts once, for its own request, from the leader that was asked")
     func answersAreMatched() {
         var node = LoneNode()
         node.core.readIndex(ReadID(1), now: node.now)
@@ -187,7 +187,7 @@ struct ReadIndexTests {
         #expect(dropped.map(\.outcome) == [.dropped])
     }
 
-    @Test("item 27: reads go on while leadership is being handed over")
+    @Test("Reads go on while leadership is being handed over")
     func duringTransfer() {
         var node = self.leader()
         #expect(node.core.transferLeadership(to: NodeID(2), now: node.now) == .started)

@@ -11,7 +11,7 @@ struct ReplicationTests {
         .appendRequest(.init(previous: previous, commit: LogIndex(commit), entries: entries))
     }
 
-    @Test("Entries are acknowledged only when they are durable (§5.3, item 21, item 1)")
+    @Test("Entries are acknowledged only when they are durable (§5.3)")
     func acknowledgesAfterFsync() {
         var node = LoneNode()
         node.receive(from: 2, term: 1, self.append(.zero, makeLog(1, 1)))
@@ -24,7 +24,7 @@ struct ReplicationTests {
         #expect(bodies == [.appendResponse(.accepted(match: LogIndex(2)))])
     }
 
-    @Test("A follower commits no more than the message verified (CCF#8172, item 16)")
+    @Test("A follower commits no more than the message verified (CCF#8172)")
     func commitIsVerified() {
         var node = LoneNode(log: makeLog(1, 1, 1, 1), term: Term(1))
         node.receive(from: 2, term: 2, self.append(at(1, 2), commit: 4))
@@ -35,7 +35,7 @@ struct ReplicationTests {
         #expect(node.core.commit == LogIndex(3))
     }
 
-    @Test("What was verified for one leader does not count for the next (item 16)")
+    @Test("What was verified for one leader does not count for the next")
     func verificationEndsWithTerm() {
         var node = LoneNode(log: makeLog(1, 1, 1, 1), term: Term(1))
         node.receive(from: 2, term: 2, self.append(at(1, 4)))
@@ -43,7 +43,7 @@ struct ReplicationTests {
         #expect(node.core.commit == .zero)
     }
 
-    @Test("A delayed append that ends early truncates nothing (openraft 9540c904, item 17)")
+    @Test("A delayed append that ends early truncates nothing (openraft 9540c904)")
     func noNeedlessTruncation() {
         var node = LoneNode()
         let log = makeLog(1, 1, 1, 1)
@@ -56,7 +56,7 @@ struct ReplicationTests {
         #expect(node.disk == log)
     }
 
-    @Test("A real conflict truncates from the conflict on (§5.3, item 17)")
+    @Test("A real conflict truncates from the conflict on (§5.3)")
     func truncatesConflicts() {
         var node = LoneNode(log: makeLog(1, 1, 2, 2), term: Term(2))
         let new = makeLog(1, 1, 3)
@@ -80,7 +80,7 @@ struct ReplicationTests {
         #expect(Array(node.disk.prefix(3)) == makeLog(1, 1, 1))
     }
 
-    @Test("A rejection skips whole terms (§5.3, last paragraphs, item 23)")
+    @Test("A rejection skips whole terms (§5.3, last paragraphs)")
     func rejectionHint() {
         var node = LoneNode(log: makeLog(1, 1, 2, 2, 2, 3, 3), term: Term(3))
         node.receive(from: 2, term: 9, self.append(at(8, 20)))
@@ -96,7 +96,7 @@ struct ReplicationTests {
         )
     }
 
-    @Test("Logs that diverged for many terms meet in as many round trips as terms (item 23)")
+    @Test("Logs that diverged for many terms meet in as many round trips as terms")
     func divergenceInTerms() {
         // Figure 7 taken to the extreme: 20 terms of 50 entries against 20 others.
         var mine: [Entry] = []
@@ -127,7 +127,7 @@ struct ReplicationTests {
         #expect(follower.disk == leader.disk)
     }
 
-    @Test("Match never regresses, and acknowledgements of other terms are ignored (item 18)")
+    @Test("Match never regresses, and acknowledgements of other terms are ignored")
     func matchNeverRegresses() {
         var node = LoneNode()
         node.becomeLeader()
@@ -171,7 +171,7 @@ struct ReplicationTests {
         }
     }
 
-    @Test("The window closes by messages and by bytes, and opens on answers (item 24)")
+    @Test("The window closes by messages and by bytes, and opens on answers")
     func windows() {
         for byBytes in [false, true] {
             var node = LoneNode {
@@ -211,7 +211,7 @@ struct ReplicationTests {
         #expect(counts == [2, 1, 2, 1])
     }
 
-    @Test("Proposals are refused when too much waits for a quorum (item 24)")
+    @Test("Proposals are refused when too much waits for a quorum")
     func overloaded() {
         var node = LoneNode { $0.uncommittedBytesMax = 10_000 }
         node.becomeLeader()
@@ -318,7 +318,7 @@ struct ReplicationTests {
         #expect(network[others[0]].applied == network.committed)
     }
 
-    @Test("Heartbeats do not wait for appends or for the disk (etcd#7617, item 25)")
+    @Test("Heartbeats do not wait for appends or for the disk (etcd#7617)")
     func heartbeatsAreSeparate() {
         var node = LoneNode { $0.inflightMessagesMax = 1 }
         node.becomeLeader()
@@ -331,7 +331,7 @@ struct ReplicationTests {
         #expect(heartbeats.count == 2)
     }
 
-    @Test("An acknowledged round is dated by when it was sent (dissertation §6.4.1, item 28)")
+    @Test("An acknowledged round is dated by when it was sent (dissertation §6.4.1)")
     func roundsAreDated() {
         var node = LoneNode()
         node.becomeLeader()

@@ -48,7 +48,7 @@ struct SnapshotTests {
         #expect(node.core.commit == LogIndex(11))
     }
 
-    @Test("item 38: an older snapshot, or the same again, takes nothing back")
+    @Test("An older snapshot, or the same again, takes nothing back")
     func olderSnapshots() {
         var node = LoneNode(log: makeLog(1, 1, 1, 1), term: Term(3))
         node.receive(from: 2, term: 3, self.append(at(1, 4), [], commit: 4))
@@ -67,7 +67,7 @@ struct SnapshotTests {
         #expect(self.receive(&node, self.snapshot(2, 12)))
     }
 
-    @Test("item 38: a snapshot of what the log has commits it, and replaces nothing")
+    @Test("A snapshot of what the log has commits it, and replaces nothing")
     func knownPosition() {
         var node = LoneNode(log: makeLog(1, 1, 1, 1), term: Term(3))
         #expect(!self.receive(&node, self.snapshot(1, 3)))
@@ -92,7 +92,7 @@ struct SnapshotTests {
     }
 
     @Test(
-        "item 20: a write under way while a snapshot comes in acknowledges nothing of the new log"
+        "A write under way while a snapshot comes in acknowledges nothing of the new log"
     )
     func writesUnderWay() {
         var node = LoneNode()
@@ -172,7 +172,7 @@ struct SnapshotTests {
         #expect(node.core.progress(of: NodeID(3))?.state == .snapshot)
         node.receive(from: 3, term: 1, .appendResponse(.accepted(match: LogIndex(2))))
         turn()
-        #expect(wanted == [NodeID(3)], "item 40: an acknowledgement from before asks for nothing")
+        #expect(wanted == [NodeID(3)], "an acknowledgement from before asks for nothing")
         node.core.snapshotFailed(NodeID(3), now: node.now)
         turn()
         #expect(wanted == [NodeID(3)], "not before it answers a heartbeat")
@@ -193,7 +193,7 @@ struct SnapshotTests {
     }
 
     @Test(
-        "item 40: a peer ahead of the snapshot is asked for its log, not sent it again"
+        "A peer ahead of the snapshot is asked for its log, not sent it again"
     )
     func peerAheadOfSnapshot() {
         var node = LoneNode { $0.cachedBytesMax = 1 }
@@ -240,7 +240,7 @@ struct SnapshotTests {
         #expect(node.core.base == at(2, 8))
     }
 
-    @Test("item 1: a vote that waited for a snapshot is not given in a later term")
+    @Test("A vote that waited for a snapshot is not given in a later term")
     func voteOfEarlierTerm() {
         var node = LoneNode()
         node.receive(from: 2, term: 3, self.append(.zero, makeLog(1, 1, 1)))
@@ -260,7 +260,7 @@ struct SnapshotTests {
         #expect(votes.map(\.to) == [NodeID(3)])
     }
 
-    @Test("item 40: acknowledgements of old entries ask for no second snapshot while one travels")
+    @Test("Acknowledgements of old entries ask for no second snapshot while one travels")
     func slowFollower() {
         let network = TestNetwork(3) { $0.cachedBytesMax = 200 }
         network.snapshotDelay = 400
@@ -285,7 +285,7 @@ struct SnapshotTests {
         #expect(network.leaders.count == 1)
     }
 
-    @Test("item 40: one that arrives too old is followed by one more, not by a loop")
+    @Test("A snapshot that is outdated on arrival is followed by exactly one more")
     func outrunSnapshot() {
         let network = TestNetwork(3) { $0.cachedBytesMax = 200 }
         network.snapshotDelay = 300
@@ -325,7 +325,7 @@ struct SnapshotTests {
         #expect(network.snapshotsSent == 1)
     }
 
-    @Test("item 31: the membership comes with the snapshot, and is kept back to the base")
+    @Test("The membership comes with the snapshot, and is kept back to the base")
     func membershipInSnapshots() {
         let network = TestNetwork(3) { $0.cachedBytesMax = 200 }
         let leader = network.elect()
@@ -350,7 +350,7 @@ struct SnapshotTests {
         #expect(network[new].applied == network.committed)
     }
 
-    @Test("item 37: a log that starts behind its base is refused by a trap, one at it is not")
+    @Test("A log that starts behind its base is refused by a trap, one at it is not")
     func noGap() {
         let membership = Membership(
             index: LogIndex(3),
@@ -374,7 +374,7 @@ struct SnapshotTests {
         #expect(node.commit == LogIndex(5))
     }
 
-    @Test("item 40: a closed connection does not make a peer of unknown log need a snapshot")
+    @Test("A closed connection does not make a peer of unknown log need a snapshot")
     func closedWhileProbing() {
         var node = LoneNode(log: makeLog(1, 1, 1, 1), term: Term(1))
         node.receive(

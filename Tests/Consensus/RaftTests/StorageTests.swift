@@ -7,7 +7,7 @@ struct StorageTests {
         .appendRequest(.init(previous: previous, commit: .zero, entries: entries))
     }
 
-    @Test("An old write does not acknowledge an entry that came back (append ABA, item 20)")
+    @Test("An old write does not acknowledge an entry that came back (append ABA)")
     func appendABA() {
         var node = LoneNode()
         // Written, overwritten, and written again, while the disk has completed nothing.
@@ -33,7 +33,7 @@ struct StorageTests {
         #expect(node.disk == log)
     }
 
-    @Test("What was promised in an earlier term is not sent in a later one (item 20)")
+    @Test("What was promised in an earlier term is not sent in a later one")
     func promisesEndWithTerm() {
         var node = LoneNode()
         node.receive(from: 2, term: 1, self.append(.zero, makeLog(1)))

@@ -17,7 +17,7 @@ struct TransferTests {
         messages.contains { $0.body == .timeoutNow && $0.to == NodeID(peer) }
     }
 
-    @Test("item 12: proposals stop, the heir gets what it lacks, and only then is told")
+    @Test("Proposals stop, the heir gets what it lacks, and only then is told")
     func waitsForMatch() {
         var node = self.leader()
         _ = node.core.propose([[1]], now: node.now)
@@ -35,7 +35,7 @@ struct TransferTests {
         #expect(node.core.role == .leader, "until somebody else is elected")
     }
 
-    @Test("item 12: a transfer that takes an election timeout is off, and proposals go on")
+    @Test("A transfer that takes an election timeout is off, and proposals go on")
     func aborts() {
         var node = self.leader()
         _ = node.core.propose([[1]], now: node.now)
@@ -83,7 +83,7 @@ struct TransferTests {
         #expect(self.isTold(node.persistAll(), 2))
     }
 
-    @Test("item 12: it is believed from the leader that is followed, and from nobody else")
+    @Test("A follower accepts TimeoutNow only from its current leader")
     func onlyTheLeader() {
         var node = LoneNode()
         node.receive(from: 2, term: 4, .timeoutNow)
@@ -98,7 +98,7 @@ struct TransferTests {
         #expect(node.core.role == .candidate)
     }
 
-    @Test("item 12: a transfer takes two round trips, and no acknowledged write is lost")
+    @Test("A transfer takes two round trips, and no acknowledged write is lost")
     func planned() {
         for seed in UInt64(1)...20 {
             let network = TestNetwork(5, seed: seed)

@@ -22,7 +22,7 @@ struct LeadershipTests {
         #expect(cluster.change(asked, .transfer(to: NodeID(target)))?.isAdministered == true)
     }
 
-    @Test("item 12: writes wait out a transfer and none fails")
+    @Test("Writes wait out a transfer and none fails")
     func noWriteFailsWhileLeadershipIsHandedOver() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -46,7 +46,7 @@ struct LeadershipTests {
         command: .putOrganization(Organization(id: "acme", name: "Acme"))
     )
 
-    @Test("item 12: a transfer that comes to nothing is aborted and said so")
+    @Test("A failed transfer returns TRANSFER_FAILED, and the leader accepts writes again")
     func aTransferThatComesToNothingIsAborted() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()

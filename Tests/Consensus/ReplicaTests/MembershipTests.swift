@@ -9,7 +9,7 @@ import Testing
 
 /// What an operator may change about a cluster, and what becomes of it.
 struct MembershipTests {
-    @Test("item 33: a node is added as a learner, catches up and is promoted")
+    @Test("A node is added as a learner, catches up and is promoted")
     func aNodeIsAddedAndPromoted() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -31,7 +31,7 @@ struct MembershipTests {
         #expect(cluster.replica(4).store.stateHash() == cluster.replica(1).store.stateHash())
     }
 
-    @Test("item 33: a node catches up through topologies that lack the leader")
+    @Test("A node catches up through topologies that lack the leader")
     func aNodeAnswersALeaderThatItsLogHasNotNamedYet() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -78,7 +78,7 @@ struct MembershipTests {
         #expect(cluster.replica(leader).raft.membership.configuration.isVoter(NodeID(3)))
     }
 
-    @Test("item 33: a learner that is silent or lags is not promoted")
+    @Test("A learner that is silent or lags is not promoted")
     func aSilentLearnerIsNotPromoted() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -90,7 +90,7 @@ struct MembershipTests {
         #expect(!configuration.isVoter(NodeID(4)))
     }
 
-    @Test("item 34: the id of a removed node is never used again")
+    @Test("The id of a removed node is never used again")
     func aRemovedIDIsNeverUsedAgain() {
         let cluster = TestCluster(voters: 4)
         let leader = cluster.elect()
@@ -103,7 +103,7 @@ struct MembershipTests {
         #expect(directory?.retired == [NodeID(gone)])
     }
 
-    @Test("item 10: a removed node is told so and stops; nobody is disturbed")
+    @Test("A removed node is told so and stops; nobody is disturbed")
     func aRemovedNodeIsToldAndStops() {
         let cluster = TestCluster(voters: 4)
         let leader = cluster.elect()
@@ -124,7 +124,7 @@ struct MembershipTests {
         #expect(cluster.result(written)?.reason == "NODE_HALTED")
     }
 
-    @Test("item 34: a node whose disk was lost is refused under its old id and told so")
+    @Test("A node whose disk was lost is refused under its old id and told so")
     func aLostDiskIsNoticed() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -149,7 +149,7 @@ struct MembershipTests {
         }
     }
 
-    @Test("item 9: a leader that is removed steps down, and the change is answered")
+    @Test("A leader that is removed steps down, and the change is answered")
     func aLeaderIsRemoved() {
         let cluster = TestCluster(voters: 4)
         let leader = cluster.elect()
@@ -161,7 +161,7 @@ struct MembershipTests {
         #expect(cluster.leader != leader)
     }
 
-    @Test("item 9: a removed leader is listened to until it has handed over what it was given")
+    @Test("A removed leader is listened to until it has handed over what it was given")
     func aRemovedLeaderHandsOver() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -224,7 +224,7 @@ struct MembershipTests {
         #expect(known?.peerAddress == "10.9.9.2:7100")
     }
 
-    @Test("item 35: a replacement goes through a joint configuration that is left")
+    @Test("A replacement goes through a joint configuration that is left")
     func aNodeIsReplaced() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -241,7 +241,7 @@ struct MembershipTests {
         #expect(!membership.configuration.contains(NodeID(old)))
     }
 
-    @Test("item 32: without a majority nothing about the members changes")
+    @Test("Without a majority nothing about the members changes")
     func aMinorityChangesNothing() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -254,7 +254,7 @@ struct MembershipTests {
         #expect(cluster.replica(leader).raft.committedMembership == before)
     }
 
-    @Test("item 31: one change at a time; a change that the leader lost is made by the next or not")
+    @Test("A concurrent change is rejected, and the next leader completes a lost change")
     func aLostChangeIsDecidedByTheNextLeader() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()

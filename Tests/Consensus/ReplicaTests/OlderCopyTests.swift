@@ -7,7 +7,7 @@ import Raft
 import Replica
 import Testing
 
-/// Item 34: a node that was restored from an older copy of its disk is refused.
+/// A node that was restored from an older copy of its disk is refused.
 struct OlderCopyTests {
     /// A leader and one follower write on while the third node is down.
     private struct Scenario {

@@ -14,7 +14,7 @@ struct ReadTests {
         if case .readable(let revision)? = result { revision } else { nil }
     }
 
-    @Test("item 29: a follower's read sees every write that was acknowledged before")
+    @Test("A follower's read sees every write that was acknowledged before")
     func aFollowerReadsWhatWasAcknowledged() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -42,7 +42,7 @@ struct ReadTests {
         #expect(cluster.replica(follower).store.applied >= seen)
     }
 
-    @Test("item 26: a leader that was deposed without knowing serves no read")
+    @Test("A leader that was deposed without knowing serves no read")
     func aDeposedLeaderServesNoRead() {
         let cluster = TestCluster(voters: 3)
         let old = cluster.elect()
@@ -60,7 +60,7 @@ struct ReadTests {
         #expect(self.revision(cluster.result(fresh)) != nil)
     }
 
-    @Test("item 15: a new leader serves no read before it has committed in its own term")
+    @Test("A new leader serves no read before it has committed in its own term")
     func aNewLeaderReadsOnlyAfterItsOwnCommit() {
         let cluster = TestCluster(voters: 3)
         cluster.lead(1)
@@ -88,7 +88,7 @@ struct ReadTests {
         #expect(self.revision(cluster.result(read)) != nil)
     }
 
-    @Test("item 27: a lost request is repeated under a new identity")
+    @Test("A lost request is repeated under a new identity")
     func aLostRequestIsRepeatedUnderANewIdentity() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()

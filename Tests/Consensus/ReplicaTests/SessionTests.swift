@@ -13,7 +13,7 @@ struct SessionTests {
         if case .judged(let outcome)? = result { outcome } else { nil }
     }
 
-    @Test("item 47: a write in a session that the next leader gets again is applied once")
+    @Test("A write in a session that the next leader gets again is applied once")
     func aRepeatedWriteIsAppliedOnceAcrossLeaders() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -43,7 +43,7 @@ struct SessionTests {
         #expect(self.outcome(cluster.result(again)) == .done(first))
     }
 
-    @Test("item 48: what a lost leader was given is unknown, what nobody was given is not")
+    @Test("A write sent to a lost leader has an unknown outcome, and an unsent write fails")
     func onlyWhatALeaderWasGivenIsUnknown() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -64,7 +64,7 @@ struct SessionTests {
         #expect(cluster.result(kept)?.status?.message.contains("nothing was written") == true)
     }
 
-    @Test("item 49: without a leader writes wait and do not travel in circles")
+    @Test("Without a leader writes wait and do not travel in circles")
     func writesDoNotTravelInCircles() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -78,7 +78,7 @@ struct SessionTests {
         #expect(cluster.sent.allSatisfy { $0.batch.forwards.isEmpty })
     }
 
-    @Test("item 50: the same log gives the same state on every node, whatever its clock says")
+    @Test("The same log gives the same state on every node, whatever its clock says")
     func everyNodeComesToTheSameState() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
@@ -94,7 +94,7 @@ struct SessionTests {
         #expect(Set(others).count == 1)
     }
 
-    @Test("item 24: a node whose record store takes nothing applies only so much, and follows on")
+    @Test("A node whose record store takes nothing applies only so much, and follows on")
     func aFullRecordStoreStopsEntriesButNotHeartbeats() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()

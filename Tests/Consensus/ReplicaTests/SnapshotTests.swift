@@ -27,7 +27,7 @@ struct SnapshotTests {
         return (cluster, leader)
     }
 
-    @Test("item 36: the log is compacted only behind a durable record store, and keeps its tail")
+    @Test("The log is compacted only behind a durable record store, and keeps its tail")
     func theLogKeepsItsTail() {
         let (cluster, leader) = self.cluster()
         for id in 1...3 {
@@ -46,7 +46,7 @@ struct SnapshotTests {
         #expect(cluster[leader].copies == 0)
     }
 
-    @Test("item 41: a node that was sent a snapshot is in the state of the others, byte for byte")
+    @Test("A node that was sent a snapshot is in the state of the others, byte for byte")
     func aNewNodeIsSentASnapshot() {
         let (cluster, leader) = self.cluster()
         cluster.join(4)
@@ -56,14 +56,14 @@ struct SnapshotTests {
         }
         #expect(cluster[4].installs == 1)
         #expect(cluster.replica(4).store.stateHash() == cluster.replica(leader).store.stateHash())
-        // It learned who belongs to the cluster from the snapshot and the log (item 31).
+        // It learned who belongs to the cluster from the snapshot and the log.
         #expect(cluster[4].topology == cluster[leader].topology)
         #expect(cluster[4].publications.contains { $0.isReplaced })
         #expect(!cluster[leader].hasCopy)
         #expect(cluster.change(leader, .promote(NodeID(4)))?.isAdministered == true)
     }
 
-    @Test("item 38: an older or a repeated snapshot changes nothing")
+    @Test("An older or a repeated snapshot changes nothing")
     func anOlderSnapshotChangesNothing() {
         let (cluster, leader) = self.cluster()
         let follower = leader % 3 + 1
@@ -95,7 +95,7 @@ struct SnapshotTests {
         #expect(cluster.replica(follower).raft.commit >= raft.commit)
     }
 
-    @Test("item 40: what follows a snapshot stays in the log until its receiver has it")
+    @Test("What follows a snapshot stays in the log until its receiver has it")
     func oneSnapshotIsEnough() {
         let (cluster, leader) = self.cluster()
         cluster.join(4)
@@ -247,7 +247,7 @@ struct SnapshotTests {
     }
 
     @Test(
-        "item 48: a write whose fate is hidden in a snapshot is unknown; one in a session is told"
+        "A write whose fate is hidden in a snapshot is unknown; one in a session is told"
     )
     func whatIsHiddenInASnapshotIsNotCalledFailed() {
         let (cluster, leader) = self.cluster()
@@ -281,7 +281,7 @@ struct SnapshotTests {
         #expect(cluster.replica(follower).store.applied >= records)
     }
 
-    @Test("item 25: heartbeats and commits go on while a snapshot is sent")
+    @Test("Heartbeats and commits go on while a snapshot is sent")
     func commitsGoOnWhileASnapshotIsSent() {
         let (cluster, leader) = self.cluster()
         let term = cluster.replica(leader).raft.term

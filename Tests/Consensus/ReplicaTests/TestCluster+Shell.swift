@@ -60,7 +60,7 @@ extension TestCluster {
         }
         if let compact = turn.compact {
             let applied = self.nodes[id]?.disk.ledger.applied.rawValue ?? 0
-            #expect(compact.base.index.rawValue <= applied, "item 36: nothing durable covers it")
+            #expect(compact.base.index.rawValue <= applied, "nothing durable covers it")
             self.nodes[id]?.disk.compact(to: compact.base, compact.membership)
             self.nodes[id]?.compactions += 1
             self.nodes[id]?.replica?.compacted(to: compact.base)

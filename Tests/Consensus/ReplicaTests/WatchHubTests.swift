@@ -190,7 +190,7 @@ struct WatchHubTests {
         #expect(sink.revisions(slot) == [tenant.store.applied.rawValue])
     }
 
-    @Test("item 51: after a snapshot every watch that is behind it is told to resync")
+    @Test("After a snapshot every watch that is behind it is told to resync")
     func aReplacedStateMakesEveryWatchStartAgain() {
         var tenant = Tenant()
         var hub = WatchHub<WatchEvent>(store: tenant.store)

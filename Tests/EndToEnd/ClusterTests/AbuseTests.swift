@@ -68,7 +68,7 @@ extension ClusterTests {
             }
         }
 
-        @Test("item 52: a client that never reads slows neither writers nor watches, and is cut")
+        @Test("A client that never reads slows neither writers nor watches, and is cut")
         func aClientThatNeverReadsHurtsNobodyAndIsCut() async throws {
             try await ClusterTests.withCluster { cluster, client in
                 let created = try await client.write(

@@ -8,7 +8,7 @@ extension ClusterTests {
     /// Nodes come and go while the cluster serves.
     @Suite
     struct MembershipTests {
-        @Test("item 11: a learner joins under load, catches up and becomes a voter")
+        @Test("A learner joins under load, catches up and becomes a voter")
         func aLearnerJoinsUnderLoadAndBecomesAVoter() async throws {
             try await ClusterTests.withCluster { cluster, client in
                 let program = try Program(cluster)
@@ -41,7 +41,7 @@ extension ClusterTests {
             }
         }
 
-        @Test("item 12: the leader is removed, hands over and ends; its id is not taken again")
+        @Test("The leader is removed, hands over and ends; its id is not taken again")
         func theLeaderIsRemovedAndItsIDIsNotTakenAgain() async throws {
             try await ClusterTests.withCluster { cluster, _ in
                 let program = try Program(cluster)
@@ -104,7 +104,7 @@ extension ClusterTests {
             }
         }
 
-        @Test("item 31: a node that joins after compaction gets a snapshot")
+        @Test("A node that joins after compaction gets a snapshot")
         func aNodeThatJoinsAfterCompactionGetsASnapshot() async throws {
             var configuration = LocalClusterConfiguration(cluster: "tests")
             configuration.tuning.compaction = ["tail_entries": 20, "step_entries": 50]
@@ -184,7 +184,7 @@ extension ClusterTests {
             }
         }
 
-        @Test("item 19: a wiped disk under an old id is refused by the cluster")
+        @Test("A wiped disk under an old id is refused by the cluster")
         func aWipedDiskUnderAnOldIDIsRefusedByTheCluster() async throws {
             try await ClusterTests.withCluster { cluster, client in
                 for node in cluster.nodes {

@@ -8,7 +8,7 @@ extension ClusterTests {
     /// A data folder that goes back in time, as after a snapshot of a machine was restored.
     @Suite
     struct OlderCopyTests {
-        @Test("item 34: a node on an older copy of its folder is refused, and no write is lost")
+        @Test("A node on an older copy of its folder is refused, and no write is lost")
         func anOlderCopyOfAFolderIsRefused() async throws {
             try await ClusterTests.withCluster { cluster, client in
                 let leader = try await cluster.leader(within: .seconds(10))

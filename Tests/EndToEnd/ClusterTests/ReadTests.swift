@@ -9,7 +9,7 @@ extension ClusterTests {
     /// Reads that see what was acknowledged, and nodes that hold the same.
     @Suite
     struct ReadTests {
-        @Test("item 25: every node shows what was acknowledged, at once", arguments: [0, 100])
+        @Test("Every node returns an acknowledged write immediately", arguments: [0, 100])
         func everyNodeShowsWhatWasAcknowledgedAtOnce(_ lease: UInt64) async throws {
             var configuration = LocalClusterConfiguration(cluster: "tests")
             configuration.tuning.reads = ["lease_ms": lease]

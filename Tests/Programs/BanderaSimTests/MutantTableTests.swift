@@ -32,22 +32,17 @@ struct MutantTableTests {
         }
     }
 
-    @Test("Every item of the checklist is planted or says why not, and at least 25 are planted")
-    func items() {
-        let planted = Set(MutantTable.all.map(\.item))
-        let unplanted = MutantTable.unplanted.map(\.item)
-        #expect(planted.union(unplanted) == Set(1...MutantTable.itemCount))
-        #expect(planted.isDisjoint(with: unplanted))
-        #expect(Set(unplanted).count == unplanted.count)
-        #expect(planted.count >= 25)
+    @Test("The table has at least 25 mutants, and their names are unique")
+    func names() {
+        #expect(MutantTable.all.count >= 25)
         #expect(Set(MutantTable.all.map(\.name)).count == MutantTable.all.count)
     }
 
     @Test("A patch whose text is gone, is there twice, or overlaps another is refused")
     func badPatches() throws {
-        let one = Mutant("one", item: 1, "", .init("f", "ab", "Mutation.is(.one)"))
-        let two = Mutant("two", item: 1, "", .init("f", "bc", "Mutation.is(.two)"))
-        let deaf = Mutant("deaf", item: 1, "", .init("f", "ab", "x"))
+        let one = Mutant("one", "", .init("f", "ab", "Mutation.is(.one)"))
+        let two = Mutant("two", "", .init("f", "bc", "Mutation.is(.two)"))
+        let deaf = Mutant("deaf", "", .init("f", "ab", "x"))
         #expect(try PatchedSource.apply([one], to: "xaby", of: "f") == "xMutation.is(.one)y")
         #expect(try PatchedSource.apply([one], to: "x a\n b y", of: "f") == "x Mutation.is(.one) y")
         #expect(try PatchedSource.apply([one], to: "xaby", of: "g") == "xaby")

@@ -14,7 +14,7 @@ import Testing
         return limits
     }()
 
-    @Test("item 39: a copy is the ledger at one revision, whatever is recorded meanwhile")
+    @Test("A copy is the ledger at one revision, whatever is recorded meanwhile")
     func aCopyIsAtOneRevision() throws {
         let folder = try TemporaryFolder()
         let ledger = try folder.open(limits: Self.small)

@@ -4,7 +4,7 @@ import Ledger
 import Testing
 
 @Suite struct DigestTests {
-    @Test("item 50: nodes that applied the same have the same digests, however they batched it")
+    @Test("Nodes that applied the same have the same digests, however they batched it")
     func batchesDoNotMatter() throws {
         let folders = (try TemporaryFolder(), try TemporaryFolder())
         let one = try folders.0.open(node: 1)
@@ -26,7 +26,7 @@ import Testing
         #expect(try many.stateHash() == log.store.stateHash())
     }
 
-    @Test("item 50: history compares at any earlier revision, too")
+    @Test("The history digest of an earlier revision does not change with later writes")
     func historyComparesAtAnEarlierRevision() throws {
         let folder = try TemporaryFolder()
         let ledger = try folder.open()
@@ -45,7 +45,7 @@ import Testing
         #expect(error?.code == .outOfOrder)
     }
 
-    @Test("item 41: one different value in any table gives another digest")
+    @Test("One different value in any table gives another digest")
     func oneValueMatters() throws {
         for change in [
             "UPDATE organizations SET name = 'x'", "UPDATE environments SET name = 'x'",

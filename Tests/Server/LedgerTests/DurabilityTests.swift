@@ -5,7 +5,7 @@ import Ledger
 import Testing
 
 @Suite struct DurabilityTests {
-    @Test("item 36: what is durable survives a power loss before the log may be compacted")
+    @Test("What is durable survives a power loss before the log may be compacted")
     func whatIsDurableSurvivesAPowerLoss() throws {
         for checkpointPages in [2, 1_000_000] {
             try self.losePower(checkpointPages: checkpointPages, whileCopying: false)
@@ -13,7 +13,7 @@ import Testing
     }
 
     /// A reader that needs an old state keeps every checkpoint from moving, and syncing, anything.
-    @Test("item 36: a copy under way does not keep anything from being made durable")
+    @Test("A copy under way does not keep anything from being made durable")
     func aCopyUnderWayDoesNotHinderDurability() throws {
         for checkpointPages in [2, 1_000_000] {
             try self.losePower(checkpointPages: checkpointPages, whileCopying: true)

@@ -5,7 +5,7 @@ import Ledger
 import Testing
 
 @Suite struct InstallTests {
-    @Test("item 41: a restored copy is, row by row, what replaying the log gave")
+    @Test("A restored copy is, row by row, what replaying the log gave")
     func aCopyBecomesTheLedger() throws {
         let stations = try Stations()
         let folder = try stations.follower()
@@ -23,7 +23,7 @@ import Testing
         #expect(folder.names.filter { !$0.hasPrefix("ledger.sqlite-") } == ["ledger.sqlite"])
     }
 
-    @Test("item 36: the order of writes, syncs and renames is the one that crash safety needs")
+    @Test("The order of writes, syncs and renames is the one that crash safety needs")
     func theOrderIsFixed() throws {
         let stations = try Stations()
         let folder = try stations.follower()
@@ -47,7 +47,7 @@ import Testing
         )
     }
 
-    @Test("item 37: stopped at any step, the next start has the old ledger or the new one")
+    @Test("Stopped at any step, the next start has the old ledger or the new one")
     func aCrashAtAnyStepLosesNothing() throws {
         let stations = try Stations()
         var step = 0
@@ -64,7 +64,7 @@ import Testing
         #expect(outcomes == ["old, nothing", "old, resumed", "swapped", "new already"])
     }
 
-    @Test("item 37: a recovery that is itself stopped is done again")
+    @Test("A recovery that is itself stopped is done again")
     func aCrashDuringRecoveryIsRecoveredFrom() throws {
         let stations = try Stations()
         var step = 0
@@ -136,7 +136,7 @@ import Testing
         #expect(try files.open().load() == stations.contents, "step \(step)")
     }
 
-    @Test("item 38: a waiting snapshot that does not match the marker is discarded at the start")
+    @Test("A waiting snapshot that does not match the marker is discarded at the start")
     func anotherMarkerDiscards() throws {
         let stations = try Stations()
         for (index, term) in [
@@ -155,7 +155,7 @@ import Testing
         }
     }
 
-    @Test("item 38: of two snapshots in quick succession, the one that Raft wants is installed")
+    @Test("Of two snapshots in quick succession, the one that Raft wants is installed")
     func twoSnapshotsWaitSideBySide() throws {
         let older = try Stations(changes: 5)
         let newer = try Stations(changes: 9)

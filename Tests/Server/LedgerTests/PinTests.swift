@@ -22,7 +22,7 @@ import Testing
     }
 
     @Test(
-        "item 39: a pinned file stays at one revision, and another node installs it",
+        "A pinned file stays at one revision, and another node installs it",
         arguments: [19, 4_096, 100_000]
     )
     func aPinnedFileStaysAtOneRevision(pieceBytes: Int) throws {

@@ -120,7 +120,7 @@ import Testing
         #expect(try files.open().load() == stations.old)
     }
 
-    @Test("item 42: after a failed sync nothing that was received is believed")
+    @Test("After a failed sync nothing that was received is believed")
     func aFailedSyncLosesTheFile() throws {
         let stations = try Stations()
         let folder = try stations.follower()

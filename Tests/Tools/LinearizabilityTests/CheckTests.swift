@@ -48,7 +48,7 @@ struct CheckTests {
         #expect(self.verdict(open + again) == .notLinearizable)
     }
 
-    @Test("item 48: a write of unknown outcome may happen late, once, or never")
+    @Test("A write of unknown outcome may happen late, once, or never")
     func unknownWrite() {
         let lost: [Step] = [
             .call("l", .write(1)), .call("w", .write(2)), .ends("w", .done),
@@ -86,7 +86,7 @@ struct CheckTests {
         )
     }
 
-    @Test("item 48: a failed write never happened, and to see it is an error")
+    @Test("A failed write never happened, and to see it is an error")
     func failedWrite() {
         let steps: [Step] = [.call("w", .write(1)), .fails("w"), .call("r", .read)]
         #expect(self.verdict(steps + [.ends("r", .value(nil))]) == .linearizable)

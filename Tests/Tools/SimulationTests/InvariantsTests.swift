@@ -53,7 +53,7 @@ struct InvariantsTests {
         #expect(invariants.violations == [])
     }
 
-    @Test("item 17: an acknowledged entry stays once it is committed", arguments: [UInt64(5), 6])
+    @Test("An acknowledged entry stays once it is committed", arguments: [UInt64(5), 6])
     func anAcknowledgedEntryStays(term: UInt64) {
         var invariants = Invariants()
         self.replicate([1, 2, 5])
@@ -67,7 +67,7 @@ struct InvariantsTests {
         #expect(invariants.violations.count == 1)
     }
 
-    @Test("item 31: after a crash the configurations are those of the log that is left")
+    @Test("After a crash the configurations are those of the log that is left")
     func aCrashBringsEarlierConfigurationsBack() {
         func entry(_ term: UInt64, _ index: UInt64, _ kind: Entry.Kind) -> Fingerprint {
             Fingerprint(Entry(term: Term(term), index: LogIndex(index), kind: kind, payload: []))

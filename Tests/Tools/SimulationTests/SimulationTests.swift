@@ -18,7 +18,7 @@ struct SimulationTests {
         }
     }
 
-    @Test("item 50: one seed gives one history, whether anybody listens or not")
+    @Test("One seed gives one history, whether anybody listens or not")
     func oneSeedGivesOneHistory() {
         for seed in UInt64(1)...8 {
             let first = SimulatedWorld(SimulationParameters(seed: seed)).run()
@@ -29,7 +29,7 @@ struct SimulationTests {
         }
     }
 
-    @Test("item 50: another process comes to the same history")
+    @Test("One seed gives the same history in another process")
     func anotherProcessGivesTheSameHistory() async {
         let traces = (UInt64(1)...8).map {
             SimulatedWorld(SimulationParameters(seed: $0)).run().trace

@@ -38,7 +38,7 @@ struct SnapshotSender: Sendable {
         )
     }
 
-    /// What the log must keep so that those who get the copy can go on from there (item 40).
+    /// What the log must keep so that those who get the copy can go on from there.
     var held: LogIndex? {
         switch self.copy {
         case .none: nil

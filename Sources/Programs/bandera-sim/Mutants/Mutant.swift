@@ -18,37 +18,20 @@ package struct Mutant: Sendable {
 
     /// Also the name of the switch: an identifier.
     package let name: String
-    /// The item of the checklist that it breaks.
-    package let item: Int
     /// What the mutant does wrong.
     package let sentence: String
     package let patches: [Patch]
 
-    package init(_ name: String, item: Int, _ sentence: String, _ patches: Patch...) {
+    package init(_ name: String, _ sentence: String, _ patches: Patch...) {
         precondition(!patches.isEmpty, "\(name) changes nothing")
         self.name = name
-        self.item = item
         self.sentence = sentence
         self.patches = patches
     }
 }
 
-/// An item of the checklist that no mutant can break in the simulator.
-package struct UnplantedItem: Sendable {
-    package let item: Int
-    /// Why not, and what proves the item instead.
-    package let reason: String
-
-    package init(_ item: Int, _ reason: String) {
-        self.item = item
-        self.reason = reason
-    }
-}
-
 /// Every bug that is planted.
 package enum MutantTable {
-    package static let itemCount = 52
-
     package static let all: [Mutant] =
         [
             Self.elections, Self.replication, Self.linearizableReads, Self.memberships,

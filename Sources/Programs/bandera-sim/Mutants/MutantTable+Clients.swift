@@ -6,7 +6,6 @@ extension MutantTable {
     static let clients: [Mutant] = [
         Mutant(
             "readsBeforeApplied",
-            item: 29,
             "A read is answered before the node has applied its read index.",
             .init(
                 "Replica/PendingReads.swift",
@@ -16,7 +15,6 @@ extension MutantTable {
         ),
         Mutant(
             "compactsWhatLedgerLacks",
-            item: 37,
             "The log forgets entries that the record store would lose with the power.",
             .init(
                 "Replica/Compactor.swift",
@@ -31,7 +29,6 @@ extension MutantTable {
         ),
         Mutant(
             "compactsBelowSnapshot",
-            item: 40,
             "The log forgets what a follower needs after the snapshot that it is being sent.",
             .init(
                 "Replica/Replica+Snapshots.swift",
@@ -53,7 +50,6 @@ extension MutantTable {
         ),
         Mutant(
             "restoresWithoutSessions",
-            item: 41,
             "A restored state has forgotten the clients' sessions.",
             .init(
                 "FlagStore/FlagStore+Contents.swift",
@@ -67,7 +63,6 @@ extension MutantTable {
         ),
         Mutant(
             "appliesRetriesAgain",
-            item: 47,
             "A retried command is performed a second time.",
             .init(
                 "FlagStore/FlagStore+Apply.swift",
@@ -85,7 +80,6 @@ extension MutantTable {
         ),
         Mutant(
             "callsUnknownFailed",
-            item: 48,
             "A write whose outcome nobody knows is reported as not made.",
             .init(
                 proposals,
@@ -109,7 +103,6 @@ extension MutantTable {
         ),
         Mutant(
             "appliesByOwnNode",
-            item: 50,
             "What is applied depends on the node that applies it.",
             .init(
                 "Replica/Replica+Apply.swift",
@@ -127,7 +120,6 @@ extension MutantTable {
         ),
         Mutant(
             "watchDropsWithoutCredit",
-            item: 51,
             "A change that a watcher has no credit for counts as sent.",
             .init(
                 fanOut,
@@ -141,7 +133,6 @@ extension MutantTable {
         ),
         Mutant(
             "watchResumesTooLate",
-            item: 51,
             "A watch that resumes misses the change after the one it knows.",
             .init(
                 catchingUp,

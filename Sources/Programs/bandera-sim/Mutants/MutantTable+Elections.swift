@@ -6,7 +6,6 @@ extension MutantTable {
     static let elections: [Mutant] = [
         Mutant(
             "votesBeforeDurable",
-            item: 1,
             "A vote is sent before it is on disk.",
             .init(
                 "Raft/RaftNode+Storage.swift",
@@ -21,7 +20,6 @@ extension MutantTable {
         ),
         Mutant(
             "forgetsVoteOnStepDown",
-            item: 2,
             "Stepping down within a term forgets the vote.",
             .init(
                 election,
@@ -35,7 +33,6 @@ extension MutantTable {
         ),
         Mutant(
             "comparesOnlyLogLength",
-            item: 3,
             "The longer log wins, whatever its last term.",
             .init(
                 election,
@@ -59,7 +56,6 @@ extension MutantTable {
         ),
         Mutant(
             "withoutCheckQuorum",
-            item: 6,
             "A leader goes on although it hears no quorum.",
             .init(
                 leader,
@@ -72,7 +68,6 @@ extension MutantTable {
         ),
         Mutant(
             "ignoresLowerPreVotes",
-            item: 7,
             "A pre-vote request of a lower term is dropped instead of answered.",
             .init(
                 step,
@@ -89,7 +84,6 @@ extension MutantTable {
         ),
         Mutant(
             "countsPreVotesAsVotes",
-            item: 8,
             "A campaign begins with the tally of the pre-vote.",
             .init(
                 election,
@@ -102,7 +96,6 @@ extension MutantTable {
         ),
         Mutant(
             "countsLateVotes",
-            item: 13,
             "A vote of an earlier term is counted in this one.",
             .init(
                 step,
@@ -119,7 +112,6 @@ extension MutantTable {
         ),
         Mutant(
             "keepsLeaderHint",
-            item: 49,
             "The leader of an earlier term is still taken for the leader.",
             .init(
                 election,

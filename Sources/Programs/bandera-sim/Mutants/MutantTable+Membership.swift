@@ -6,7 +6,6 @@ extension MutantTable {
     static let memberships: [Mutant] = [
         Mutant(
             "removedLeaderCountsItself",
-            item: 9,
             "A leader that is being removed still counts its own copy.",
             .init(
                 "Raft/RaftNode+Commit.swift",
@@ -25,7 +24,6 @@ extension MutantTable {
         ),
         Mutant(
             "learnerRefusesVote",
-            item: 11,
             "A node that does not know that it is a voter refuses to vote.",
             .init(
                 election,
@@ -48,7 +46,6 @@ extension MutantTable {
         ),
         Mutant(
             "changesBeforeOwnCommit",
-            item: 30,
             "A leader changes the members before it has committed in its term.",
             .init(
                 membership,
@@ -62,7 +59,6 @@ extension MutantTable {
         ),
         Mutant(
             "severalChangesAtOnce",
-            item: 31,
             "A change of members begins before the last one is committed.",
             .init(
                 membership,
@@ -85,7 +81,6 @@ extension MutantTable {
         ),
         Mutant(
             "keepsTruncatedMembership",
-            item: 31,
             "A configuration stays in effect although its entry was truncated.",
             .init(
                 membership,
@@ -99,7 +94,6 @@ extension MutantTable {
         ),
         Mutant(
             "severalVotersInOneStep",
-            item: 32,
             "Several voters change at once without a joint configuration.",
             .init(
                 "Raft/Configuration+Change.swift",
@@ -119,7 +113,6 @@ extension MutantTable {
         ),
         Mutant(
             "promotesLaggards",
-            item: 33,
             "A learner becomes a voter however far its log is behind.",
             .init(
                 membership,
@@ -129,7 +122,6 @@ extension MutantTable {
         ),
         Mutant(
             "acceptsOtherDisk",
-            item: 34,
             "A node that lost its disk is listened to under its old identity.",
             .init(
                 "Replica/Replica+Identity.swift",
@@ -143,7 +135,6 @@ extension MutantTable {
         ),
         Mutant(
             "acceptsOlderCopy",
-            item: 34,
             "A node whose disk was replaced by an older copy of itself is listened to.",
             .init(
                 "Replica/Replica+Identity.swift",
@@ -156,7 +147,6 @@ extension MutantTable {
         ),
         Mutant(
             "staysJoint",
-            item: 35,
             "Nobody leaves a joint configuration.",
             .init(
                 membership,
@@ -166,7 +156,6 @@ extension MutantTable {
         ),
         Mutant(
             "olderSnapshotRegresses",
-            item: 38,
             "A snapshot that is older than the commit index is installed.",
             .init(
                 snapshot,

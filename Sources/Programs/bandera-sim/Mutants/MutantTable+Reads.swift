@@ -6,7 +6,6 @@ extension MutantTable {
     static let linearizableReads: [Mutant] = [
         Mutant(
             "transferKeepsLease",
-            item: 12,
             "A leader goes on reading by its lease after it told another to campaign.",
             .init(
                 transfer,
@@ -16,7 +15,6 @@ extension MutantTable {
         ),
         Mutant(
             "transferNeverEnds",
-            item: 12,
             "A transfer that fails refuses proposals for ever.",
             .init(
                 transfer,
@@ -29,7 +27,6 @@ extension MutantTable {
         ),
         Mutant(
             "readsWithoutRound",
-            item: 26,
             "A leader answers a read without asking whether it still leads.",
             .init(
                 reads,
@@ -43,7 +40,6 @@ extension MutantTable {
         ),
         Mutant(
             "readsBeforeOwnCommit",
-            item: 27,
             "A leader answers reads before it has committed anything in its term.",
             .init(
                 reads,
@@ -61,7 +57,6 @@ extension MutantTable {
         ),
         Mutant(
             "readsJoinEarlierRound",
-            item: 27,
             "A read is confirmed by a round of heartbeats that began before it came.",
             .init(
                 reads,
@@ -84,7 +79,6 @@ extension MutantTable {
         ),
         Mutant(
             "leaseFromReceipt",
-            item: 28,
             "A lease is dated by when the answer came, not by when the heartbeat was sent.",
             .init(
                 "Raft/RaftNode+Leader.swift",
@@ -98,7 +92,6 @@ extension MutantTable {
         ),
         Mutant(
             "leaseIgnoresDrift",
-            item: 28,
             "A lease lasts as if all clocks ran at the same speed.",
             .init(
                 reads,
@@ -112,7 +105,6 @@ extension MutantTable {
         ),
         Mutant(
             "votesDuringLease",
-            item: 28,
             "Whoever answered a heartbeat votes for another while the lease runs.",
             .init(
                 election,

@@ -8,7 +8,6 @@ extension MutantTable {
     static let replication: [Mutant] = [
         Mutant(
             "commitsOldTerms",
-            item: 14,
             "Copies of entries of earlier terms are counted.",
             .init(
                 commit,
@@ -18,7 +17,6 @@ extension MutantTable {
         ),
         Mutant(
             "leadsWithoutNoOp",
-            item: 15,
             "A new leader appends nothing of its own term.",
             .init(
                 leader,
@@ -38,7 +36,6 @@ extension MutantTable {
         ),
         Mutant(
             "commitsUnverified",
-            item: 16,
             "A follower commits what it has, not what the append verified.",
             .init(
                 follower,
@@ -51,7 +48,6 @@ extension MutantTable {
         ),
         Mutant(
             "heartbeatCommitsUnverified",
-            item: 16,
             "A heartbeat commits whatever the follower has.",
             .init(
                 follower,
@@ -74,7 +70,6 @@ extension MutantTable {
         ),
         Mutant(
             "truncatesWithoutConflict",
-            item: 17,
             "An append cuts everything after its last entry.",
             .init(
                 follower,
@@ -91,7 +86,6 @@ extension MutantTable {
         ),
         Mutant(
             "countsOldAcks",
-            item: 18,
             "An acknowledgement of an earlier term counts in this one.",
             .init(
                 "Raft/RaftNode+Step.swift",
@@ -110,7 +104,6 @@ extension MutantTable {
         ),
         Mutant(
             "halfIsMajority",
-            item: 19,
             "Half of an even number of voters is a quorum.",
             .init(
                 quorum,
@@ -123,7 +116,6 @@ extension MutantTable {
         ),
         Mutant(
             "jointCountsOnlyNewHalf",
-            item: 19,
             "In a joint configuration the incoming half alone decides.",
             .init(
                 quorum,
@@ -143,7 +135,6 @@ extension MutantTable {
         ),
         Mutant(
             "leaderCountsUnwritten",
-            item: 20,
             "A leader counts its own entries before they are on its disk.",
             .init(
                 commit,
@@ -156,7 +147,6 @@ extension MutantTable {
         ),
         Mutant(
             "trustsAcksOfReplacedEntries",
-            item: 20,
             "What storage wrote before a truncation counts for the entries after it.",
             .init(
                 follower,
@@ -184,7 +174,6 @@ extension MutantTable {
         ),
         Mutant(
             "acksBeforeDurable",
-            item: 21,
             "A follower acknowledges entries that are not on its disk.",
             .init(
                 follower,
@@ -198,7 +187,6 @@ extension MutantTable {
         ),
         Mutant(
             "soleVoterCommitsUnwritten",
-            item: 22,
             "A single voter commits before its disk has the entry.",
             .init(
                 leader,
@@ -221,7 +209,6 @@ extension MutantTable {
         ),
         Mutant(
             "probesTheSameAgain",
-            item: 23,
             "A rejected append is sent again as it was.",
             .init(
                 progress,
@@ -235,7 +222,6 @@ extension MutantTable {
         ),
         Mutant(
             "leadsWithoutDisk",
-            item: 25,
             "A leader whose disk hangs keeps leading.",
             .init(
                 leader,

@@ -4,7 +4,6 @@ extension MutantTable {
     static let storage: [Mutant] = [
         Mutant(
             "releasesBeforeMarker",
-            item: 36,
             "Compaction removes segments before the record that says so is durable.",
             .init(
                 "RaftStorage/LogStorage+Base.swift",
@@ -25,7 +24,6 @@ extension MutantTable {
         ),
         Mutant(
             "repeatsFailedSync",
-            item: 42,
             "A failed fsync is tried again, and what the second one says is believed.",
             .init(
                 append,
@@ -42,7 +40,6 @@ extension MutantTable {
         ),
         Mutant(
             "cutsDamage",
-            item: 43,
             "Damage in the middle of the log is taken for a torn tail and cut.",
             .init(
                 "RaftStorage/TornTail.swift",
@@ -55,7 +52,6 @@ extension MutantTable {
         ),
         Mutant(
             "leavesDirectoryUnsynced",
-            item: 44,
             "A new segment's name is not made durable before it is used.",
             .init(
                 "RaftStorage/LogStorage+Segments.swift",
@@ -69,7 +65,6 @@ extension MutantTable {
         ),
         Mutant(
             "diskFullIsFatal",
-            item: 45,
             "A full disk ends the log.",
             .init(
                 "RaftStorage/LogStorage.swift",
@@ -83,7 +78,6 @@ extension MutantTable {
         ),
         Mutant(
             "trustsRecordsAnywhere",
-            item: 46,
             "A record is read wherever it lies, without a look at the one before it.",
             .init(
                 "RaftStorage/LogReplay.swift",

@@ -94,14 +94,7 @@ extension BanderaSim {
         }
 
         private func printList() {
-            for item in 1...MutantTable.itemCount {
-                for mutant in MutantTable.all where mutant.item == item {
-                    print("item \(item)  \(mutant.name): \(mutant.sentence)")
-                }
-                for unplanted in MutantTable.unplanted where unplanted.item == item {
-                    print("item \(item)  not planted: \(unplanted.reason)")
-                }
-            }
+            for mutant in MutantTable.all { print("\(mutant.name): \(mutant.sentence)") }
         }
     }
 }
@@ -111,13 +104,12 @@ private struct MutantReport {
     let isMarkdown: Bool
     private var found = 0
     private(set) var missed = 0
-    private var items: Set<Int> = []
 
     init(isMarkdown: Bool) {
         self.isMarkdown = isMarkdown
         if isMarkdown {
-            print("| Item | Mutant | What it does wrong | Result | Seeds | Found by |")
-            print("|---|---|---|---|---|---|")
+            print("| Mutant | What it does wrong | Result | Seeds | Found by |")
+            print("|---|---|---|---|---|")
         }
     }
 
@@ -126,7 +118,6 @@ private struct MutantReport {
         switch result {
         case .found(let seed, let cause):
             self.found += 1
-            self.items.insert(mutant.item)
             cells = ("found", seed, cause)
         case .missed(let seeds):
             self.missed += 1
@@ -138,12 +129,12 @@ private struct MutantReport {
         if self.isMarkdown {
             let cause = cells.cause.split(separator: "|").joined(separator: "\\|")
             print(
-                "| \(mutant.item) | `\(mutant.name)` | \(mutant.sentence) | \(cells.result) "
+                "| `\(mutant.name)` | \(mutant.sentence) | \(cells.result) "
                     + "| \(cells.seeds) | \(cause) |"
             )
         } else {
             print(
-                padded("\(mutant.item)", 4) + padded(mutant.name, 36) + padded(cells.result, 8)
+                padded(mutant.name, 36) + padded(cells.result, 8)
                     + padded("\(cells.seeds)", 6) + cells.cause
             )
         }
@@ -153,8 +144,8 @@ private struct MutantReport {
     func finish() {
         let all = self.found + self.missed
         print(
-            "\(self.isMarkdown ? "\n" : "")\(self.found) of \(all) mutants found, of "
-                + "\(self.items.count) items; \(self.missed) missed"
+            "\(self.isMarkdown ? "\n" : "")\(self.found) of \(all) mutants found; "
+                + "\(self.missed) missed"
         )
     }
 

@@ -14,7 +14,7 @@ extension ClusterTests {
         private static let ballastWrites = 400
 
         @Test(
-            "items 21, 26, 47, 48, 51: nodes that crash, pause, are cut off and replaced break nothing"
+            "Nodes that crash, pause, are cut off and replaced break nothing"
         )
         func faultsUnderLoad() async throws {
             print("crash test: BANDERA_CRASH_SEED=\(CrashPlan.seed), \(CrashPlan.rounds) rounds")

@@ -14,7 +14,7 @@ extension ClusterTests {
         private static let readers = 16
 
         @Test(
-            "item 28: a paused leader never answers a linearizable read with what it had",
+            "A paused leader never answers a linearizable read with what it had",
             arguments: [0, 100]
         )
         func pausedLeader(_ lease: UInt64) async throws {
