@@ -1,21 +1,21 @@
-"""The state of one evaluation, and its access to the context."""
+"""The state of one evaluation, and its access to the context and to other flags and segments."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, Protocol
+from collections.abc import Callable, Mapping
+from typing import Any, Protocol, TypeVar
 
+from .outcomes import Outcome
 from .values import child_of, field_of, plain
-
-if TYPE_CHECKING:
-    from .ruleset import Ruleset
 
 FIELD_NAMES = ("targetingKey", "company", "plan", "role", "region")
 Fields = tuple[str | None, str | None, str | None, str | None, str | None]
 
 _STEPS_MAX = 10_000
 _INVALID_ESCAPE = re.compile(r"~(?![01])")
+
+_Compiled_co = TypeVar("_Compiled_co", covariant=True)
 
 
 class Attributes(Protocol):
@@ -25,12 +25,36 @@ class Attributes(Protocol):
         """Returns the value with this name, or `None`."""
 
 
+class _Prerequisite(Protocol):
+    def evaluate(self, scope: Scope, depth: int) -> Outcome: ...
+
+
+class _Segment(Protocol):
+    def verdict(self, scope: Scope) -> int: ...
+
+
+class _Dependency(Protocol[_Compiled_co]):
+    revision: int
+
+    def compiled(self) -> _Compiled_co: ...
+
+
+class Dependencies(Protocol):
+    """The part of a ruleset in which an evaluation looks up prerequisites and segments."""
+
+    @property
+    def flags(self) -> Mapping[str, _Dependency[_Prerequisite]]: ...
+
+    @property
+    def segments(self) -> Mapping[str, _Dependency[_Segment]]: ...
+
+
 class Scope:
     """The inputs of an evaluation, and the rest of its budget."""
 
     __slots__ = ("attribute", "fields", "now", "ruleset", "segment_depth", "steps")
 
-    def __init__(self, ruleset: Ruleset, context: Attributes, now: int) -> None:
+    def __init__(self, ruleset: Dependencies, context: Attributes, now: int) -> None:
         self.ruleset = ruleset
         self.attribute = get = context.get
         self.fields: Fields = (
