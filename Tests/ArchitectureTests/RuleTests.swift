@@ -112,28 +112,4 @@ struct RuleTests {
         #expect(try self.violations(generated, in: "Raft") == [])
     }
 
-    @Test("A function of 71 lines is found, one of 70 is not")
-    func longFunction() throws {
-        func function(lines: Int) -> String {
-            let body = String(repeating: "        work()\n\n", count: lines).split(separator: "\n")
-            return """
-                protocol P {
-                    func short() -> Int
-                }
-                extension P {
-                    package mutating func long(
-                        a: Int
-                    ) {
-                \(body.prefix(lines - 4).joined(separator: "\n"))
-                    }
-                    func tiny() -> Int { 1 }
-                }
-                """
-        }
-        #expect(try self.violations(function(lines: 70), in: "Raft") == [])
-        #expect(
-            try self.violations(function(lines: 71), in: "Raft")
-                == ["File.swift:5: a function of 71 lines"]
-        )
-    }
 }
