@@ -115,8 +115,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Service",
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire Declarative Events Experiments FlagStore Flags Importing
-            Ledger Notifications PeerProtocol Raft Replica Spreadsheets TimeZones
+            BanderaUsage BanderaWire Declarative Events Experiments FlagStore Flags Importing Ledger
+            Logging Notifications PeerProtocol Raft Replica Spreadsheets TimeZones WebClient
             """
         ),
         library(
@@ -173,9 +173,9 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS
             BanderaTransport BanderaUsage BanderaValues BanderaWire CSendRing Doors Drills Events
-            Experiments FlagStore Flags Gateway Ledger Logging MCP NIOCore NIOPosix Notifications
-            OpenID Panel PeerProtocol Raft RaftStorage Replica Service ServiceLifecycle TimeZones
-            WebAssets WebClient
+            FlagStore Flags Gateway Ledger Logging MCP NIOCore NIOPosix Notifications OpenID Panel
+            PeerProtocol Raft RaftStorage Replica Service ServiceLifecycle TimeZones WebAssets
+            WebClient
             """
         )
     ],
@@ -192,6 +192,14 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             BanderaClient BanderaClientProtocol BanderaTLS BanderaTransport BanderaWire Drills Flags
             LocalCluster Logging NIOCore NIOPosix
+            """
+        ),
+        library(
+            "VirtualCluster",
+            """
+            BanderaClientProtocol BanderaCrypto BanderaTLS BanderaWire Doors FlagStore Flags Gateway
+            LocalCluster Logging NIOCore NIOEmbedded NIOHTTP1 Node PeerProtocol Raft Service
+            WebClient
             """
         ),
         library("Linearizability"),
@@ -244,6 +252,12 @@ let layers: KeyValuePairs<String, [Target]> = [
 let testFolders: KeyValuePairs<String, [Target]> = [
     "Support": [
         .target(name: "CTestDefaults", publicHeadersPath: "."),
+        kit(
+            "ClusterTestKit",
+            """
+            BanderaClientProtocol BanderaValues BanderaWire CLI Flags LocalCluster VirtualCluster
+            """
+        ),
         kit("PropertyTestKit", "BanderaValues"),
         kit("RepositoryTestKit"),
         kit("TransportTestKit", "Logging NIOCore NIOPosix"),
@@ -325,8 +339,9 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "ServiceTests",
             """
             BanderaClient BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire Events Experiments FlagStore Flags Ledger Markup PeerProtocol
-            PropertyTestKit Raft Replica Service
+            BanderaUsage BanderaWire ClusterTestKit Events Experiments FlagStore Flags Ledger
+            LocalCluster Markup Node PeerProtocol PropertyTestKit Raft Replica Service
+            VirtualCluster
             """
         ),
     ],
@@ -353,8 +368,9 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "NodeTests",
             """
             BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases BanderaTLS
-            BanderaTransport BanderaUsage BanderaWire FlagStore Flags Ledger LocalCluster
-            Logging NIOCore Node PeerProtocol Raft RaftStorage Replica SQLite Service
+            BanderaTransport BanderaUsage BanderaWire ClusterTestKit FlagStore Flags Ledger
+            LocalCluster Logging NIOCore Node PeerProtocol Raft RaftStorage Replica SQLite Service
+            VirtualCluster
             """
         )
     ],
@@ -369,6 +385,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         ),
         tests("LinearizabilityTests", "Linearizability RepositoryTestKit"),
         tests("SimulationTests", "PeerProtocol Raft Simulation"),
+        tests("VirtualClusterTests", "ClusterTestKit Flags VirtualCluster"),
     ],
     "Programs": [
         tests("BanderaSimTests", "RepositoryTestKit bandera-sim"),

@@ -21,6 +21,12 @@ package struct IncomingResponse: Sendable {
     package let body: [UInt8]
     /// How long the server asks to wait before the next request; 0 if it does not.
     package let retryAfterSeconds: Int
+
+    package init(status: Int, body: [UInt8] = [], retryAfterSeconds: Int = 0) {
+        self.status = status
+        self.body = body
+        self.retryAfterSeconds = retryAfterSeconds
+    }
 }
 
 /// Why a request got no response.
@@ -32,7 +38,7 @@ package struct WebClientError: Error {
     /// Whether a mail server has read the message and rejected it permanently.
     package let isContentRejected: Bool
 
-    init(_ message: String, isContentRejected: Bool = false) {
+    package init(_ message: String, isContentRejected: Bool = false) {
         self.message = message
         self.isContentRejected = isContentRejected
     }

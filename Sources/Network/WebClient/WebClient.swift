@@ -5,7 +5,7 @@ internal import Synchronization
 ///
 /// Each request blocks a thread of its own, never an event loop. Use one client for each remote
 /// service: a slow service then uses up only its own limit.
-package final class WebClient: Sendable {
+package final class WebClient: WebSender {
     /// Requests of one client that run at the same time.
     static let requestsMax = 16
     static let responseBytesMax = 256 * 1_024

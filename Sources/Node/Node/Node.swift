@@ -11,6 +11,7 @@ internal import NIOPosix
 internal import Raft
 internal import RaftStorage
 internal import Replica
+internal import Service
 internal import ServiceLifecycle
 internal import Synchronization
 
@@ -34,21 +35,13 @@ package final class Node: Sendable {
     package var webPort: Int? { self.webServer?.port }
 
     private let logger: Logger
-    private let certificates: NodeCertificates
-    private let consensus: NIOLoopBound<ConsensusLoop>
-    private let clients: [NIOLoopBound<ClientLoop>]
-    private let notifier: Notifier
-    private let notifying: Task<Void, Never>
-    private let signals: SignalCollector
-    private let steering: Task<Void, Never>
-    private let groupWatch: Task<Void, Never>
-    private let eventUpkeep: Task<Void, Never>
+    private let core: NodeCore
     private let clientServer: TransportServer
     private let peerServer: TransportServer
     private let webServer: GatewayServer?
-    private let threads: NodeThreads
+
     private let backupSchedule: BackupSchedule?
-    private let failure: FailureSignal
+    private let failure = FailureSignal()
     private let isStopping = Atomic(false)
 
     /// Opens the data folder, recovers what it holds, listens on both ports and joins the others.
@@ -63,52 +56,46 @@ package final class Node: Sendable {
         in environment: NodeEnvironment = NodeEnvironment(),
         logger: Logger
     ) async throws -> Node {
-        try await NodeStart.prepare(
+        let start = try await NodeStart.prepare(
             configuration.validated(),
             mayInitialize: mayInitialize,
             in: environment,
             logger: logger
-        ).run()
+        )
+        let core = try await start.makeCore()
+        do {
+            return try await Node(core, start)
+        } catch {
+            await core.stop()
+            throw error
+        }
     }
 
-    init(
-        start: NodeStart,
-        certificates: NodeCertificates,
-        consensus: NIOLoopBound<ConsensusLoop>,
-        clients: [NIOLoopBound<ClientLoop>],
-        notifications: NotificationHost,
-        clientServer: TransportServer,
-        peerServer: TransportServer,
-        webServer: GatewayServer?,
-        threads: NodeThreads,
-        failure: FailureSignal
-    ) {
+    /// Opens the ports, and starts the core; if that fails, no port stays open.
+    private init(_ core: NodeCore, _ start: NodeStart) async throws {
+        let servers = try await start.listen(for: core)
+        do {
+            self.webServer = try await start.listenForWeb(
+                core.services.certificates,
+                core.threads.clientGroup
+            ) { core.doors(on: $0).web }
+        } catch {
+            await servers.client.shutdown(grace: .zero)
+            await servers.peer.shutdown(grace: .zero)
+            throw error
+        }
+        try await core.start { [failure] in failure.fail($0) }
         self.configuration = start.configuration
         self.logger = start.logger
-        self.certificates = certificates
-        self.consensus = consensus
-        self.clients = clients
-        self.notifier = notifications.node.notifier
-        self.notifying = Task { await notifications.node.notifier.run(on: notifications) }
-        self.signals = notifications.node.signals
-        let worker = SteeringWorker(
-            consensus: consensus,
-            client: clients[0],
-            node: notifications.node
-        )
-        self.steering = Task { await worker.run() }
-        self.groupWatch = Task { await notifications.node.group?.run(on: clients[0], consensus) }
-        self.eventUpkeep = Task { await EventUpkeep.run(on: notifications) }
-        self.clientServer = clientServer
-        self.peerServer = peerServer
-        self.webServer = webServer
-        self.threads = threads
-        self.backupSchedule = start.configuration.backup.map { settings in
-            BackupSchedule(settings, start: start, copier: threads.backups) {
+        self.core = core
+        self.clientServer = servers.client
+        self.peerServer = servers.peer
+        self.backupSchedule = start.configuration.backup.map {
+            [consensus = core.consensus] settings in
+            BackupSchedule(settings, start: start, copier: core.threads.backups) {
                 try? consensus.eventLoop.submit { consensus.value.revisionsWhileLeading }.wait()
             }
         }
-        self.failure = failure
     }
 
     /// Serves until the service group shuts down gracefully or the task is cancelled, then stops.
@@ -119,7 +106,7 @@ package final class Node: Sendable {
             await failure.wait()
         }
         self.isStopping.store(true, ordering: .relaxed)
-        if error == nil { await self.handOver() }
+        if error == nil { await self.core.handOver() }
         await self.stop()
         guard let error else { return }
         guard error.code != .removed else {
@@ -132,7 +119,7 @@ package final class Node: Sendable {
     /// Answers a request to the probe port, on another thread; false if the node stops instead.
     func probe(_ path: MonitoringPath, respond: @escaping @Sendable (WebResponse) -> Void) -> Bool {
         guard !self.isStopping.load(ordering: .relaxed) else { return false }
-        let client = self.clients[0]
+        let client = self.core.clients[0].loop
         client.eventLoop.execute {
             MonitoringDoor(loop: client.value).probe(path, for: nil, respond: respond)
         }
@@ -140,14 +127,15 @@ package final class Node: Sendable {
     }
 
     /// Loads changed certificate files now and logs the result; connections stay open.
-    package func reloadCertificates() { self.certificates.reload() }
+    package func reloadCertificates() { self.core.services.certificates.reload() }
 
     /// Reads the notification channels and Prometheus servers again; keeps the old ones if that fails.
     package func reloadSettings(from path: String?) {
         do {
             let settings = try NodeConfiguration.load(path: path)
-            self.notifier.settings.withLock { $0 = settings.notifications }
-            self.signals.servers.withLock { $0 = settings.prometheus }
+            let features = self.core.services.features
+            features.notifications.settings.withLock { $0 = settings.notifications }
+            features.measurement.signals.servers.withLock { $0 = settings.prometheus }
             self.logger.notice(
                 "notification channels reloaded",
                 metadata: [
@@ -162,40 +150,15 @@ package final class Node: Sendable {
         }
     }
 
-    /// Lets another node lead before this one stops, so that no write waits for an election.
-    private func handOver() async {
-        let future = self.consensus.eventLoop.flatSubmit { self.consensus.value.prepareToStop() }
-        guard case .impossible(let reason)? = try? await future.get() else { return }
-        self.logger.warning(
-            "leadership could not be handed over: the others have to elect",
-            metadata: ["reason": "\(reason)"]
-        )
-    }
-
     /// Stops serving, finishes what the log and the record store were given, and ends all threads.
     package func stop() async {
         self.logger.notice("node stops", metadata: ["node": "\(self.configuration.node.rawValue)"])
-        self.notifying.cancel()
-        self.steering.cancel()
-        // Not awaited: a call to a silent node or engine would delay the stop.
-        self.groupWatch.cancel()
-        self.eventUpkeep.cancel()
-        await self.notifying.value
-        await self.steering.value
         async let web: Void? = self.webServer?.shutdown(grace: NodeLimits.drainTimeout)
         await self.clientServer.shutdown(grace: NodeLimits.drainTimeout)
         await web
         await self.backupSchedule?.stop()
-        // While the log still takes it.
-        if let first = self.clients.first {
-            try? await first.eventLoop.flatSubmit { first.value.postLastUsage() }.get()
-        }
-        for client in self.clients {
-            try? await client.eventLoop.submit { client.value.stop() }.get()
-        }
-        try? await self.consensus.eventLoop.submit { self.consensus.value.stop() }.get()
-        await self.peerServer.shutdown(grace: .zero)
-        await self.threads.stop()
+        await self.core.flush()
+        await self.core.stop { await self.peerServer.shutdown(grace: .zero) }
     }
 }
 
@@ -216,45 +179,5 @@ final class FailureSignal: Sendable {
     func wait() async -> NodeError? {
         for await error in self.stream { return error }
         return nil
-    }
-}
-
-/// The threads that a node owns.
-struct NodeThreads: Sendable {
-    let consensusGroup: MultiThreadedEventLoopGroup
-    let clientGroup: MultiThreadedEventLoopGroup
-    let log: LogThread
-    let ledger: LedgerThread
-    let answers: AnswerThread
-    let events: EventThreads
-    let planners = PlanningThreads()
-    /// Applies large change sets.
-    let applier = JobThread()
-    /// Writes the `UptimeFile`.
-    let marks = JobThread()
-    let source: SnapshotSource
-    let sink: SnapshotSink
-    let backups: BackupCopier
-
-    /// The order matters: nobody may be left who gives work to a thread that has ended.
-    func stop() async {
-        await self.stopWork()
-        try? await self.clientGroup.shutdownGracefully()
-        try? await self.consensusGroup.shutdownGracefully()
-    }
-
-    /// Ends the threads that no event loop runs on.
-    func stopWork() async {
-        await self.answers.stop()
-        await self.events.stop()
-        await self.planners.stop()
-        await self.applier.stop()
-        await self.marks.stop()
-        await self.sink.stop()
-        await self.log.stop()
-        await self.backups.stop()
-        // Gives work to the record store's thread.
-        await self.source.stop()
-        await self.ledger.stop()
     }
 }

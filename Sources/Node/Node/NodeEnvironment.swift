@@ -1,8 +1,9 @@
 internal import BanderaTransport
 internal import Ledger
 internal import RaftStorage
+package import WebClient
 
-/// What a node reaches outside itself: the machine's clocks, its disk, and the way to other nodes.
+/// What a node reaches outside itself: clocks, threads, the disk, other nodes and the web.
 ///
 /// A node that runs for real has the defaults. Tests move the time, and drills inject faults.
 package struct NodeEnvironment: Sendable {
@@ -31,6 +32,12 @@ package struct NodeEnvironment: Sendable {
 
     /// The clocks of the machine.
     package var clock: NodeClock
+    /// Its timers, threads and tasks.
+    package var runtime: any NodeRuntime = SystemRuntime()
+    /// Sends notifications and Prometheus queries.
+    package var web: WebSenderFactory = { WebClient(authorityPath: $0, timeoutMilliseconds: $1) }
+    /// Replaces the TLS connections to other nodes.
+    package var peers: (any PeerNetwork)?
     /// Faults of the disk; `nil` for the disk as it is.
     package var disk: Disk?
     /// Ways to the other nodes.

@@ -42,39 +42,20 @@ enum NodeLimits {
     static let requestWarningsPerSecondMax = 10
     /// Bytes of a request's path in the log.
     static let loggedPathBytesMax = 200
-    /// How often what was counted is replicated.
-    static let usageInterval = TimeAmount.seconds(5)
-    /// How often it is when there was more than one batch holds.
-    static let usageBehindInterval = TimeAmount.seconds(1)
-    /// How long observations of experiments wait for a log entry.
-    static let observationInterval = TimeAmount.milliseconds(200)
-    /// How long a node that stops waits until what it counted is replicated.
-    static let usageLastTimeout = TimeAmount.seconds(1)
-    /// A longer report in JSON is parsed on another thread.
-    static let loopParsedBytesMax = 8 << 10
-    /// Reports of one organization that wait for their commit.
-    static let waitingReportsMax = 128
-    /// Queries of raw events of one organization, and breakdowns of all, that run at the same time.
-    static let eventQueriesPerOrganizationMax = 16
-    static let breakdownsMax = 3
-    /// How long another node has for one page of its raw events.
-    static let eventReadTimeout = TimeAmount.seconds(30)
+    /// How often the last use of tokens is replicated.
+    static let tokenUseInterval = TimeAmount.seconds(5)
+    /// How long another node has for a call, such as one page of its raw events.
+    static let peerCallTimeout = TimeAmount.seconds(30)
     /// How often it is looked whether an urgent change was acknowledged by all who watch.
     static let deliveryInterval = TimeAmount.milliseconds(250)
-    /// Urgent changes of which not every client loop has told how they were delivered.
-    static let deliveriesPendingMax = 256
     /// The clients of a node that is behind go elsewhere within this time, not all at once.
     static let behindRetryMilliseconds: UInt32 = 1_000
     /// How often a watch without changes is told how far the log has got.
     static let bookmarkInterval = TimeAmount.seconds(10)
-    /// How often the changes among a node's relays are replicated.
-    static let relayInterval = TimeAmount.seconds(1)
     /// How often subscribers are notified without a write.
     static let subscriberInterval = TimeAmount.seconds(2)
-    /// Calls that wait for releases on one loop, in all and of one organization, and how often they are checked.
-    static let waitersMax = 2_000
-    static let waitersPerOrganizationMax = 200
-    static let waiterInterval = TimeAmount.milliseconds(250)
+    /// How often the held announcements of relays are checked for their deadline.
+    static let heldSyncInterval = TimeAmount.milliseconds(250)
     /// How long something long rests between two of its parts, so that the loop reads its sockets.
     static let turnPause = TimeAmount.microseconds(20)
     /// Watches whose right is checked before other calls are served.
@@ -113,24 +94,17 @@ enum NodeLimits {
     static let answerOverheadBytesMax = 64
     /// Threads that read the record store: the recording one needs one of its readers too.
     static let recordReaders = LedgerLimits().readersMax - 1
-    /// Reads of the record store that wait or run, and how many of them of one organization.
-    static let recordReadsMax = 256
-    static let recordReadsPerOrganizationMax = 16
-    static let recordReadRetryMilliseconds: UInt32 = 500
     /// The bytes that a piece of an answer needs beside its data.
     static let transferOverheadBytes = 64
     /// Reads for charts, and updates of open pages, that one organization runs at once: a reader
     /// stays free for others.
     static let pageReadsPerOrganizationMax = max(1, Self.recordReaders - 1)
-    /// Lists of one organization that wait or are put together: each takes some milliseconds.
-    static let answersPerOrganizationMax = 64
     /// Organizations whose change sets are planned at once.
     static let planners = 4
     /// How long a comparison of nodes may hold this node's recording.
-    static let recordHoldTimeout = TimeAmount.seconds(10)
+    static let recordHoldTimeout = Duration.seconds(10)
     /// Comparisons that hold it at one time.
     static let recordHoldsMax = 16
-    static let recordHoldRetryMilliseconds: UInt32 = 500
     /// The slowest rate at which snapshots may be sent: a slower one never ends.
     static let snapshotBytesPerSecondMin: UInt64 = 64 << 10
     /// Batches that a node may send on the call that another one opened, before it is granted more.

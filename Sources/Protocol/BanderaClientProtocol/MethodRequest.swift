@@ -26,9 +26,14 @@ extension MethodRequest {
 /// How new the state must be that a request is answered from.
 package struct Freshness: Hashable, Sendable {
     /// The node has applied this revision.
-    package var atLeast = Revision.zero
+    package var atLeast: Revision
     /// The node has applied everything that was acknowledged before the call.
-    package var isLinearizable = false
+    package var isLinearizable: Bool
+
+    package init(atLeast: Revision = .zero, isLinearizable: Bool = false) {
+        self.atLeast = atLeast
+        self.isLinearizable = isLinearizable
+    }
 }
 
 extension WriteRequest {

@@ -1,5 +1,17 @@
 /// How much is in one answer; the caller asks for the rest.
 package enum ServiceLimits {
+    /// Calls that wait for one resource, such as the record store: in total, and of one organization.
+    package static let waitingCallsMax = 256
+    package static let waitingCallsPerOrganizationMax = 16
+    /// Lists of one organization that wait or are computed: each takes some milliseconds.
+    static let computationsPerOrganizationMax = 64
+    /// Calls that wait for releases, for each client thread: in total, and of one organization.
+    static let waitersMax = 2_000
+    static let waitersPerOrganizationMax = 200
+    /// How often such a call checks its release.
+    static let waiterInterval = Duration.milliseconds(250)
+    /// The pause that a call beyond such a limit is asked to make.
+    package static let overloadRetryMilliseconds: UInt32 = 500
     /// The edits of a flag that are searched for the last one that changed its value.
     static let staleEditsMax = 100
     /// The time after a flag's change in which a server's events may still be about the flag as it was.

@@ -37,11 +37,10 @@ struct Bandera: AsyncParsableCommand {
         ]
     )
 
-    /// Runs the command and exits with its status.
-    fileprivate static func runAndExit() async {
-        let arguments = Array(CommandLine.arguments.dropFirst())
+    /// Runs a command, and prints its failure.
+    static func run(_ arguments: [String]) async -> ExitStatus {
         do {
-            var command = try Self.parseAsRoot()
+            var command = try Self.parseAsRoot(arguments)
             try RepeatedOptions.check(
                 arguments,
                 of: type(of: command),
@@ -52,6 +51,7 @@ struct Bandera: AsyncParsableCommand {
             } else {
                 try command.run()
             }
+            return .success
         } catch {
             let ending = Ending(error, arguments: arguments)
             StandardStreams.output(ending.output)
@@ -62,10 +62,12 @@ struct Bandera: AsyncParsableCommand {
                 StandardStreams.output(failure.problemLine)
             }
             StandardStreams.error(ending.complaint)
-            ProgramExit.exit(ending.status)
+            return ending.status
         }
     }
 }
 
 /// Runs the command that the arguments of the process name, and exits with its status.
-package func runCommandLine() async { await Bandera.runAndExit() }
+package func runCommandLine() async {
+    ProgramExit.exit(await Bandera.run(Array(CommandLine.arguments.dropFirst())))
+}

@@ -11,6 +11,8 @@ package import Service
 /// authorizes, counts and answers every call in the same way. MUST only be used on its event loop.
 package protocol DoorHost: AnyObject {
     var eventLoop: any EventLoop { get }
+    /// Runs the tasks of a door.
+    var runtime: any Runtime { get }
     /// The replicated state, as of the last `collect()`.
     @_borrowed var store: FlagStore { get }
     /// The cluster's time.
@@ -23,6 +25,9 @@ package protocol DoorHost: AnyObject {
     func collect()
     /// Throws if the host is cut off from the cluster or behind it.
     func checkCurrent() throws(Status)
+
+    /// The error for an environment that `store` lacks.
+    func refusal(ofUnknown environment: EnvironmentID) -> Status
 
     /// Authenticates a call.
     func caller(of call: any ServiceCall) throws(Status) -> Caller
@@ -85,30 +90,4 @@ package protocol HoldableCall: ServiceCall {
     var isOpen: Bool { get }
     /// Allows the answer to take longer by `time`.
     func hold(for time: TimeAmount)
-}
-
-extension MethodCall {
-    /// Whether it is a write, and no dry run.
-    package var isChange: Bool {
-        switch self {
-        case .write(let write): !write.isDryRun
-        case .change(let request): !request.terms.isDryRun
-        case .promote(let request): !request.terms.isDryRun
-        case .cloneFlag(let request): !request.terms.isDryRun
-        case .apply(let request): !request.terms.isDryRun
-        case .undo(let request): !request.terms.isDryRun
-        // The cast would cost more than an evaluation.
-        case .evaluate, .evaluateAll: false
-        default: (self.request as? any ResourceWrite)?.isDryRun == false
-        }
-    }
-}
-
-extension Status {
-    /// The host is shutting down.
-    package static let answersStopped = Status(
-        code: .unavailable,
-        message: .nodeStopping,
-        detail: ErrorDetail(reason: "SHUTTING_DOWN")
-    )
 }

@@ -31,7 +31,12 @@ struct LedgerRecorderTests {
         try incoming.append(bytes.span, at: 0)
         try files.finish(incoming)
 
-        let recorder = LedgerRecorder(ledger: ledger, folder: files, recorded: .zero) { _ in }
+        let recorder = LedgerRecorder(
+            ledger: ledger,
+            folder: files,
+            recorded: .zero,
+            runtime: SystemRuntime()
+        ) { _ in }
         defer { recorder.close() }
         let snapshot = SnapshotPosition(
             position: LogPosition(term: Term(1), index: .zero),
@@ -52,7 +57,12 @@ struct LedgerRecorderTests {
         let files = LedgerFolder(folder.path, identity: Self.identity, limits: limits)
         let ledger = try files.open()
         let locks = Mutex(0)
-        let recorder = LedgerRecorder(ledger: ledger, folder: files, recorded: .zero) { event in
+        let recorder = LedgerRecorder(
+            ledger: ledger,
+            folder: files,
+            recorded: .zero,
+            runtime: SystemRuntime()
+        ) { event in
             if case .locked = event { locks.withLock { $0 += 1 } }
         }
         defer { recorder.close() }
@@ -74,6 +84,7 @@ struct LedgerRecorderTests {
             ledger: try files.open(),
             folder: files,
             recorded: .zero,
+            runtime: SystemRuntime(),
             report: { event in
                 if case .wanted(let revision) = event { wanted.withLock { $0.append(revision) } }
             }

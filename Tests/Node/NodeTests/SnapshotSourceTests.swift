@@ -26,6 +26,7 @@ struct SnapshotSourceTests {
             ledger: { ledger },
             bytesPerSecond: 1 << 30,
             logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() },
+            runtime: SystemRuntime(),
             report: { sink.yield($0) }
         )
         let name = SnapshotName(position: LogPosition(term: Term(1), index: .zero), checksum: 0)

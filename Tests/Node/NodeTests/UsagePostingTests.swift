@@ -23,13 +23,13 @@ struct UsagePostingTests {
         let opening = try Self.next(&posting, &aggregator)
         #expect(opening == WriteRequest(command: .openSession))
         #expect(posting.next(&aggregator) == nil)
-        posting.answered(.judged(.done(Revision(5))), &aggregator)
+        posting.answered(.success(.done(Revision(5))), &aggregator)
         let first = try Self.next(&posting, &aggregator)
         #expect(first.session == Revision(5) && first.sequence == 1)
         #expect(Self.dropped(first) == 7)
         aggregator.drop(3)
         #expect(posting.next(&aggregator) == nil)
-        posting.answered(.judged(.done(Revision(6))), &aggregator)
+        posting.answered(.success(.done(Revision(6))), &aggregator)
         let second = try Self.next(&posting, &aggregator)
         #expect(second.sequence == 2)
         #expect(Self.dropped(second) == 3)
@@ -45,7 +45,7 @@ struct UsagePostingTests {
         #expect(posting.hasBacklog)
         // The interval of usage ends while that batch is being written.
         #expect(posting.next(&aggregator) == nil)
-        posting.answered(.judged(.done(Revision(9))), &aggregator)
+        posting.answered(.success(.done(Revision(9))), &aggregator)
         #expect(posting.next(&aggregator, .backlog).map(Self.dropped) == 7)
     }
 
@@ -55,7 +55,7 @@ struct UsagePostingTests {
         #expect(queue.add(try Self.report(units: 3)))
         for expected in [Self.observations(units: 3), Self.observations(units: 3).asDropped] {
             #expect(Self.batch(try Self.next(&posting, &aggregator))?.observations == [expected])
-            posting.answered(.failed(Status(code: .invalidArgument)), &aggregator)
+            posting.answered(.failure(Status(code: .invalidArgument)), &aggregator)
         }
         #expect(posting.isEmpty)
     }
@@ -65,7 +65,7 @@ struct UsagePostingTests {
         var (posting, aggregator) = Self.opened(queue)
         #expect(queue.add(try Self.report(units: 3)))
         let first = try Self.next(&posting, &aggregator)
-        posting.answered(.judged(.refused(Refusal(code: .stale, message: "late"))), &aggregator)
+        posting.answered(.success(.refused(Refusal(code: .stale, message: "late"))), &aggregator)
         let again = posting.next(&aggregator, .backlog)
         #expect(again?.command == first.command && again?.sequence == first.sequence + 1)
     }
@@ -75,11 +75,11 @@ struct UsagePostingTests {
         aggregator.drop(7)
         let first = try Self.next(&posting, &aggregator)
         for code in [StatusCode.unknown, .unavailable, .resourceExhausted] {
-            posting.answered(.failed(Status(code: code)), &aggregator)
+            posting.answered(.failure(Status(code: code)), &aggregator)
             aggregator.drop(1)
             #expect(posting.next(&aggregator) == first)
         }
-        posting.answered(.judged(.done(Revision(9))), &aggregator)
+        posting.answered(.success(.done(Revision(9))), &aggregator)
         // What came meanwhile was not forgotten.
         #expect(posting.next(&aggregator).map { Self.dropped($0) } == 3)
     }
@@ -90,7 +90,7 @@ struct UsagePostingTests {
         _ = posting.next(&aggregator)
         posting.answered(Self.expired, &aggregator)
         #expect(posting.next(&aggregator)?.command == .openSession)
-        posting.answered(.judged(.done(Revision(20))), &aggregator)
+        posting.answered(.success(.done(Revision(20))), &aggregator)
         let again = try Self.next(&posting, &aggregator)
         #expect(again.session == Revision(20) && again.sequence == 1)
         #expect(Self.evaluations(again) == 4 && Self.dropped(again) == 0)
@@ -100,11 +100,11 @@ struct UsagePostingTests {
         var (posting, aggregator) = Self.opened()
         Self.count(4, &aggregator)
         _ = posting.next(&aggregator)
-        posting.answered(.failed(Status(code: .unknown)), &aggregator)
+        posting.answered(.failure(Status(code: .unknown)), &aggregator)
         _ = posting.next(&aggregator)
         posting.answered(Self.expired, &aggregator)
         _ = posting.next(&aggregator)
-        posting.answered(.judged(.done(Revision(20))), &aggregator)
+        posting.answered(.success(.done(Revision(20))), &aggregator)
         let again = try Self.next(&posting, &aggregator)
         #expect(Self.evaluations(again) == 0 && Self.dropped(again) == 4)
     }
@@ -113,7 +113,7 @@ struct UsagePostingTests {
         var (posting, aggregator) = Self.opened()
         Self.count(4, &aggregator)
         let first = try Self.next(&posting, &aggregator)
-        posting.answered(.failed(Status(code: .invalidArgument)), &aggregator)
+        posting.answered(.failure(Status(code: .invalidArgument)), &aggregator)
         Self.count(5, &aggregator)
         let second = try Self.next(&posting, &aggregator)
         #expect(second.sequence > first.sequence)
@@ -126,7 +126,7 @@ struct UsagePostingTests {
         for index in 0..<counts { Self.count(1, &aggregator, flag: "f\(index)") }
         _ = try Self.next(&posting, &aggregator)
         #expect(posting.isBehind)
-        posting.answered(.judged(.done(Revision(9))), &aggregator)
+        posting.answered(.success(.done(Revision(9))), &aggregator)
         _ = try Self.next(&posting, &aggregator)
         #expect(!posting.isBehind)
     }
@@ -141,7 +141,7 @@ struct UsagePostingTests {
         return try #require(request)
     }
 
-    private static let expired = Reply.Result.judged(
+    private static let expired = Result<Outcome, Status>.success(
         .refused(Refusal(code: .sessionExpired, message: "gone"))
     )
 
@@ -152,9 +152,9 @@ struct UsagePostingTests {
         var aggregator = UsageAggregator(node: 1)
         aggregator.drop(1)
         _ = posting.next(&aggregator)
-        posting.answered(.judged(.done(Revision(5))), &aggregator)
+        posting.answered(.success(.done(Revision(5))), &aggregator)
         _ = posting.next(&aggregator)
-        posting.answered(.judged(.done(Revision(6))), &aggregator)
+        posting.answered(.success(.done(Revision(6))), &aggregator)
         return (posting, aggregator)
     }
 

@@ -21,13 +21,26 @@ struct CallerViewTests {
     private static let live = FlagKey("search")
     private static let now = Timestamp(milliseconds: 1_000_000)
 
-    private let access: AccessPolicy
+    private let node: NodeProfile
     private var store = FlagStore()
     private var alerts: [EnvironmentID: Revision] = [:]
     private var sets: [EnvironmentID: Revision] = [:]
 
     init() throws {
-        self.access = try AccessPolicy(cluster: "dev", tokens: [])
+        self.node = NodeProfile(
+            cluster: "dev",
+            local: Member(
+                id: NodeID(1),
+                name: "",
+                region: "",
+                zone: "",
+                peerAddress: "",
+                clientAddress: ""
+            ),
+            access: try AccessPolicy(cluster: "dev", tokens: []).acceptingSessions(),
+            clientLevels: ClientLevels(),
+            logger: Logger(label: "test")
+        )
         for raise in Command.formatRaises { self.apply(raise) }
         for id in ["acme", "globex"] {
             var organization = Organization(id: id, name: id)
@@ -300,7 +313,7 @@ struct CallerViewTests {
     }
 
     @Test func aVisitorWithoutASessionSeesOnlyTheBrandingOfAHost() {
-        let anonymous = AnonymousView(of: self.store, access: self.access, now: Self.now)
+        let anonymous = AnonymousView(of: self.store, on: self.node, now: Self.now)
         let hosted = anonymous.organization(atHost: "acme.example.com")
         #expect(hosted?.name == "acme" && hosted?.quotas == Quotas())
         #expect(anonymous.organization(atHost: "other.example.com") == nil)
@@ -368,7 +381,7 @@ struct CallerViewTests {
 
     private func view(_ authority: Authority) -> CallerView {
         let caller = Caller(actor: "token/acme/test", authority: authority)
-        return CallerView(of: self.store, for: caller, access: self.access, now: Self.now)
+        return CallerView(of: self.store, for: caller, on: self.node, now: Self.now)
     }
 
     private mutating func apply(_ command: Command, isProposal: Bool = false) {

@@ -51,27 +51,18 @@ struct StaleFlagsTests {
             identity: LedgerIdentity(cluster: "dev", node: 1)
         )
         try ledger.record(records, applied: store.applied)
-        let local = Member(
-            id: NodeID(1),
-            name: "",
-            region: "",
-            zone: "",
-            peerAddress: "",
-            clientAddress: "",
-            priority: 0
-        )
-        let context = ServiceContext(
-            cluster: "",
-            local: local,
-            store: SharedStore(store),
-            now: Timestamp(milliseconds: 40 * Self.day),
-            uptimeMilliseconds: 0,
-            caller: Caller(actor: "ana", authority: .platform),
-            answerBytesMax: 1 << 20
-        )
-        let request = StaleFlagsRequest(environment: Self.environment, days: days)
-        guard case .records(_, let read) = try request.answer(in: context) else { return nil }
-        return try read(ledger, store.applied).flags.first
+        let view = try #require(store.view(of: Self.environment))
+        let now = Timestamp(milliseconds: 40 * Self.day)
+        let history = ledger.flagHistory(in: Self.environment)
+        return view.flags().compactMap {
+            StaleFlag(
+                $0.flag,
+                in: view,
+                now: now,
+                before: StaleFlag.cutoff(days: days, before: now),
+                history
+            )
+        }.first
     }
 
     @Test func onlyEditsThatChangeTheValueRestartTheClock() throws {

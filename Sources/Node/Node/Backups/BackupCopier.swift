@@ -3,6 +3,7 @@ internal import Flags
 internal import Glibc
 internal import Ledger
 internal import RaftStorage
+internal import Service
 internal import Synchronization
 
 /// The thread that copies the record store for backups, one copy at a time.
@@ -10,13 +11,19 @@ final class BackupCopier: Sendable {
     /// Space that a copy leaves free for the log and the record store.
     private static let reserveBytes = Double(256 << 20)
 
-    private let worker = SerialWorker<@Sendable () -> Void> { jobs in for job in jobs { job() } }
+    private let worker: JobThread
     private let suspensions = Atomic(0)
     private let folder: LedgerFolder
     private let ledger: LedgerThread
     private let bytesPerSecond: UInt64
 
-    init(_ configuration: NodeConfiguration, folder: LedgerFolder, ledger: LedgerThread) {
+    init(
+        _ configuration: NodeConfiguration,
+        folder: LedgerFolder,
+        ledger: LedgerThread,
+        runtime: any Runtime
+    ) {
+        self.worker = JobThread(on: runtime)
         self.folder = folder
         self.ledger = ledger
         self.bytesPerSecond = configuration.snapshotBytesPerSecond

@@ -4,6 +4,7 @@ internal import Flags
 internal import Ledger
 internal import NIOCore
 internal import NIOPosix
+internal import Service
 internal import Synchronization
 
 /// The copies of the record store that operators are downloading.
@@ -16,13 +17,13 @@ final class BackupDownloads: Sendable {
         var copy: Result<BackupCopy, any Error>?
     }
 
-    static let sweepInterval = TimeAmount.seconds(5)
+    static let sweepInterval = Duration.seconds(5)
     private static let idleTimeout = TimeAmount.seconds(30)
     private static let downloadsMax = 2
     private static let partBytesMax = 1 << 20
 
     /// The reads that wait or run.
-    let reads = WaitingCalls()
+    let reads = ConcurrencyLimit(refusal: .tooManyBackups)
     private let downloads = Mutex<[UInt64: Download]>([:])
     private let copier: BackupCopier
 

@@ -1,5 +1,6 @@
 internal import Flags
 internal import PeerProtocol
+internal import Service
 
 /// The measurements of scheduled backups.
 struct BackupMetrics: Sendable {

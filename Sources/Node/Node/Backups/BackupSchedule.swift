@@ -6,6 +6,7 @@ internal import Ledger
 internal import Logging
 internal import Raft
 internal import Replica
+internal import Service
 internal import Synchronization
 
 /// The thread that makes scheduled backups while the node leads.
@@ -18,7 +19,7 @@ final class BackupSchedule: Sendable {
     private static let pollMicroseconds: UInt32 = 200_000
     private static let waitMillisecondsMax: Int64 = 3_600_000
 
-    private let worker = SerialWorker<@Sendable () -> Void> { jobs in for job in jobs { job() } }
+    private let worker: JobThread
     private let isStopped = SnapshotSource.Flag()
     private let settings: BackupSettings
     private let cluster: String
@@ -35,6 +36,7 @@ final class BackupSchedule: Sendable {
         copier: BackupCopier,
         leadership: @escaping Leadership
     ) {
+        self.worker = JobThread(on: start.environment.runtime)
         self.settings = settings
         self.cluster = start.configuration.cluster
         self.copier = copier

@@ -1,3 +1,6 @@
+internal import Flags
+internal import Notifications
+internal import Raft
 internal import Service
 
 /// Decides when it is said that a certificate expires soon: 30, 7 and 1 days before, and after it has.
@@ -32,5 +35,23 @@ package struct ExpiryNotices: Sendable {
     static func stage(start: Int64, end: Int64, now: Int64) -> Int64? {
         let isYoung = now < end && now - start < (end - start) / 2
         return isYoung ? nil : self.days.last { end - now <= $0 * self.secondsPerDay }
+    }
+}
+
+extension NodeCertificates {
+    /// An incident for each certificate that expires soon.
+    func expiring(on node: NodeID, now: Timestamp) -> [NodeIncident] {
+        self.validities.compactMap { name, start, end in
+            ExpiryNotices.stage(start: start, end: end, now: now.milliseconds / 1_000).map { days in
+                NodeIncident(
+                    kind: .certificateExpiring,
+                    node: node.rawValue,
+                    startedAt: now,
+                    cause: days == 0 ? NodeIncident.expired : days == 1 ? "1_day" : "\(days)_days",
+                    certificate: name,
+                    expiresAt: Timestamp(milliseconds: end * 1_000)
+                )
+            }
+        }
     }
 }

@@ -12,13 +12,13 @@ internal import Service
 /// flags are better than none.
 extension ClientLoop {
     /// Whether answers from this node's state may be old.
-    var isStale: Bool { self.isBehind || self.staleness.isInDoubt(at: .now()) }
+    var isStale: Bool { self.isBehind || self.staleness.isInDoubt(at: self.eventLoop.now) }
 
     /// Asks the leader whether the state is current, if that is in doubt.
     func checkStaleness() {
-        let now = NIODeadline.now()
+        let now = self.eventLoop.now
         guard self.staleness.tick(now) else { return }
-        self.ask(.background { self.staleness.read(since: now, succeeded: $0) }) { .read($0) }
+        self.askReadIndex { self.staleness.read(since: now, succeeded: (try? $0.get()) != nil) }
     }
 
     /// Ends the watches of all clients that have flags: they go on at another node, from the revision

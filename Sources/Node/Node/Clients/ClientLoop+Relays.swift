@@ -12,14 +12,15 @@ internal import Service
 extension ClientLoop {
     /// Takes a relay's announcement, and answers when the credentials differ from those that it has.
     func sync(_ request: RelaySyncRequest, for call: any ServiceCall) {
-        let (environment, node) = (request.environment, self.surroundings)
+        call.isStale = false
+        let environment = request.environment
         guard let grants = self.grants(for: environment) else {
             return call.refuse(.noEnvironment(environment))
         }
-        node.relays.heard(
+        self.services.features.relays.heard(
             request,
             isCertified: call.isCertifiedRelay,
-            by: node.local.id.rawValue,
+            by: self.profile.id,
             now: self.now
         )
         self.usedTokens.add(request.usedTokens, of: environment.organization, in: self.store)
@@ -51,16 +52,7 @@ extension ClientLoop {
         self.syncs.release { self.grants(for: $0)?.tag != $1 }
     }
 
-    /// Replicates the changes among this node's relays.
-    func postRelays() {
-        self.collect()
-        let node = self.surroundings
-        for write in node.relays.drain(self.store, node: node.local.id.rawValue, now: self.now) {
-            self.submitOwn(write, .background { _ in })
-        }
-    }
-
     private func grants(for environment: EnvironmentID) -> RelayGrants? {
-        RelayGrants(for: environment, in: self.store, self.surroundings.access)
+        RelayGrants(for: environment, in: self.store, self.profile.access)
     }
 }

@@ -10,18 +10,18 @@ extension ClientLoop {
     /// The past is the same everywhere, so that it is always read here.
     func isElsewhere(_ request: EvaluateRequest) -> Bool {
         request.asOf == .zero && !request.isPast(in: self.store) && !request.region.isEmpty
-            && !self.region(of: request).isSameRegion(as: self.surroundings.local.region)
+            && !self.region(of: request).isSameRegion(as: self.services.local.region)
     }
 
     private func region(of request: EvaluateRequest) -> String {
-        self.surroundings.regionMap.region(serving: request.region)
+        self.services.configuration.regionMap.region(serving: request.region)
     }
 
     /// Has a node of the region evaluate; this one does when none answers in time.
     func route(_ request: EvaluateRequest, _ call: any ServiceCall) {
         guard !request.isLinearizable else {
             // The revision is found out here, so that whoever evaluates only has to have it.
-            self.whenAnswerable(for: call) { revision in
+            self.whenCurrent(for: call) { revision in
                 var fresh = request
                 fresh.atLeast = max(request.atLeast, revision)
                 fresh.isLinearizable = false
@@ -34,7 +34,17 @@ extension ClientLoop {
             max(0, call.millisecondsRemaining / 2),
             Int64(NodeLimits.routeTimeoutMillisecondsMax)
         )
-        self.ask(.routed(call, request)) { id in
+        let completion = PendingCall.Completion.reply { result in
+            switch result {
+            case .routed(let body):
+                // The other node says in its answer whether that is stale.
+                call.isStale = false
+                call.answer(evaluation: body)
+            case .routeUnavailable: self.answerHere(request, call)
+            default: call.fail(result.failure)
+            }
+        }
+        call.userState = self.ask(.routedEvaluation, for: call, completion) { id in
             .route(
                 RoutedCall(
                     call: id,
@@ -47,9 +57,9 @@ extension ClientLoop {
     }
 
     /// Evaluates here what no node of the region has answered.
-    func answerHere(_ request: EvaluateRequest, _ call: any ServiceCall) {
+    private func answerHere(_ request: EvaluateRequest, _ call: any ServiceCall) {
         do throws(Status) {
-            self.answer(request, call, try self.caller(of: call), packed: [])
+            self.evaluate(request, in: self, for: call, by: try self.caller(of: call))
         } catch {
             call.refuse(error)
         }

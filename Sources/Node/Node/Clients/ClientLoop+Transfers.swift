@@ -12,7 +12,8 @@ extension ClientLoop {
         for call: any ServiceCall,
         _ caller: Caller
     ) throws(Status) {
-        let transfers = self.surroundings.transfers
+        call.isStale = false
+        let transfers = self.services.transfers
         let pieceBytes = call.answerBytesMax - NodeLimits.transferOverheadBytes
         switch try transfers.take(piece, from: caller, pieceBytes: pieceBytes, now: self.now) {
         case .reply(let reply): call.answer(reply)
@@ -29,13 +30,20 @@ extension ClientLoop {
             }
             guard piece.id != 0 else { return dispatch(try read()) }
             // Reading many megabytes here would delay the loop's other calls.
-            self.compute(
-                call,
-                for: caller.authority.organization,
-                isPlan: true,
-                read,
-                then: dispatch
-            )
+            let context = self.context(of: call, by: caller, in: self)
+            self.spawn(for: call) {
+                defer { context.leaveLimit() }
+                return try await context.compute(
+                    for: caller.authority.organization,
+                    isPlan: true,
+                    read
+                )
+            } then: { result in
+                switch result {
+                case .success(let asked): dispatch(asked)
+                case .failure(let status): call.fail(status)
+                }
+            }
         }
     }
 }

@@ -13,12 +13,8 @@ extension ClientLoop {
     func watch(_ client: any WatchClient, _ request: WatchRequest) throws(Status) {
         try self.checkCurrent(for: request)
         guard request.isStrict else { return try self.openWatch(client, request) }
-        self.whenApplied(request.from, for: client.call) {
-            do throws(Status) {
-                try self.openWatch(client, request)
-            } catch {
-                client.call.refuse(error)
-            }
+        self.whenReadable(Freshness(atLeast: request.from), for: client.call) { () throws(Status) in
+            try self.openWatch(client, request)
         }
     }
 
@@ -42,9 +38,13 @@ extension ClientLoop {
         do throws(Status) {
             let watch = try self.watches.open(client, request, isPerson: isPerson, counted: counted)
             self.updateWatching()
-            if self.watches.isAhead(watch) { self.ask(.basis(watch)) { .read($0) } }
+            if self.watches.isAhead(watch) {
+                self.askReadIndex {
+                    if case .success(let revision) = $0 { self.confirmed(revision, basisOf: watch) }
+                }
+            }
         } catch {
-            if let counted { self.surroundings.watches.giveBack(counted) }
+            if let counted { self.services.watches.giveBack(counted) }
             throw error
         }
     }
@@ -52,7 +52,7 @@ extension ClientLoop {
     /// The cluster has got as far as `revision`, at least, and so has this node.
     func confirmed(_ revision: Revision, basisOf watch: WatchServer.Watch) {
         guard self.watches.confirmed(revision, basisOf: watch) else { return }
-        self.surroundings.logger.notice(
+        self.services.logger.notice(
             "a watch starts anew: it named a revision that this cluster never had",
             metadata: ["from": "\(watch.request.from)", "applied": "\(self.store.applied)"]
         )
@@ -64,7 +64,7 @@ extension ClientLoop {
     private func countWatch(_ organization: String) throws(Status) -> String? {
         let quota = self.store.quotas(of: organization)?.watches ?? 0
         guard quota > 0 else { return nil }
-        guard self.surroundings.watches.take(organization, max: Int(quota)) else {
+        guard self.services.watches.take(organization, max: Int(quota)) else {
             throw Status(
                 code: .resourceExhausted,
                 message: "\(organization) has \(quota) watches on this node, as many as its quota "
@@ -80,8 +80,17 @@ extension ClientLoop {
     }
 
     func ended(_ watch: WatchServer.Watch) {
-        if let organization = watch.counted { self.surroundings.watches.giveBack(organization) }
+        if let organization = watch.counted { self.services.watches.giveBack(organization) }
         self.updateWatching()
+    }
+
+    /// Tells of the urgent changes whose delivery is known.
+    func reportDeliveries() {
+        guard self.watches.hub.hasDeliveries else { return }
+        self.watches.hub.now = self.now
+        for delivery in self.watches.hub.takeDeliveries() {
+            self.services.usage.delivered(delivery)
+        }
     }
 
     func resumeWatch(of call: any ServiceCall) { self.watches.resume(call) }

@@ -12,10 +12,13 @@ internal import Service
 
 /// Hosts the doors of one event loop: it owns their watches, answers reads from the state last
 /// published to it, and hands writes to the consensus loop in batches.
-final class ClientLoop: DoorHost {
+final class ClientLoop: Dispatcher, ServedState {
     let eventLoop: any EventLoop
-    let surroundings: Surroundings
+    let services: NodeServices
+    let executor: LoopExecutor
     let index: Int
+    /// The leader, as told with the last replies.
+    private(set) var leader: NodeID?
     private var nextCall: UInt64 = 0
     private var gathered: [ConsensusRequest] = []
     private var isFlushScheduled = false
@@ -26,16 +29,10 @@ final class ClientLoop: DoorHost {
     let metrics: ClientMetrics
     var usedTokens = UsedTokens()
     private var tasks: [RepeatedTask] = []
-    /// Holds of the record store that a digest has not ended yet, oldest first.
-    var recordHolds: [UInt64] = []
     /// Whether this node is cut off from the cluster or behind it, so that its flags may be old.
     private(set) var isBehind = false
     var staleness: StalenessWatch
-    /// Completes when what was counted is replicated, or cannot be.
-    var lastUsage: EventLoopPromise<Void>?
     private var isWatching = false
-    /// Calls that wait for releases.
-    var waiters: [ReleaseWaiter] = []
     /// Tasks that wait for changes, by their calls.
     var subscribers: [ObjectIdentifier: Subscriber] = [:]
     /// Where the consensus loop leaves its news.
@@ -43,66 +40,31 @@ final class ClientLoop: DoorHost {
     /// Set once, before the first connection.
     private var port: ClientPort?
 
-    /// What a call waits for.
-    enum PendingCall {
-        case write(any ServiceCall, CallCount, answer: WriteResponse)
-        case routed(any ServiceCall, EvaluateRequest)
-        /// How the nodes are, and what is done with that.
-        case nodes((any ServiceCall)?, (NodesReport) -> Void)
-        case administer(any ServiceCall)
-        /// What the node itself writes of what it counted.
-        case usage
-        /// A change of the panel's sessions, and how the call goes on with its revision.
-        case signIn(any ServiceCall, (Revision) -> Void)
-        /// An entry of a change set, and how the call goes on with its result.
-        case changeSet(any ServiceCall, (Result<Revision, Status>) -> Void)
-        /// A write or a read of a background task, which is told whether it succeeded.
-        case background((Bool) -> Void)
-        /// A linearizable read, and how it goes on with the revision that it must see.
-        case read(any ServiceCall, (Revision) -> Void)
-        /// Whether the cluster has the revision that a watch continues from.
-        case basis(WatchConnections.Watch)
-
-        /// `nil` when nobody called.
-        var call: (any ServiceCall)? {
-            switch self {
-            case .write(let call, _, _), .routed(let call, _),
-                .administer(let call), .read(let call, _), .signIn(let call, _),
-                .changeSet(let call, _):
-                call
-            case .nodes(let call, _): call
-            case .usage, .background, .basis: nil
-            }
-        }
-    }
-
-    /// The reference by which a cancelled call is found again.
-    final class PendingTicket {
-        let id: CallID
-        let startedAt = NIODeadline.now()
-
-        init(_ id: CallID) { self.id = id }
-    }
-
-    init(index: Int, eventLoop: any EventLoop, store: FlagStore, surroundings: Surroundings) {
+    init(index: Int, eventLoop: any EventLoop, store: FlagStore, services: NodeServices) {
         self.index = index
+        self.executor = LoopExecutor(eventLoop, on: services.runtime)
         self.eventLoop = eventLoop
-        self.surroundings = surroundings
-        self.staleness = StalenessWatch(hasState: store.applied > .zero, now: .now())
-        self.metrics = surroundings.metrics.addLoop()
+        self.services = services
+        self.staleness = StalenessWatch(hasState: store.applied > .zero, now: eventLoop.now)
+        self.metrics = services.metrics.addLoop()
         self.watches = WatchServer(
             store: store,
             on: eventLoop,
             ring: SendRing(),
-            time: surroundings.time,
+            time: services.time,
             metrics: self.metrics,
-            levels: surroundings.clientLevels
+            levels: services.profile.clientLevels
         )
         self.watches.onEnd = { [weak self] in self?.ended($0) }
     }
 
+    var profile: NodeProfile { self.services.profile }
+    var methods: MethodTable { self.services.features.methods }
+    var runtime: any Runtime { self.services.runtime }
+    var shared: SharedStore { self.watches.shared }
+
     /// The cluster's time.
-    var now: Timestamp { self.surroundings.time.now }
+    var now: Timestamp { self.services.time.now }
 
     /// What this node has applied, as far as this loop was told.
     var store: FlagStore { _read { yield self.watches.store } }
@@ -113,7 +75,7 @@ final class ClientLoop: DoorHost {
         let port = ClientPort(eventLoop: self.eventLoop) { bound.value.collect() }
         self.port = port
         if self.index == 0, self.watches.ring == nil {
-            self.surroundings.logger.notice(
+            self.services.logger.notice(
                 "io_uring is not available: each push needs a system call"
             )
         }
@@ -125,40 +87,20 @@ final class ClientLoop: DoorHost {
         self.repeats(every: NodeLimits.deliveryInterval) { loop in
             loop.reportDeliveries()
             loop.sendWatchesElsewhere()
-            if loop.index == 0, loop.surroundings.usage.isPressing { loop.postUsage() }
         }
         self.repeats(every: NodeLimits.stalenessInterval, first: .zero) { $0.checkStaleness() }
         // Usage, clocks and the health of nodes change without a write.
         self.repeats(every: NodeLimits.subscriberInterval) { $0.notifySubscribers(of: nil) }
-        self.repeats(every: NodeLimits.waiterInterval) { loop in
-            loop.checkWaiters()
-            loop.syncs.releaseDue()
-        }
-        // The nodes of a cluster that was started at once report at different times.
-        let jitter = Int64.random(in: 0..<NodeLimits.usageInterval.nanoseconds)
+        self.repeats(every: NodeLimits.heldSyncInterval) { $0.syncs.releaseDue() }
         // Loops that looked at the same moment would all write the same uses.
-        self.repeats(every: NodeLimits.usageInterval, first: .nanoseconds(jitter)) {
+        let jitter = Int64.random(in: 0..<NodeLimits.tokenUseInterval.nanoseconds)
+        self.repeats(every: NodeLimits.tokenUseInterval, first: .nanoseconds(jitter)) {
             $0.postTokenUses()
         }
         if self.index == 0 {
-            self.repeats(every: NodeLimits.relayInterval) { $0.postRelays() }
-            self.repeats(every: NodeLimits.usageInterval, first: .nanoseconds(jitter)) {
-                $0.postUsage()
-            }
-            self.repeats(every: NodeLimits.observationInterval) { loop in
-                // A batch that is based on an old state may be refused.
-                loop.collect()
-                loop.postUsage(.observations)
-            }
-            self.repeats(every: NodeLimits.usageBehindInterval) { loop in
-                if loop.surroundings.usage.isBehind { loop.postUsage() }
-            }
-            self.repeats(every: NodeLimits.certificateInterval) {
-                $0.surroundings.certificates.lookSoon()
-            }
-            self.repeats(every: BackupDownloads.sweepInterval) { loop in
-                loop.surroundings.downloads.sweep()
-                loop.surroundings.transfers.sweep(now: loop.now)
+            self.repeats(every: NodeLimits.certificateInterval) { loop in
+                loop.services.certificates.lookSoon()
+                loop.services.transfers.sweep(now: loop.now)
             }
         }
         return port
@@ -172,17 +114,59 @@ final class ClientLoop: DoorHost {
         self.tasks.append(self.eventLoop.repeating(every: interval, first: first) { act(self) })
     }
 
-    func stop() { for task in self.tasks { task.cancel() } }
+    func stop() {
+        for task in self.tasks { task.cancel() }
+        for id in self.pendingCalls.keys { self.withdraw(id) }
+        self.executor.stop()
+    }
 
     // MARK: Asking the consensus loop
 
-    /// Remembers the call and hands the request over at the end of this turn.
-    func ask(_ pending: PendingCall, _ request: (CallID) -> ConsensusRequest) {
+    /// Remembers a request, and hands it over at the end of this turn.
+    func ask(
+        _ operation: PendingCall.Operation,
+        for call: (any ServiceCall)?,
+        _ completion: PendingCall.Completion,
+        _ request: (CallID) -> ConsensusRequest
+    ) -> PendingCall {
         self.nextCall += 1
         let id = CallID(loop: self.index, number: self.nextCall)
+        let pending = PendingCall(id, operation, for: call, completion)
         self.pendingCalls[id] = pending
-        pending.call?.userState = PendingTicket(id)
         self.gather(request(id))
+        return pending
+    }
+
+    /// Asks for the health of all nodes.
+    func askNodes(
+        for call: (any ServiceCall)?,
+        then proceed: @escaping (NodesReport) -> Void
+    ) -> PendingCall {
+        self.ask(.status, for: call, .nodes(proceed)) { .nodes($0) }
+    }
+
+    /// Asks for a revision that contains every write that was acknowledged before now; `store` has it then.
+    @discardableResult
+    func askReadIndex(
+        for call: (any ServiceCall)? = nil,
+        then proceed: @escaping (Result<Revision, Status>) -> Void
+    ) -> PendingCall {
+        let completion = PendingCall.Completion.reply { result in
+            guard case .readable(let revision) = result else {
+                return proceed(.failure(result.failure))
+            }
+            proceed(.success(revision))
+        }
+        return self.ask(.linearizableRead, for: call, completion) { .read($0) }
+    }
+
+    func whenCurrent(for call: any ServiceCall, _ proceed: @escaping (Revision) -> Void) {
+        call.userState = self.askReadIndex(for: call) { result in
+            switch result {
+            case .success(let revision): proceed(revision)
+            case .failure(let status): call.fail(status)
+            }
+        }
     }
 
     private func gather(_ request: ConsensusRequest) {
@@ -195,7 +179,7 @@ final class ClientLoop: DoorHost {
             loop.isFlushScheduled = false
             let requests = loop.gathered
             loop.gathered.removeAll(keepingCapacity: true)
-            loop.surroundings.ask(requests)
+            loop.services.ask(requests)
         }
     }
 
@@ -208,8 +192,13 @@ final class ClientLoop: DoorHost {
             self.notifySubscribers(of: publication.organizations)
             self.releaseSyncs(after: publication)
         }
-        for reply in delivery.replies { self.finish(reply, leader: delivery.leader) }
-        for view in delivery.views { self.finish(view) }
+        if !delivery.replies.isEmpty { self.leader = delivery.leader }
+        for reply in delivery.replies {
+            if case .reply(let finish)? = self.end(reply.call) { finish(reply.result) }
+        }
+        for view in delivery.views {
+            if case .nodes(let finish)? = self.end(view.call) { finish(view.report) }
+        }
         self.updateWatching()
     }
 
@@ -222,100 +211,31 @@ final class ClientLoop: DoorHost {
         if isWatching { self.collect() }
     }
 
-    private func finish(_ reply: Reply, leader: NodeID?) {
-        self.measureWrite(self.pendingCalls[reply.call], reply)
-        guard let pending = self.pendingCalls.removeValue(forKey: reply.call) else { return }
-        self.surroundings.requestLog.finished(pending)
-        pending.call?.userState = nil
-        switch (pending, reply.result) {
-        case (.usage, _):
-            self.surroundings.usage.answered(reply.result)
-            self.continueLastUsage(after: reply.result)
-            if case .judged = reply.result, self.surroundings.usage.hasBacklog {
-                self.postUsage(.backlog)
-            }
-        case (.write(let call, _, var answer), .judged(.done(let revision))):
-            // The effects were planned for a change that has not been made now.
-            if revision <= answer.revision { (answer.effects, answer.isReplayed) = ([], true) }
-            answer.revision = revision
-            call.answer(answer)
-        case (.write(let call, let attempt, _), .judged(.refused(let refusal))):
-            if refusal.code == .permissionDenied { self.surroundings.usage.denied(attempt) }
-            call.refuse(self.status(refusal, of: call))
-        case (.changeSet(_, let proceed), .judged(.done(let revision))): proceed(.success(revision))
-        case (.changeSet(let call, let proceed), .judged(.refused(let refusal))):
-            proceed(.failure(self.status(refusal, of: call)))
-        case (.changeSet(_, let proceed), .failed(let status)): proceed(.failure(status))
-        case (.background(let proceed), .judged(.done)), (.background(let proceed), .readable):
-            proceed(true)
-        case (.background(let proceed), _): proceed(false)
-        case (.signIn(_, let proceed), .judged(.done(let revision))):
-            proceed(revision)
-        case (.signIn(let call, _), .judged(.refused(let refusal))):
-            call.refuse(Status(refusal))
-        case (.routed(let call, _), .routed(let body)):
-            // The other node says in its answer whether that is stale.
-            call.isStale = false
-            call.answer(evaluation: body)
-        case (.routed(let call, let request), .routeUnavailable):
-            self.answerHere(request, call)
-        case (.read(_, let proceed), .readable(let revision)):
-            proceed(revision)
-        case (.basis(let watch), .readable(let revision)):
-            self.confirmed(revision, basisOf: watch)
-        case (.administer(let call), .administered(let revision)):
-            call.answer(AdministerResponse(revision: revision, leader: leader?.rawValue))
-        case (_, .failed(let status)):
-            pending.call?.refuse(status)
-        default:
-            preconditionFailure("call \(reply.call) was answered with something else")
+    /// Forgets a request, and measures how long it took.
+    private func end(_ id: CallID) -> PendingCall.Completion? {
+        guard let pending = self.pendingCalls.removeValue(forKey: id) else { return nil }
+        guard let call = pending.call else { return pending.completion }
+        if pending.operation == .write {
+            self.metrics.writes.record(since: pending.startedAt.uptimeNanoseconds)
         }
+        self.services.requestLog.finished(pending)
+        if call.userState === pending { call.userState = nil }
+        return pending.completion
     }
 
-    private func finish(_ view: NodesReply) {
-        guard let pending = self.pendingCalls.removeValue(forKey: view.call) else { return }
-        guard case .nodes(_, let proceed) = pending else {
-            preconditionFailure("call \(view.call) was answered with something else")
-        }
-        proceed(view.report)
-    }
-
-    /// Runs `proceed` once this node has applied `revision`; at once if it has.
-    ///
-    /// Refused when the cluster has not got that far: somebody mistyped it, or knows it from before
-    /// the cluster was restored.
-    func whenApplied(
-        _ revision: Revision,
-        for call: any ServiceCall,
-        _ proceed: @escaping () -> Void
-    ) {
-        guard revision > self.store.applied else {
-            proceed()
-            return
-        }
-        // Whoever named it may have seen it at a node that is ahead of this one.
-        self.whenAnswerable(for: call) { readable in
-            guard revision <= readable else {
-                call.refuse(.notYet(revision, readable))
-                return
-            }
-            self.whenApplied(revision, for: call, proceed)
-        }
+    /// Gives up a request whose answer is no longer needed.
+    func withdraw(_ id: CallID) {
+        guard let completion = self.end(id) else { return }
+        self.gather(.abandon(id))
+        if case .reply(let finish) = completion { finish(.failed(Status(code: .cancelled))) }
     }
 
     func abandon(_ call: any ServiceCall) {
-        if let ticket = call.userState as? PendingTicket {
-            self.measureWrite(self.pendingCalls[ticket.id], nil)
-        }
-        if let watch = call.userState as? WatchConnections.Watch {
-            self.watches.end(watch)
-        } else if let ticket = call.userState as? PendingTicket {
-            if let pending = self.pendingCalls.removeValue(forKey: ticket.id) {
-                self.surroundings.requestLog.finished(pending)
-                self.gather(.abandon(ticket.id))
-            }
-        } else if let ticket = call.userState as? WaitingTicket {
-            ticket.leave()
+        switch call.userState {
+        case let watch as WatchConnections.Watch: self.watches.end(watch)
+        case let pending as PendingCall: self.withdraw(pending.id)
+        case let ticket as WaitingTicket: ticket.leave()
+        default: break
         }
     }
 }

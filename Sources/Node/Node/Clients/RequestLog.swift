@@ -23,12 +23,13 @@ final class RequestLog: Sendable {
     }
 
     /// Logs an operation that waited for other nodes or the disk, if it was slow.
-    func finished(_ pending: ClientLoop.PendingCall) {
-        guard let ticket = pending.call?.userState as? ClientLoop.PendingTicket else { return }
-        let duration = Self.milliseconds(since: ticket.startedAt)
+    func finished(_ pending: PendingCall) {
+        guard pending.call != nil else { return }
+        let duration = Self.milliseconds(since: pending.startedAt)
         guard duration >= self.slowMilliseconds else { return }
         var metadata: Logger.Metadata = [
-            "operation": "\(pending.name)", "duration_ms": .stringConvertible(duration),
+            "operation": "\(pending.operation.rawValue)",
+            "duration_ms": .stringConvertible(duration),
         ]
         let call = (pending.call as? KeyedCall)?.outer ?? pending.call
         if let id = (call as? WebCall)?.requestID ?? (call as? GRPCCall)?.requestID {
@@ -111,18 +112,5 @@ final class RequestLog: Sendable {
             .prefix(NodeLimits.loggedPathBytesMax)
             .map { (0x21...0x7e).contains($0) ? $0 : UInt8(ascii: "?") }
         return "/" + String(decoding: bytes, as: UTF8.self) + (path.count > count ? "/*" : "")
-    }
-}
-
-extension ClientLoop.PendingCall {
-    /// The name of the operation in the log.
-    fileprivate var name: String {
-        switch self {
-        case .write, .background, .usage, .signIn, .changeSet: "write"
-        case .routed: "routed_evaluation"
-        case .nodes: "status"
-        case .administer: "cluster_change"
-        case .read, .basis: "linearizable_read"
-        }
     }
 }

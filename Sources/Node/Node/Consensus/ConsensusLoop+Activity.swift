@@ -23,25 +23,25 @@ struct NodeActivity {
 
 extension ConsensusLoop {
     /// Observes the cluster when that is due, and writes the uptime if the meter asks for it.
-    func measureActivity(_ tick: Tick, _ surroundings: Surroundings) {
+    func measureActivity(_ tick: Tick, _ ports: Ports) {
         guard tick.rawValue >= self.activity.nextObservation else { return }
         self.activity.nextObservation = tick.rawValue + NodeLimits.uptimeMilliseconds
         let (views, now) = (self.replica.nodes(tick), self.time.now)
         self.activity.pushes.observe(views, now: now)
         if self.replica.store.cluster.format >= FormatLevel.events {
-            self.measureUptime(views, now: now, tick, surroundings)
+            self.measureUptime(views, now: now, tick, ports)
         }
         if tick.rawValue >= self.activity.nextCount {
             self.activity.nextCount = tick.rawValue + NodeLimits.activityMilliseconds
-            let loops = surroundings.metrics.loops.withLock { $0 }
+            let loops = ports.metrics.loops.withLock { $0 }
             self.activity.watches = loops.map(\.counts).reduce(0) {
                 $0 + $1.watchesOpened - $1.watchesEnded
             }
             self.activity.slowestPushNanoseconds = loops.map { $0.pushes.takeLongest() }.max() ?? 0
-            let own = surroundings.certificates.validities.first { $0.name == "node" }
+            let own = ports.certificates.validities.first { $0.name == "node" }
             self.activity.certificateEnd = (own?.end ?? 0) * 1_000
             let time = self.activity.meter.durableTime
-            if time > 0 { surroundings.uptimeFile.write(time) }
+            if time > 0 { ports.uptimeFile.write(time) }
         }
         self.replica.activity = Vitals.Activity(
             outageStart: self.activity.meter.outageStart,
@@ -49,14 +49,14 @@ extension ConsensusLoop {
             slowestPushMicroseconds: self.activity.slowestPushNanoseconds / 1_000
         )
         self.replica.activity?.certificateEnd = self.activity.certificateEnd
-        self.replica.activity?.events = surroundings.events.vitals
+        self.replica.activity?.events = ports.events.vitals
     }
 
     private func measureUptime(
         _ views: [NodeView],
         now: Timestamp,
         _ tick: Tick,
-        _ surroundings: Surroundings
+        _ ports: Ports
     ) {
         let revision = UptimeRecord.resource(in: self.replica.store)?.revision ?? .zero
         if revision != self.activity.stored.revision {
@@ -72,6 +72,6 @@ extension ConsensusLoop {
         seen.read(views, leader: self.replica.raft.leader)
         let stored = self.activity.stored.record
         guard let record = self.activity.meter.observe(seen, stored: stored) else { return }
-        surroundings.write(WriteRequest(command: record.command(replacing: revision)))
+        ports.write(WriteRequest(command: record.command(replacing: revision)))
     }
 }

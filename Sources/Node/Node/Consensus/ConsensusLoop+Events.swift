@@ -4,8 +4,8 @@ internal import FlagStore
 internal import Flags
 internal import Logging
 internal import NIOCore
-internal import PeerProtocol
-internal import Raft
+package import PeerProtocol
+package import Raft
 internal import Replica
 internal import Service
 
@@ -27,10 +27,11 @@ extension ConsensusLoop {
         self.scheduleTurn()
     }
 
-    func received(_ batch: PeerBatch, from peer: NodeID) {
+    /// Takes a batch from a peer.
+    package func received(_ batch: PeerBatch, from peer: NodeID) {
         self.replica.receive(batch, from: peer, now: self.now, wallTime: self.time.wallTime)
         if let clients = batch.vitals?.olderClients, self.links[peer] != nil {
-            self.surroundings?.clientLevels.heard(clients, from: peer, at: self.now)
+            self.ports?.clientLevels.heard(clients, from: peer, at: self.now)
         }
         if batch.refusal?.reason == .otherCluster { self.reportForeign(peer) }
         if let introduction = batch.introduction { self.heard(introduction, from: peer) }
@@ -53,7 +54,8 @@ extension ConsensusLoop {
         self.scheduleTurn()
     }
 
-    func peerConnected(_ peer: NodeID, format: UInt32) {
+    /// The link to a peer has opened.
+    package func peerConnected(_ peer: NodeID, format: UInt32) {
         self.logger.info("peer connected", metadata: ["peer": "\(peer.rawValue)"])
         if format < self.replica.store.cluster.format {
             self.logger.error(
@@ -66,17 +68,19 @@ extension ConsensusLoop {
     }
 
     /// The peer dialled this node, so it can be dialled.
-    func reached(_ peer: NodeID, format: UInt32) {
+    package func reached(_ peer: NodeID, format: UInt32) {
         self.replica.peerReached(peer, format: format)
         self.links[peer]?.dialSoon()
     }
 
-    func peerClosed(_ peer: NodeID) {
+    /// A peer's link to this node has closed.
+    package func peerClosed(_ peer: NodeID) {
         self.replica.peerClosed(peer, now: self.now)
         self.scheduleTurn()
     }
 
-    func peerDisconnected(_ peer: NodeID) {
+    /// The link to a peer has closed.
+    package func peerDisconnected(_ peer: NodeID) {
         self.replica.peerDisconnected(peer, now: self.now)
         self.scheduleTurn()
     }
@@ -162,10 +166,10 @@ extension ConsensusLoop {
     /// The second half of an install, once nothing reads the old record store any more: a copy of
     /// it that ends later would tidy up beside the new one.
     private func swapIn(_ snapshot: SnapshotPosition) {
-        guard let surroundings = self.surroundings else { return }
-        let ledger = surroundings.ledger
-        let source = surroundings.source
-        surroundings.backups.suspend { resume in
+        guard let ports = self.ports else { return }
+        let ledger = ports.ledger
+        let source = ports.source
+        ports.backups.suspend { resume in
             source.quiesce {
                 ledger.submit(.install(snapshot))
                 resume()

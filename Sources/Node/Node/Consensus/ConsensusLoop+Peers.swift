@@ -12,20 +12,21 @@ internal import Replica
 extension ConsensusLoop {
     /// Keeps a link to each of the others that belong to the cluster, and to nobody else.
     func follow(_ topology: Topology) {
-        guard let surroundings = self.surroundings else { return }
+        guard let ports = self.ports else { return }
         let peers = topology.peers(of: self.replica.configuration.local.id)
         for (id, link) in self.links {
             if let peer = peers.first(where: { $0.id == id }) {
                 link.record(peer.peerAddress)
                 continue
             }
+            let wasUp = link.isUp
             link.stop()
             self.links[id] = nil
             // Told at once: the closed connection will not be told by a link that was stopped.
-            if link.wasUp { self.replica.peerDisconnected(id, now: self.now) }
+            if wasUp { self.replica.peerDisconnected(id, now: self.now) }
         }
         for peer in peers where self.links[peer.id] == nil {
-            guard let link = surroundings.makeLink(peer) else {
+            guard let link = ports.network.link(to: peer, from: self) else {
                 self.logger.error(
                     "the address of a member is none: it cannot be dialled",
                     metadata: ["peer": "\(peer.id.rawValue)", "address": "\(peer.peerAddress)"]

@@ -19,12 +19,12 @@ extension ConsensusLoop {
 
     private func takeTurn() {
         self.isTurnScheduled = false
-        guard let surroundings = self.surroundings else { return }
+        guard let ports = self.ports else { return }
         let now = self.now
         if now >= self.nextDeadline {
-            self.replica.backups = surroundings.metrics.backups.withLock { $0?.vitals }
+            self.replica.backups = ports.metrics.backups.withLock { $0?.vitals }
             if self.replica.olderClients == nil {
-                self.replica.olderClients = surroundings.clientLevels.announcement(at: now)
+                self.replica.olderClients = ports.clientLevels.announcement(at: now)
             }
             self.replica.tick(now, wallTime: self.time.wallTime)
         }
@@ -33,21 +33,21 @@ extension ConsensusLoop {
         self.metrics.observe(leader: self.replica.raft.leader)
         if let topology = turn.topology { self.follow(topology) }
         if turn.publication != nil { self.followRevocations() }
-        for batch in turn.persists { surroundings.log.submit(.persist(batch)) }
-        for fetch in turn.fetches { surroundings.log.submit(.fetch(fetch)) }
+        for batch in turn.persists { ports.log.submit(.persist(batch)) }
+        for fetch in turn.fetches { ports.log.submit(.fetch(fetch)) }
         for send in turn.sends { self.send(send) }
-        if let job = turn.applyJob { self.perform(job, on: surroundings.applier) }
-        self.deliver(turn, to: surroundings.clients, now: now)
-        self.gatherRecords(turn, for: surroundings.ledger)
-        self.moveSnapshots(turn, surroundings)
+        if let job = turn.applyJob { self.perform(job, on: ports.applier) }
+        self.deliver(turn, to: ports.clients, now: now)
+        self.gatherRecords(turn, for: ports.ledger)
+        self.moveSnapshots(turn, ports)
         // Nobody waits for a line of the log, and an election least of all.
         self.reportLeader()
         self.reportTiming()
-        self.measureActivity(now, surroundings)
+        self.measureActivity(now, ports)
         if let isBehind = turn.isBehind { self.logCondition(isBehind: isBehind) }
         if let outcome = turn.stop { self.stopped(outcome) }
         if let reason = turn.halt {
-            self.fail(NodeError(halted: reason, surroundings.configuration))
+            self.fail(NodeError(halted: reason, ports.configuration))
             return
         }
         self.armTimer(now)
@@ -76,20 +76,20 @@ extension ConsensusLoop {
     }
 
     /// Copies, parts of copies, and what the log and the record store give up for them.
-    private func moveSnapshots(_ turn: Turn, _ surroundings: Surroundings) {
+    private func moveSnapshots(_ turn: Turn, _ ports: Ports) {
         if turn.wantsDurableLedger {
             self.submitRecords()
-            surroundings.ledger.submit(.makeDurable)
+            ports.ledger.submit(.makeDurable)
         }
-        if let compaction = turn.compact { surroundings.log.submit(.compact(compaction)) }
-        if turn.snapshotReleased { surroundings.source.submit(.release) }
-        if turn.snapshotWanted { surroundings.source.submit(.copy) }
-        for read in turn.snapshotReads { surroundings.source.submit(.read(read)) }
-        for step in turn.snapshotSteps { surroundings.sink.submit(step) }
+        if let compaction = turn.compact { ports.log.submit(.compact(compaction)) }
+        if turn.snapshotReleased { ports.source.submit(.release) }
+        if turn.snapshotWanted { ports.source.submit(.copy) }
+        for read in turn.snapshotReads { ports.source.submit(.read(read)) }
+        for step in turn.snapshotSteps { ports.sink.submit(step) }
         if let snapshot = turn.install {
             // The swap comes after all that is recorded so far, and there is nothing in between.
             self.submitRecords()
-            surroundings.log.submit(.install(snapshot))
+            ports.log.submit(.install(snapshot))
         }
     }
 
@@ -116,9 +116,11 @@ extension ConsensusLoop {
                 brokenLinks: self.replica.brokenLinks
             )
             report.outage = self.activity.meter.unrecordedOutage(at: self.time.now.milliseconds)
+            report.isLeading = self.revisionsWhileLeading != nil
+            report.foreignPeers = self.foreignPeers
             report.pushes = self.activity.pushes
             self.metrics.voters = self.replica.topology.voters
-            self.surroundings?.metrics.consensus.withLock { [metrics] in $0 = metrics }
+            self.ports?.metrics.consensus.withLock { [metrics] in $0 = metrics }
             for call in self.views where clients.indices.contains(call.loop) {
                 deliveries[call.loop].views.append(NodesReply(call: call, report: report))
             }
@@ -152,10 +154,10 @@ extension ConsensusLoop {
     }
 
     func submitRecords() {
-        guard let through = self.recordsThrough, let surroundings = self.surroundings else {
+        guard let through = self.recordsThrough, let ports = self.ports else {
             return
         }
-        surroundings.ledger.submit(.record(self.records, through: through))
+        ports.ledger.submit(.record(self.records, through: through))
         self.records = []
         self.recordsThrough = nil
         if let wanted = self.recordsWanted, wanted <= through { self.recordsWanted = nil }

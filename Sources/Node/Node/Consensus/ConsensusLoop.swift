@@ -17,11 +17,11 @@ internal import Service
 ///
 /// Everything that happens in one tick of the event loop is put into the replica first and
 /// performed once, so that entries, messages and answers travel in batches.
-final class ConsensusLoop {
-    /// What it drives.
+package final class ConsensusLoop {
+    /// The threads and connections that it drives.
     ///
     /// Set once, before the first turn.
-    struct Surroundings {
+    struct Ports {
         @Indirect private(set) var configuration: NodeConfiguration
         let log: LogThread
         let ledger: LedgerThread
@@ -40,8 +40,7 @@ final class ConsensusLoop {
         let write: @Sendable (WriteRequest) -> Void
         /// Those that the cluster revoked are refused on all connections.
         let certificates: NodeCertificates
-        /// A link to a member; `nil` when its address is none.
-        let makeLink: (Member) -> PeerLink?
+        let network: any PeerNetwork
         /// Called once when the node can not go on.
         let fail: @Sendable (NodeError) -> Void
     }
@@ -50,9 +49,9 @@ final class ConsensusLoop {
     var replica: Replica
     let time: ClusterTime
     let logger: Logger
-    var surroundings: Surroundings?
+    var ports: Ports?
     /// The connections that this node opens, to all other members.
-    var links: [NodeID: PeerLink] = [:]
+    var links: [NodeID: any PeerChannel] = [:]
     /// The calls that other nodes opened: the way back to one that is not among the members.
     var callers: [NodeID: ServerCall] = [:]
     var isTurnScheduled = false
@@ -93,10 +92,10 @@ final class ConsensusLoop {
         self.logger = logger
     }
 
-    func start(_ surroundings: Surroundings) {
-        precondition(self.surroundings == nil, "the consensus loop was started twice")
-        self.surroundings = surroundings
-        self.activity.meter = UptimeMeter(lastUp: surroundings.uptimeFile.timeAtStart)
+    func start(_ ports: Ports) {
+        precondition(self.ports == nil, "the consensus loop was started twice")
+        self.ports = ports
+        self.activity.meter = UptimeMeter(lastUp: ports.uptimeFile.timeAtStart)
         self.scheduleTurn()
     }
 
@@ -106,7 +105,7 @@ final class ConsensusLoop {
         for link in self.links.values { link.stop() }
         self.links = [:]
         self.submitRecords()
-        self.surroundings = nil
+        self.ports = nil
         self.stopping?.succeed(.ready)
         self.stopping = nil
     }
@@ -114,7 +113,7 @@ final class ConsensusLoop {
     /// Hands leadership over, if this node has it; the future always succeeds, before long.
     func prepareToStop() -> EventLoopFuture<StopOutcome> {
         let promise = self.stopping ?? self.eventLoop.makePromise(of: StopOutcome.self)
-        guard self.surroundings != nil else {
+        guard self.ports != nil else {
             promise.succeed(.ready)
             return promise.futureResult
         }
@@ -140,7 +139,7 @@ final class ConsensusLoop {
 
     /// Ends at once: nothing more is acknowledged, and nobody is told that this node still lives.
     func fail(_ error: NodeError) {
-        guard let surroundings = self.surroundings else {
+        guard let ports = self.ports else {
             // The node stops already: nobody else would say so.
             self.logger.error("a node that stops failed", metadata: ["error": "\(error)"])
             return
@@ -148,7 +147,7 @@ final class ConsensusLoop {
         self.records = []
         self.recordsThrough = nil
         self.stop()
-        surroundings.fail(error)
+        ports.fail(error)
     }
 
     /// The monotonic clock, as the replica counts it.
@@ -191,7 +190,7 @@ extension ConsensusLoop {
     func reportForeign(_ peer: NodeID) {
         guard self.foreign.updateValue(self.eventLoop.now, forKey: peer) == nil else { return }
         let advice =
-            self.surroundings?.configuration.group == nil
+            self.ports?.configuration.group == nil
             ? "a node joins with an empty data folder, \"join\": true, and without --initialize"
             : "empty the volumes of the cluster that you do not keep; after a restore, all others"
         self.logger.error(
@@ -212,11 +211,11 @@ extension ConsensusLoop {
         let revocations = self.replica.store.cluster.revocations
         guard revocations != self.revocations else { return }
         self.revocations = revocations
-        self.surroundings?.certificates.follow(revocations)
+        self.ports?.certificates.follow(revocations)
     }
 
     /// Another node says that it no longer accepts the certificate of this one.
-    func reportRevocation() { self.surroundings?.certificates.reportRevocation() }
+    func reportRevocation() { self.ports?.certificates.reportRevocation() }
 }
 
 extension TransportError {
@@ -230,7 +229,7 @@ extension ConsensusLoop {
     func reportDiskFull(
         _ store: String,
         _ description: String,
-        retry: @escaping @Sendable (Surroundings) -> Void
+        retry: @escaping @Sendable (Ports) -> Void
     ) {
         if self.full.insert(store).inserted {
             self.replica.isDiskFull = true
@@ -243,12 +242,12 @@ extension ConsensusLoop {
     }
 
     /// One retry at a time: work that arrives meanwhile fails too and must not start its own.
-    func retryLater(_ store: String, _ retry: @escaping @Sendable (Surroundings) -> Void) {
+    func retryLater(_ store: String, _ retry: @escaping @Sendable (Ports) -> Void) {
         guard self.retrying.insert(store).inserted else { return }
         let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
         self.eventLoop.scheduleTask(in: NodeLimits.writeRetryInterval) {
             bound.value.retrying.remove(store)
-            if let surroundings = bound.value.surroundings { retry(surroundings) }
+            if let ports = bound.value.ports { retry(ports) }
         }
     }
 

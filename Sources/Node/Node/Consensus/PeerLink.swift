@@ -13,7 +13,7 @@ internal import Raft
 ///
 /// Batches go out on one Exchange call; what the peer has to say arrives on the call that it opens
 /// to this node's own listener.
-final class PeerLink {
+final class PeerLink: PeerChannel {
     /// What a link needs to dial.
     struct Route {
         let peer: NodeID
@@ -63,8 +63,6 @@ final class PeerLink {
     var isUp: Bool {
         if case .up = self.state { true } else { false }
     }
-    /// Whether it was up when it was stopped.
-    private(set) var wasUp = false
 
     func start() {
         guard case .stopped = self.state else { return }
@@ -75,7 +73,6 @@ final class PeerLink {
     func stop() {
         self.prober?.cancel()
         if case .up(let connection, _) = self.state {
-            self.wasUp = true
             connection.close()
         }
         self.state = .stopped

@@ -4,6 +4,7 @@ internal import Flags
 internal import Ledger
 internal import Raft
 internal import Replica
+internal import Service
 internal import Synchronization
 
 /// What runs on the record store's thread.
@@ -21,7 +22,9 @@ final class LedgerRecorder: @unchecked Sendable {
     private var backlogThrough: Revision
     private var hasFailed = false
     private var reads: [LedgerThread.Read] = []
-    private var readers = LedgerReaders()
+    private let runtime: any Runtime
+    /// Reads have their own threads, so that they delay no write.
+    private var readers: any ThreadPool
     private var holds: [UInt64] = []
     private var digests: [LedgerThread.Digest] = []
 
@@ -30,8 +33,11 @@ final class LedgerRecorder: @unchecked Sendable {
         folder: LedgerFolder,
         recorded: Revision,
         durations: DurationRecorder = DurationRecorder(),
+        runtime: any Runtime,
         report: @escaping @Sendable (LedgerThread.Event) -> Void
     ) {
+        self.runtime = runtime
+        self.readers = runtime.makePool(threads: NodeLimits.recordReaders)
         self.current = Mutex(ledger)
         self.folder = folder
         self.durations = durations
@@ -83,7 +89,7 @@ final class LedgerRecorder: @unchecked Sendable {
 
     /// Call last, when nothing runs on the thread any more.
     func close() {
-        self.readers.stop()
+        self.readers.join()
         self.endReads()
         guard !self.hasFailed else { return }
         do throws(LedgerError) {
@@ -154,8 +160,8 @@ final class LedgerRecorder: @unchecked Sendable {
     private func install(_ snapshot: SnapshotPosition) {
         let position = snapshot.position
         // Nobody may read a file that is closed.
-        self.readers.stop()
-        self.readers = LedgerReaders()
+        self.readers.join()
+        self.readers = self.runtime.makePool(threads: NodeLimits.recordReaders)
         do throws(LedgerError) {
             try self.ledger.close()
             try self.folder.swapIn(
@@ -178,7 +184,9 @@ final class LedgerRecorder: @unchecked Sendable {
     private func readWhatIsDue() {
         let due = self.reads.filter { $0.atLeast <= self.recorded }
         self.reads.removeAll { $0.atLeast <= self.recorded }
-        for read in due { self.readers.perform(read, on: self.ledger) }
+        for read in due {
+            self.readers.submit { [ledger = self.ledger] in read.perform($0 ? ledger : nil) }
+        }
     }
 
     private func askForMore() {

@@ -3,6 +3,7 @@ internal import Flags
 internal import Ledger
 internal import Raft
 internal import Replica
+internal import Service
 internal import Synchronization
 
 /// The thread that records applied commands in SQLite, as many as have gathered per transaction.
@@ -73,8 +74,6 @@ final class LedgerThread: Sendable {
     private let worker: SerialWorker<Job>
     private let recorder: LedgerRecorder
     private let holds = Atomic<UInt64>(0)
-    /// The reads that wait or run.
-    let reads = WaitingCalls()
 
     /// - Parameter report: called on the record store's thread.
     init(
@@ -82,6 +81,7 @@ final class LedgerThread: Sendable {
         folder: LedgerFolder,
         applied: Revision,
         durations: DurationRecorder,
+        runtime: any Runtime,
         report: @escaping @Sendable (Event) -> Void
     ) {
         let recorder = LedgerRecorder(
@@ -89,10 +89,11 @@ final class LedgerThread: Sendable {
             folder: folder,
             recorded: applied,
             durations: durations,
+            runtime: runtime,
             report: report
         )
         self.recorder = recorder
-        self.worker = SerialWorker { jobs in recorder.perform(jobs) }
+        self.worker = SerialWorker(on: runtime) { jobs in recorder.perform(jobs) }
     }
 
     /// The record store as it is now; another one once a snapshot was swapped in.

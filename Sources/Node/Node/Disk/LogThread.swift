@@ -3,6 +3,7 @@ internal import NIOCore
 internal import Raft
 internal import RaftStorage
 internal import Replica
+internal import Service
 
 /// The thread that owns the durable log: it appends, synchronises and reads, in order.
 ///
@@ -41,11 +42,12 @@ final class LogThread: Sendable {
     init(
         storage: LogStorage<PosixFileSystem>,
         durations: DurationRecorder,
+        runtime: any Runtime,
         report: @escaping @Sendable (Event) -> Void
     ) {
         let writer = LogWriter(storage: storage, durations: durations, report: report)
         self.writer = writer
-        self.worker = SerialWorker { jobs in writer.perform(jobs) }
+        self.worker = SerialWorker(on: runtime) { jobs in writer.perform(jobs) }
     }
 
     func submit(_ job: Job) { self.worker.submit(job) }

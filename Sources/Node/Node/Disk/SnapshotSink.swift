@@ -5,6 +5,7 @@ internal import Logging
 internal import PeerProtocol
 internal import Raft
 internal import Replica
+internal import Service
 
 /// The thread that writes and checks the file of a snapshot that another node sends.
 final class SnapshotSink: Sendable {
@@ -22,6 +23,7 @@ final class SnapshotSink: Sendable {
         folder: LedgerFolder,
         partial: IncomingSnapshot?,
         logger: Logger,
+        runtime: any Runtime,
         report: @escaping @Sendable (Event) -> Void
     ) {
         let writer = SnapshotWriter(
@@ -30,7 +32,7 @@ final class SnapshotSink: Sendable {
             logger: logger,
             report: report
         )
-        self.worker = SerialWorker { steps in writer.perform(steps) }
+        self.worker = SerialWorker(on: runtime) { steps in writer.perform(steps) }
     }
 
     func submit(_ step: SnapshotStep) { self.worker.submit(step) }

@@ -3,6 +3,7 @@ internal import Ledger
 internal import Logging
 internal import RaftStorage
 internal import Replica
+internal import Service
 internal import Synchronization
 
 /// The thread that reads the record store, at one revision, for other nodes.
@@ -45,6 +46,7 @@ final class SnapshotSource: Sendable {
         ledger: @escaping @Sendable () -> Ledger,
         bytesPerSecond: UInt64,
         logger: Logger,
+        runtime: any Runtime,
         report: @escaping @Sendable (Event) -> Void
     ) {
         let copier = SnapshotCopier(
@@ -55,7 +57,7 @@ final class SnapshotSource: Sendable {
             logger: logger,
             report: report
         )
-        self.worker = SerialWorker { jobs in copier.perform(jobs) }
+        self.worker = SerialWorker(on: runtime) { jobs in copier.perform(jobs) }
     }
 
     func submit(_ job: Job) { self.worker.submit(job) }

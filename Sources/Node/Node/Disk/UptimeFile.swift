@@ -1,4 +1,5 @@
 internal import RaftStorage
+internal import Service
 
 /// The file `uptime` of a data folder: the last time at which the node knew that the cluster could commit.
 ///

@@ -17,8 +17,8 @@ struct FounderDoor {
             return call.end(Status(code: .permissionDenied))
         }
         let id = NodeID(call.connection.settings.nodeID)
-        let own = self.loop.surroundings.local.id.rawValue
-        let pending = ClientLoop.PendingCall.nodes(call) { report in
+        let own = self.loop.services.local.id.rawValue
+        call.userState = self.loop.askNodes(for: call) { report in
             let objection: String
             if let view = report.view(of: id) {
                 // The peer port reports a second process of a node that is running.
@@ -33,6 +33,6 @@ struct FounderDoor {
             }
             call.end(Status(code: .alreadyExists, message: objection))
         }
-        self.loop.ask(pending) { .nodes($0) }
+
     }
 }

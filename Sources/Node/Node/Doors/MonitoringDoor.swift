@@ -41,7 +41,7 @@ struct MonitoringDoor: WebDoor {
     func probe(_ path: MonitoringPath, for call: WebCall?, respond: @escaping (WebResponse) -> Void)
     {
         // Even liveness goes through the consensus loop: a node is useless if that loop hangs.
-        let pending = ClientLoop.PendingCall.nodes(call) { report in
+        let pending = self.loop.askNodes(for: call) { report in
             let state = self.readiness(report)
             switch path {
             case .livez, .healthz: respond(.text(200, "ok"))
@@ -49,21 +49,24 @@ struct MonitoringDoor: WebDoor {
             case .metrics:
                 self.send(
                     Scrape(
-                        node: self.loop.surroundings,
+                        node: self.loop.services,
                         report: report,
                         readiness: state,
-                        isDrillRunning: self.loop.drill != nil
+                        isDrillRunning: self.loop.profile.drill(
+                            in: self.loop.store,
+                            at: self.loop.now
+                        ) != nil
                     ),
                     to: respond
                 )
             }
         }
-        self.loop.ask(pending) { .nodes($0) }
+        call?.userState = pending
     }
 
     /// Metrics show the activity of all tenants together, so no tenant may read them.
     private func authorizeScrape(_ call: WebCall) throws(Status) {
-        if let hash = self.loop.surroundings.web?.metricsTokenHash,
+        if let hash = self.loop.services.configuration.web?.metricsTokenHash,
             hash == call.credentials.tokenHash
         {
             return
@@ -77,25 +80,21 @@ struct MonitoringDoor: WebDoor {
     }
 
     private func readiness(_ report: NodesReport) -> Readiness.State {
-        guard let own = report.view(of: self.loop.surroundings.local.id)?.vitals else {
+        guard let own = report.view(of: self.loop.services.local.id)?.vitals else {
             return .starting
         }
         let commit = report.view(of: own.leader)?.vitals?.commit
-        return self.loop.surroundings.metrics.readiness.withLock {
+        return self.loop.services.metrics.readiness.withLock {
             $0.observe(own.condition, applied: own.applied, leaderCommit: commit)
         }
     }
 
     private func send(_ scrape: Scrape, to respond: @escaping (WebResponse) -> Void) {
-        let bound = NIOLoopBound(respond, eventLoop: self.loop.eventLoop)
-        let text = NIOThreadPool.singleton.runIfActive(eventLoop: self.loop.eventLoop) {
-            scrape.render()
-        }
-        text.whenComplete { result in
-            guard case .success(let text) = result else {
-                return bound.value(.text(503, "stopping"))
-            }
-            bound.value(.uncached(200, text, type: PrometheusText.contentType))
+        self.loop.spawn(for: nil) {
+            try await scrape.node.workers.run(.io) { scrape.render() }
+        } then: { result in
+            guard case .success(let text) = result else { return respond(.text(503, "stopping")) }
+            respond(.uncached(200, text, type: PrometheusText.contentType))
         }
     }
 }

@@ -1,34 +1,34 @@
 internal import BanderaValues
 internal import Doors
-internal import Gateway
+package import Gateway
 internal import MCP
 internal import PeerProtocol
 internal import Raft
 internal import WebAssets
 
 /// The doors of one client loop, by the port that they listen on.
-struct MountedDoors {
+package struct MountedDoors {
     let binary: BinaryDoor
-    let web: WebRouter
+    package let web: WebRouter
 
-    init(on loop: ClientLoop) {
-        let node = loop.surroundings
+    init(on loop: ClientLoop, _ shared: DoorServices) {
+        let node = loop.services
         let tasks = RequestTasks()
         self.binary = BinaryDoor(
             host: loop,
             metrics: loop.metrics,
             logger: node.logger,
-            drills: node.drills,
+            drills: shared.drills,
             founders: FounderDoor(loop: loop)
         )
         self.web = WebRouter(
             host: loop,
             doors: [
-                APIDoor(host: loop, streams: node.streams),
+                APIDoor(host: loop, streams: shared.streams),
                 OFREPDoor(host: loop),
                 MCPDoor(host: loop, tasks: tasks, version: ProductVersion.text),
                 PublishedDoor(host: loop),
-                PanelDoor(loop: loop, tasks: tasks),
+                PanelDoor(loop: loop, tasks: tasks, shared: shared),
                 MonitoringDoor(loop: loop),
                 FileDoor(),
             ],

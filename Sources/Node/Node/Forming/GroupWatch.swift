@@ -6,13 +6,14 @@ internal import NIOCore
 internal import Notifications
 internal import PeerProtocol
 internal import Raft
+internal import Service
 internal import Synchronization
 
 /// Compares the members of the cluster with the nodes of the configured group.
 ///
 /// Two clusters never talk to each other, so each of them looks healthy from within. They can arise
 /// when two stopped nodes are both recovered, or when an emptied node starts with a count of 1.
-final class GroupWatch: Sendable {
+final class GroupWatch: Feature {
     private static let pause = Duration.seconds(2)
 
     private let configuration: NodeConfiguration
@@ -22,25 +23,24 @@ final class GroupWatch: Sendable {
     /// The result of the last comparison.
     var absent: [AbsentNode] { self.latest.withLock { $0 } }
 
-    /// `nil` for a node with a list of members, which only applies to its first start.
-    init?(_ configuration: NodeConfiguration, logger: Logger) {
-        guard configuration.group != nil else { return nil }
+    init(_ configuration: NodeConfiguration, logger: Logger) {
         self.configuration = configuration
         self.logger = logger
     }
 
-    /// Compares until the task is cancelled.
-    func run(on client: NIOLoopBound<ClientLoop>, _ consensus: NIOLoopBound<ConsensusLoop>) async {
-        while (try? await Task.sleep(for: Self.pause)) != nil {
-            let (views, view) = AsyncStream.makeStream(of: (ClusterObservation?, UInt64).self)
-            client.eventLoop.execute {
-                client.value.observeCluster { view.yield(($0, client.value.store.cluster.id)) }
-            }
-            guard case (let cluster?, let id)? = await views.first(where: { _ in true }),
-                let callers = try? await consensus.eventLoop.submit({ consensus.value.foreignPeers }
-                ).get()
-            else { continue }
-            var absent = await self.compare(with: cluster, id: id) + self.strangers(among: callers)
+    func run(on host: any FeatureHost) async {
+        // A list of members only applies to the first start.
+        guard self.configuration.group != nil else { return }
+        try? await host.runtime.inBackground { await self.watch(on: host) }
+    }
+
+    private func watch(on host: any FeatureHost) async {
+        await host.runtime.every(Self.pause) {
+            guard let report = try? await host.nodes(), let id = try? await host.state().cluster.id
+            else { return }
+            var absent =
+                await self.compare(with: report, id: id)
+                + self.strangers(among: report.foreignPeers)
             // Next to a second cluster, the advice for a missing member would mislead.
             if absent.contains(where: \.isInOtherCluster) {
                 absent.removeAll { !$0.isInOtherCluster }
@@ -53,10 +53,12 @@ final class GroupWatch: Sendable {
     }
 
     /// Asks only the nodes that are not healthy members, so a complete cluster makes no calls.
-    private func compare(with cluster: ClusterObservation, id: UInt64) async -> [AbsentNode] {
+    private func compare(with report: NodesReport, id: UInt64) async -> [AbsentNode] {
         let configuration = self.configuration
+        let members = report.statuses(seenFrom: configuration.local)
+        let hasLeader = report.vitals(of: configuration.local)?.leader != nil
         let answers = await configuration.askOthers { node -> AbsentNode? in
-            let member = cluster.members.first {
+            let member = members.first {
                 configuration.isSamePlace($0.id, node.id.rawValue)
             }
             guard member?.health != .healthy else { return nil }
@@ -67,7 +69,7 @@ final class GroupWatch: Sendable {
                 isInOtherCluster = ![0, id].contains(view.clusterID)
             }
             // Without a leader, this node's list of members can be old.
-            guard isInOtherCluster || member == nil && cluster.leader != nil else { return nil }
+            guard isInOtherCluster || member == nil && hasLeader else { return nil }
             return AbsentNode(
                 name: node.name,
                 clientAddress: node.clientAddress,

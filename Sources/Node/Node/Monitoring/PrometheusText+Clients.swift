@@ -1,3 +1,5 @@
+internal import Service
+
 extension PrometheusText {
     /// Writes what nodes and relays measure of their clients.
     mutating func addClients(_ loops: [ClientMetrics], region: String) {

@@ -1,3 +1,5 @@
+internal import Service
+
 /// The HTTP responses by door and status.
 struct ResponseCounts: Sendable {
     /// The part of the HTTP port that a request was for.

@@ -12,7 +12,7 @@ internal import Synchronization
 /// No label depends on tenants or clients: size and cost grow only with nodes, client loops
 /// and notification channels.
 struct Scrape: Sendable {
-    let node: ClientLoop.Surroundings
+    let node: NodeServices
     let report: NodesReport
     let readiness: Readiness.State
     let isDrillRunning: Bool
@@ -26,17 +26,17 @@ struct Scrape: Sendable {
         self.addTiming(nodes.first { $0.id == self.node.local.id.rawValue }?.timing, to: &text)
         self.addPeers(to: &text)
         self.addLinks(between: nodes, to: &text)
-        self.node.notifier.metrics.add(to: &text, now: self.node.time.now)
-        self.node.signals.metrics.withLock { $0 }.add(to: &text)
+        for feature in self.node.features.all {
+            feature.addMetrics(to: &text, now: self.node.time.now)
+        }
         text.addBackups(
             self.node.metrics.backups.withLock { $0 },
             ageMilliseconds: BackupSummary(nodes)?.age(at: self.node.time.now)
         )
-        let keeper = self.node.events.keeper
-        keeper.metrics.withLock { $0 }.add(to: &text, hasEngine: keeper.settings.engine != nil)
+
         self.addStorage(to: &text)
         self.addClients(to: &text)
-        text.addDisk(of: self.node.dataFolder)
+        text.addDisk(of: self.node.configuration.data)
         text.addProcess()
         return text.text
     }
@@ -46,7 +46,7 @@ struct Scrape: Sendable {
     private func addNode(to text: inout PrometheusText) {
         let local = self.node.local
         let labels: PrometheusText.Labels = [
-            ("cluster_name", self.node.cluster), ("node_id", "\(local.id.rawValue)"),
+            ("cluster_name", self.node.profile.cluster), ("node_id", "\(local.id.rawValue)"),
             ("region", local.region), ("version", ProductVersion.text),
         ]
         text.add("bandera_node_info", "Identity of the node.", samples: [(labels, 1)])
@@ -138,15 +138,7 @@ struct Scrape: Sendable {
         let loops = self.node.metrics.loops.withLock { $0 }
         let counts = loops.map(\.counts)
         text.addClients(loops, region: self.node.local.region)
-        let uncounted = self.node.usage.uncounted
-        text.add(
-            "bandera_events_uncounted_total",
-            "Reported events that were dropped, late or repeated.",
-            by: "cause",
-            UncountedCause.allCases.map(\.rawValue).map { cause in
-                (cause, Double(uncounted.first { $0.cause == cause }?.count ?? 0))
-            }
-        )
+
         text.add(
             "bandera_writes_total",
             "Writes of clients, including those that were refused before consensus.",
@@ -163,8 +155,4 @@ struct Scrape: Sendable {
             histograms: loops.map(\.writes.histogram)
         )
     }
-}
-
-extension NodesReport {
-    func view(of node: NodeID?) -> NodeView? { self.nodes.first { $0.member.id == node } }
 }

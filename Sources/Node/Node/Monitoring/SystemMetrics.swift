@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Service
 
 /// Metrics from the operating system. Reading them can block.
 extension PrometheusText {

@@ -8,6 +8,7 @@ internal import Gateway
 package import Logging
 internal import NIOCore
 internal import NIOPosix
+internal import Service
 internal import ServiceLifecycle
 
 /// A process that serves the applications of some environments as a node does, and is no member of the cluster.
@@ -16,9 +17,10 @@ package final class Relay: Sendable {
     struct Parts: Sendable {
         let configuration: RelayConfiguration
         let time = ClusterTime(.system)
-        let answers = AnswerThread()
+        let runtime = SystemRuntime()
+        let workers = Workers(on: SystemRuntime())
         /// Writes the credentials, in order.
-        let files = JobThread()
+        let files = JobThread(on: SystemRuntime())
         let logger: Logger
         var certificates: NodeCertificates?
         var webTLS: RenewableTLSContext?
@@ -213,14 +215,14 @@ package final class Relay: Sendable {
         async let web: Void? = self.web?.shutdown(grace: NodeLimits.drainTimeout)
         await self.client?.shutdown(grace: NodeLimits.drainTimeout)
         await web
-        let end = NIODeadline.now() + NodeLimits.usageLastTimeout
+        let end = NIODeadline.now() + TimeAmount(MeasurementLimits.flushTimeout)
         while (try? await loop.eventLoop.submit({ loop.value.flushUsage() }).get()) == false,
             .now() < end
         {
             try? await Task.sleep(for: .milliseconds(10))
         }
         try? await loop.eventLoop.flatSubmit { loop.value.stop() }.get()
-        await self.parts.answers.stop()
+        await self.parts.workers.stop()
         await self.parts.files.stop()
         try? await self.group.shutdownGracefully()
     }

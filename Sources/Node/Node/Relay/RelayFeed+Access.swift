@@ -38,7 +38,9 @@ extension RelayFeed {
         var request = self.announcement
         request.isLeaving = true
         let promise = self.relay.eventLoop.makePromise(of: Void.self)
-        self.upstream.call(request, timeout: NodeLimits.usageLastTimeout) { _ in promise.succeed() }
+        self.upstream.call(request, timeout: TimeAmount(MeasurementLimits.flushTimeout)) { _ in
+            promise.succeed()
+        }
         return promise.futureResult
     }
 

@@ -23,7 +23,7 @@ extension RelayFeed {
     /// Calls `proceed` with a revision that the store has, and that includes every write acknowledged before now.
     func whenCurrent(_ proceed: @escaping Confirmations.Waiter) {
         guard self.confirmations.next.count < NodeLimits.clientConnectionsMax else {
-            return proceed(.failure(.tooManyAnswers))
+            return proceed(.failure(.overloaded(.tooManyLists)))
         }
         self.confirmations.next.append(proceed)
         self.ask()
@@ -74,5 +74,22 @@ extension Status {
         guard [.unauthenticated, .permissionDenied, .unimplemented, .cancelled].contains(self.code)
         else { return self }
         return Status(code: .unavailable, message: "the cluster refuses this relay; ask a node")
+    }
+}
+
+extension RelayFeed: ServedState {
+    var shared: SharedStore { self.watches.shared }
+
+    func whenCurrent(for call: any ServiceCall, _ proceed: @escaping (Revision) -> Void) {
+        let ticket = WaitingTicket()
+        call.userState = ticket
+        self.whenCurrent { result in
+            guard ticket.isWaitedFor else { return }
+            call.userState = nil
+            switch self.isServing ? result : .failure(.notServed(self.environment, by: self)) {
+            case .success(let revision): proceed(revision)
+            case .failure(let status): call.refuse(status)
+            }
+        }
     }
 }

@@ -11,86 +11,70 @@ internal import Service
 
 /// Answers the calls of applications with what `Service` finds in the relay's copy of an environment.
 extension RelayLoop {
-    func dispatch(
-        _ call: any ServiceCall,
-        method name: String,
-        read: (Caller) throws(Status) -> (asked: MethodCall, packed: [UInt8]),
+    func serve(
+        _ asked: MethodCall,
+        packed: [UInt8],
+        for call: any ServiceCall,
+        by caller: Caller,
         watch: (WatchRequest) throws(Status) -> Void
-    ) {
-        self.metrics.count { $0.requests += 1 }
-        do throws(Status) {
-            let caller = try self.caller(of: call)
-            let asked = try self.read(for: caller, read)
-            try self.authorize(asked, by: caller)
-            try caller.checkContext(of: asked)
-            switch asked {
-            case .watch(let request):
-                call.isStale = try self.feed(of: request.environment, usedBy: caller).isStale
-                try watch(request)
-            case .evaluate(let request):
-                self.metrics.count { $0.evaluations += 1 }
-                try self.evaluate(request, for: call, caller)
-            case .evaluateAll(let request):
-                self.metrics.count { $0.evaluations += 1 }
-                try self.answer(request, in: request.environment, call, caller)
-            case .getFlag(let request):
-                try self.answer(request, in: request.environment, call, caller)
-            case .listFlags(let request):
-                try self.answer(request, in: request.environment, call, caller)
-            case .segments(let request):
-                try self.answer(request, in: request.environment, call, caller)
-            case .rules(let request):
-                try self.answer(request, in: request.environment, call, caller)
-            case .reportUsage(let report):
-                try self.answer(report, in: report.environment, call, caller)
-            case .forwardUsage(let usage):
-                try self.answer(usage, in: usage.environment, call, caller)
-            case .syncRelay(let request):
-                try self.answer(request, in: request.environment, call, caller)
-            case .whoAmI(let request):
-                call.isStale = self.isStale
-                try self.finish(
-                    try request.answer(in: self.context(of: call, caller, SharedStore(self.store))),
-                    nil,
-                    call,
-                    caller
-                )
-            case .topology(let request): call.answer(try self.topology(request, for: call, caller))
-            default: throw .notOnRelay
+    ) throws(Status) {
+        func feed(_ environment: EnvironmentID) throws(Status) -> RelayFeed {
+            try self.feed(of: environment, usedBy: caller, for: call)
+        }
+        func read(_ environment: EnvironmentID) throws(Status) {
+            self.answer(asked, from: try feed(environment), for: call, by: caller)
+        }
+        switch asked {
+        case .watch(let request):
+            _ = try feed(request.environment)
+            try watch(request)
+        case .evaluate(let request): try self.evaluate(request, for: call, caller)
+        case .evaluateAll(let request):
+            self.evaluate(request, in: try feed(request.environment), for: call, by: caller)
+        case .getFlag(let request): try read(request.environment)
+        case .listFlags(let request): try read(request.environment)
+        case .segments(let request): try read(request.environment)
+        case .rules(let request): try read(request.environment)
+        case .whoAmI: self.answer(asked, from: self, for: call, by: caller)
+        case .topology(let request): call.answer(try self.topology(request, for: call, caller))
+        case .reportUsage(let report):
+            try report.check(from: caller)
+            try feed(report.environment).usage.forward(report, of: caller, for: call)
+        case .forwardUsage(let usage):
+            try caller.checkRelaying()
+            try feed(usage.environment).usage.forward(usage, for: call)
+        case .syncRelay(let request):
+            try caller.checkRelaying()
+            let feed = try feed(request.environment)
+            feed.whenReadable(request.freshness, for: call) {
+                call.isStale = feed.isStale && !request.isLinearizable
+                self.sync(request, with: feed, for: call)
             }
-        } catch {
-            if error.code == .permissionDenied || error.code == .unauthenticated {
-                self.metrics.count { $0.denied += 1 }
-            }
-            call.refuse(error)
+        default: throw .notOnRelay
         }
     }
 
-    /// Reads a request; an environment that the relay lacks may well exist.
-    private func read(
-        for caller: Caller,
-        _ read: (Caller) throws(Status) -> (asked: MethodCall, packed: [UInt8])
-    ) throws(Status) -> MethodCall {
-        do throws(Status) {
-            return try read(caller).asked
-        } catch {
-            guard error.code == .notFound, error.message.contains("environment") else {
-                throw error
-            }
-            throw Status(
-                code: .unavailable,
-                message: "this relay does not serve that environment; ask a node",
-                detail: ErrorDetail(reason: "NOT_RELAYED")
-            )
-        }
+    func host(for call: any ServiceCall) -> any FeatureHost {
+        RelayHost(node: self.profile, runtime: self.runtime, time: self.time, workers: self.workers)
+    }
+
+    /// An environment that the relay lacks may well exist.
+    func refusal(ofUnknown environment: EnvironmentID) -> Status {
+        Status(
+            code: .unavailable,
+            message: "this relay does not serve that environment; ask a node",
+            detail: ErrorDetail(reason: "NOT_RELAYED")
+        )
     }
 
     private func feed(
         of environment: EnvironmentID,
-        usedBy caller: Caller
+        usedBy caller: Caller,
+        for call: any ServiceCall
     ) throws(Status) -> RelayFeed {
         let feed = try self.feed(of: environment)
         if let token = caller.token { feed.usedTokens.insert(token) }
+        call.isStale = feed.isStale
         return feed
     }
 
@@ -101,107 +85,13 @@ extension RelayLoop {
     ) throws(Status) {
         // The past needs the history.
         if let time = request.time, time < self.now { throw .notOnRelay }
-        try self.answer(request, in: request.environment, call, caller) { feed, response in
+        let feed = try self.feed(of: request.environment, usedBy: caller, for: call)
+        self.evaluate(request, in: feed, for: call, by: caller) { response in
             guard call.countsEvaluation, response.evaluation.errorCode != .flagNotFound else {
                 return
             }
             feed.usage.count(request, response.evaluation, of: caller, now: self.now)
         }
-    }
-
-    /// - Parameter served: sees an answer that comes from the state.
-    private func answer<Request: ServedRequest>(
-        _ request: Request,
-        in environment: EnvironmentID,
-        _ call: any ServiceCall,
-        _ caller: Caller,
-        served: @escaping (RelayFeed, Request.Answer) -> Void = { _, _ in }
-    ) throws(Status) {
-        let feed = try self.feed(of: environment, usedBy: caller)
-        let freshness = request.freshness
-        self.whenReadable(freshness.atLeast, freshness.isLinearizable, in: feed, for: call) {
-            () throws(Status) in
-            call.isStale = feed.isStale && !freshness.isLinearizable
-            let source = try request.answer(in: self.context(of: call, caller, feed.watches.shared))
-            if case .state(let answer) = source { served(feed, answer) }
-            try self.finish(source, feed, call, caller)
-        }
-    }
-
-    /// Runs `proceed` once the feed is as fresh as the call demands; ends the call if either fails.
-    func whenReadable(
-        _ atLeast: Revision,
-        _ isLinearizable: Bool,
-        in feed: RelayFeed,
-        for call: any ServiceCall,
-        _ proceed: @escaping () throws(Status) -> Void
-    ) {
-        let run = { (result: Result<Revision, Status>) in
-            do throws(Status) {
-                let readable = try result.get()
-                guard atLeast <= readable else { throw .notYet(atLeast, readable) }
-                try proceed()
-            } catch {
-                call.refuse(error)
-            }
-        }
-        let applied = feed.store.applied
-        guard isLinearizable || atLeast > applied else { return run(.success(applied)) }
-        let ticket = WaitingTicket()
-        call.userState = ticket
-        feed.whenCurrent { result in
-            guard ticket.isWaitedFor else { return }
-            call.userState = nil
-            run(feed.isServing ? result : .failure(.notServed(feed.environment, by: feed)))
-        }
-    }
-
-    private func finish<Answer: WireMessage & Sendable>(
-        _ source: AnswerSource<Answer>,
-        _ feed: RelayFeed?,
-        _ call: any ServiceCall,
-        _ caller: Caller
-    ) throws(Status) {
-        switch (source, feed) {
-        case (.state(let answer), _): call.answer(answer)
-        case (.computed(let organization, let compute), _):
-            let packer = call.packer
-            let answer: AwaitedAnswer<PackedAnswer>? = self.awaitAnswer(
-                to: call,
-                about: organization,
-                among: self.answers.calls,
-                otherwise: .tooManyAnswers
-            ) { call.answer($0) }
-            guard let answer else { return }
-            let isTaken = self.answers.submit {
-                answer.fulfil { () throws(Status) in packer.pack(try compute()) }
-            }
-            if !isTaken { answer.fulfil { () throws(Status) in throw .answersStopped } }
-        case (.node(.count(let report)), let feed?):
-            try feed.usage.forward(report, of: caller, for: call)
-        case (.node(.countRelayed(let usage)), let feed?): try feed.usage.forward(usage, for: call)
-        case (.node(.syncRelay(let request)), let feed?): self.sync(request, with: feed, for: call)
-        default: throw .notOnRelay
-        }
-    }
-
-    private func context(
-        of call: any ServiceCall,
-        _ caller: Caller,
-        _ store: SharedStore
-    ) -> ServiceContext {
-        var context = ServiceContext(
-            cluster: self.configuration.identity?.cluster ?? "",
-            local: self.local,
-            store: store,
-            now: self.now,
-            uptimeMilliseconds: 0,
-            caller: caller,
-            answerBytesMax: call.answerBytesMax
-        )
-        context.isStale = call.isStale
-        context.certificate = call.certificate
-        return context
     }
 
     /// The nodes as the upstream told them, and the relays of this region.
@@ -271,7 +161,7 @@ extension RelayLoop {
 }
 
 extension Status {
-    fileprivate static let notOnRelay = Status(
+    static let notOnRelay = Status(
         code: .unimplemented,
         message: "a relay only serves the current flags and takes usage; ask a node",
         detail: ErrorDetail(reason: "NOT_RELAYED")

@@ -16,7 +16,7 @@ internal import Service
 /// Hosts the doors of a relay.
 ///
 /// The upstream connections share its one event loop, so a change goes from socket to socket without another thread.
-final class RelayLoop: DoorHost {
+final class RelayLoop: Dispatcher {
     let eventLoop: any EventLoop
     let configuration: RelayConfiguration
     let time: ClusterTime
@@ -26,10 +26,12 @@ final class RelayLoop: DoorHost {
     let ring = SendRing()
     let registry = RelayRegistry()
     let syncs = HeldSyncs()
-    let answers: AnswerThread
+    let methods = MethodTable([FlagsFeature()])
+    let runtime: any Runtime
+    let executor: LoopExecutor
+    let workers: Workers
     let files: JobThread
-    let local: Member
-    private let access: AccessPolicy
+    let profile: NodeProfile
     private let certificates: NodeCertificates?
     private(set) var feeds: [EnvironmentID: RelayFeed] = [:]
     /// The served environments and the tokens that clients have shown; the flags are in the feeds.
@@ -43,18 +45,28 @@ final class RelayLoop: DoorHost {
         let configuration = parts.configuration
         self.eventLoop = eventLoop
         self.configuration = configuration
-        (self.time, self.logger) = (parts.time, parts.logger)
-        (self.answers, self.files, self.certificates) = (
-            parts.answers, parts.files, parts.certificates
-        )
-        self.access = try AccessPolicy(cluster: configuration.identity?.cluster ?? "", tokens: [])
-        self.local = Member(
+        self.time = parts.time
+        self.logger = parts.logger
+        self.runtime = parts.runtime
+        self.executor = LoopExecutor(eventLoop, on: parts.runtime)
+        self.workers = parts.workers
+        self.files = parts.files
+        self.certificates = parts.certificates
+        let cluster = configuration.identity?.cluster ?? ""
+        let local = Member(
             id: NodeID(configuration.id),
             name: configuration.name,
             region: configuration.region,
             zone: "",
             peerAddress: "",
             clientAddress: configuration.client?.address ?? ""
+        )
+        self.profile = NodeProfile(
+            cluster: cluster,
+            local: local,
+            access: try AccessPolicy(cluster: cluster, tokens: []),
+            clientLevels: self.registry.levels,
+            logger: parts.logger
         )
         for source in configuration.sources {
             let upstream = try Upstream(
@@ -78,9 +90,11 @@ final class RelayLoop: DoorHost {
             feed.reportProgress()
             if feed.isBehind { feed.watches.sendElsewhere(.relayBehind) }
         }
-        self.forEachFeed(every: NodeLimits.observationInterval) { $0.usage.flush() }
+        self.forEachFeed(every: TimeAmount(MeasurementLimits.observationInterval)) {
+            $0.usage.flush()
+        }
         self.forEachFeed(every: NodeLimits.stalenessInterval) { $0.checkStaleness() }
-        let upkeep = self.eventLoop.repeating(every: NodeLimits.waiterInterval) {
+        let upkeep = self.eventLoop.repeating(every: NodeLimits.heldSyncInterval) {
             self.syncs.releaseDue()
             self.registry.expire(now: self.now)
         }
@@ -108,6 +122,7 @@ final class RelayLoop: DoorHost {
     /// Completes when the files are up to date.
     func stop() -> EventLoopFuture<Void> {
         for task in self.tasks { task.cancel() }
+        self.executor.stop()
         return .andAllComplete(self.feeds.values.map { $0.upstream.stop() }, on: self.eventLoop)
     }
 
@@ -119,8 +134,8 @@ final class RelayLoop: DoorHost {
             region: self.configuration.region,
             environment: feed.environment,
             isCertified: self.configuration.identity != nil,
-            clientAddress: self.local.clientAddress,
-            webURL: self.configuration.web?.ownURL(of: self.local) ?? "",
+            clientAddress: self.profile.local.clientAddress,
+            webURL: self.configuration.web?.ownURL(of: self.profile.local) ?? "",
             version: ProductVersion.text,
             subscribers: UInt32(clamping: feed.watches.count),
             upstream: 0,
@@ -180,13 +195,17 @@ final class RelayLoop: DoorHost {
     }
 
     private func caller(with credentials: Credentials) throws(Status) -> Caller {
-        let caller = try self.access.caller(with: credentials, in: self.store, now: self.now)
+        let caller = try self.profile.access.caller(
+            with: credentials,
+            in: self.store,
+            now: self.now
+        )
         guard !caller.authority.role.isHuman else { throw .tokenNotRelayed }
         return caller
     }
 
     func authorize(_ asked: MethodCall, by caller: Caller) throws(Status) {
-        try self.access.check(caller, makes: asked)
+        try self.profile.access.check(caller, makes: asked)
     }
 
     // MARK: State
@@ -200,10 +219,12 @@ final class RelayLoop: DoorHost {
     }
 
     func checkCurrent() throws(Status) {
-        if self.feeds.values.contains(where: { $0.isBehind && $0.isServing }) { throw .relayBehind }
+        if self.isBehind { throw .relayBehind }
     }
 
     func collect() {}
+    func willDispatch(_ call: any ServiceCall) {}
+    func auditDenial(of method: String, by caller: Caller?, in organization: String) {}
 
     func countUnauthenticated(method: String) { self.metrics.count { $0.denied += 1 } }
 
@@ -222,7 +243,7 @@ final class RelayLoop: DoorHost {
         let feed = try self.feed(of: request.environment)
         if feed.isBehind, request.hasBasis || request.from > .zero { throw .relayBehind }
         let needed = request.isStrict ? request.from : .zero
-        self.whenReadable(needed, false, in: feed, for: client.call) { () throws(Status) in
+        feed.whenReadable(Freshness(atLeast: needed), for: client.call) { () throws(Status) in
             try client.prepare()
             let watch = try feed.watches.open(client, request, isPerson: false)
             if feed.watches.isAhead(watch) { self.confirmBasis(of: watch, in: feed) }
@@ -253,6 +274,16 @@ final class RelayLoop: DoorHost {
     func abandon(_ call: any ServiceCall) {
         if let watch = call.userState as? WatchServer.Watch { self.watches(of: call)?.end(watch) }
         (call.userState as? WaitingTicket)?.leave()
+    }
+}
+
+/// The environments and tokens, for calls that read no flags.
+extension RelayLoop: ServedState {
+    var shared: SharedStore { SharedStore(self.store) }
+    var isBehind: Bool { self.feeds.values.contains { $0.isBehind && $0.isServing } }
+
+    func whenCurrent(for call: any ServiceCall, _ proceed: @escaping (Revision) -> Void) {
+        proceed(self.store.applied)
     }
 }
 

@@ -16,12 +16,10 @@ internal import Replica
 
 /// The two listeners, and what each allows.
 extension NodeStart {
-    func listen(
-        _ certificates: NodeCertificates,
-        _ clients: [Client],
-        _ consensus: NIOLoopBound<ConsensusLoop>,
-        _ clientGroup: MultiThreadedEventLoopGroup
-    ) async throws -> (peer: TransportServer, client: TransportServer) {
+    func listen(for core: NodeCore) async throws -> (peer: TransportServer, client: TransportServer)
+    {
+        let certificates = core.services.certificates
+        let consensus = core.consensus
         let local = self.configuration.local
         let logger = self.logger
         let listen = self.configuration.listen
@@ -43,9 +41,9 @@ extension NodeStart {
             let client = try await self.bind(
                 listen.client ?? local.clientAddress,
                 certificates.clientServer,
-                clientGroup,
+                core.threads.clientGroup,
                 self.clientLimits
-            ) { clients.doors(on: $0).binary }
+            ) { core.doors(on: $0).binary }
             self.warn(ifTrapped: listen.peer ?? local.peerAddress, peer)
             self.warn(ifTrapped: listen.client ?? local.clientAddress, client)
             return (peer, client)
@@ -58,7 +56,7 @@ extension NodeStart {
     /// Opens the port for HTTP, if there is one.
     func listenForWeb(
         _ certificates: NodeCertificates,
-        _ group: MultiThreadedEventLoopGroup,
+        _ group: any EventLoopGroup,
         service: @escaping @Sendable (any EventLoop) -> any GatewayService
     ) async throws -> GatewayServer? {
         guard let web = self.configuration.web, let endpoint = SocketEndpoint(web.address) else {
@@ -185,14 +183,5 @@ extension NodeStart {
         limits.keepAliveInterval = .seconds(2)
         limits.keepAliveTimeout = .seconds(2)
         return limits
-    }
-}
-
-extension [NodeStart.Client] {
-    func doors(on eventLoop: any EventLoop) -> MountedDoors {
-        guard let client = self.first(where: { $0.loop.eventLoop === eventLoop }) else {
-            preconditionFailure("a connection came on a foreign event loop")
-        }
-        return client.doors.value
     }
 }

@@ -147,7 +147,8 @@ extension NodeStart {
         startNumber: UInt64
     ) throws -> Recovery {
         let folder = self.configuration.ledgerFolder
-        folder.holdTemporaryFiles()
+        // The setting applies to the whole process.
+        if self.environment.process != nil { folder.holdTemporaryFiles() }
         try self.environment.prepare(folder)
         let wasSwapped = try folder.recover(
             markerIndex: Revision(storage.base.index.rawValue),
@@ -260,7 +261,7 @@ extension NodeStart {
                 cluster: self.configuration.cluster,
                 tokens: self.configuration.tokens,
                 providers: self.configuration.web?.providers.mapValues(\.fingerprint) ?? [:]
-            )
+            ).acceptingSessions()
         } catch {
             throw NodeError(.configuration, "configuration: \(error.message)")
         }

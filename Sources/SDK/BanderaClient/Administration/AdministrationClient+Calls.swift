@@ -49,6 +49,10 @@ extension AdministrationClient {
     ) async throws(BanderaError) -> Request.Answer {
         let method = Request.method
         let body = request.encode()
+        if let node = self.configuration.localNode {
+            let end = await node(method, body)
+            return try self.decode((end, self.configuration.endpoints[0]), of: request)
+        }
         let time = method.isTransferred ? self.timeout(forBytes: body.count) : nil
         let limit = deadline ?? self.deadline(time)
         let write = request as? WriteRequest
@@ -82,12 +86,19 @@ extension AdministrationClient {
         if !isWrite, self.isDoubtful(answer.end, of: method) {
             answer = await self.search(besides: answer.endpoint, for: method, limit, ask) ?? answer
         }
+        return try self.decode(answer, of: request)
+    }
+
+    private func decode<Request: MethodRequest>(
+        _ answer: Answer,
+        of request: Request
+    ) throws(BanderaError) -> Request.Answer {
         if answer.end.isStale { self.noteStale(answer.endpoint) }
         guard answer.end.status.code == .ok else { throw CallPlan.error(answer.end.status) }
         do throws(WireError) {
             return try Request.Answer.decode(answer.end.body)
         } catch {
-            throw BanderaError(.protocolViolation, "\(method.rawValue): \(error.message)")
+            throw BanderaError(.protocolViolation, "\(Request.method.rawValue): \(error.message)")
         }
     }
 

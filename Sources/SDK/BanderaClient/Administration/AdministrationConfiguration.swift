@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+package import BanderaWire
 package import NIOCore
 package import NIOPosix
 
@@ -43,6 +44,9 @@ package struct AdministrationConfiguration: Sendable {
     package var reportStale: (@Sendable (String) -> Void)?
     /// Told what a call found when it has tried every node and goes on waiting for a leader.
     package var reportWaiting: @Sendable (String) -> Void = { _ in }
+
+    /// Takes the place of connections, for a node in this process; calls are not repeated, and watches are not supported.
+    package var localNode: (@Sendable (ClientMethod, [UInt8]) async -> End)?
 
     /// A configuration on the process's shared event loops.
     package init(

@@ -14,6 +14,8 @@ package struct AccessPolicy: Sendable {
     let tokens: [String: Caller]
     /// The fingerprints of the configured identity providers, by organization.
     package let providers: [String: String]
+    /// Finds the person behind a session cookie; without it, no session is valid.
+    package var sessions: (@Sendable (String, AccessPolicy, FlagStore, Timestamp) -> Caller?)?
 
     /// A bearer token that is accepted in place of a certificate.
     package struct Token: Sendable, Equatable {
@@ -76,9 +78,7 @@ package struct AccessPolicy: Sendable {
             )
         }
         if let session = credentials.session {
-            guard let signIn = store.signIn(secret: session), !signIn.isLink,
-                let caller = self.caller(of: signIn, in: store, now: now)
-            else {
+            guard let caller = self.sessions?(session, self, store, now) else {
                 throw Status(code: .unauthenticated, message: .sessionEnded)
             }
             return caller

@@ -50,16 +50,21 @@ extension Invitation: Documented {
     }
 }
 
-extension InviteRequest: ServedRequest {
-    package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<InviteResponse> {
+extension InviteRequest {
+    func answer(in context: ServiceContext, origin: String) async throws(Status) -> InviteResponse {
         var account = try context.account(of: self.name, in: self.organization)
         let code = "\(Base64Address.encode(Array(account.actor.utf8))).\(Base64Address.random())"
         let invitation = Invitation(code: code, now: context.now)
         account.invitation = invitation
         account.invitation?.inviter = Inviter(context)
         let path = self.isDryRun ? "" : "/panel/sign-in/setup?code=\(code)"
-        return try context.commit(account, .invited, self.reason, isDryRun: self.isDryRun) {
-            InviteResponse(revision: $0, origin: $1, path: path, expiresAt: invitation.expiresAt)
+        return try await context.commit(account, .invited, self.reason, isDryRun: self.isDryRun) {
+            InviteResponse(
+                revision: $0,
+                origin: self.isDryRun ? "" : origin,
+                path: path,
+                expiresAt: invitation.expiresAt
+            )
         }
     }
 }
@@ -67,26 +72,22 @@ extension InviteRequest: ServedRequest {
 extension WithdrawInvitationRequest: ServedRequest {
     package func answer(
         in context: ServiceContext
-    ) throws(Status) -> AnswerSource<WithdrawInvitationResponse> {
+    ) async throws(Status) -> WithdrawInvitationResponse {
         var account = try context.account(of: self.name, in: self.organization)
         guard account.invitation?.state == .open else {
             throw Status(code: .notFound, message: .noOpenInvitation(self.name))
         }
         account.invitation?.state = .withdrawn
-        return try context.commit(account, .withdrawn, self.reason, isDryRun: self.isDryRun) {
-            revision,
-            _ in
-            WithdrawInvitationResponse(revision: revision)
+        return try await context.commit(account, .withdrawn, self.reason, isDryRun: self.isDryRun) {
+            WithdrawInvitationResponse(revision: $0)
         }
     }
 }
 
 extension AccountsRequest: ServedRequest {
-    package func answer(
-        in context: ServiceContext
-    ) throws(Status) -> AnswerSource<AccountsResponse> {
+    package func answer(in context: ServiceContext) async throws(Status) -> AccountsResponse {
         let (store, now) = (context.store, context.now)
-        return .computed(for: self.organization) {
+        return try await context.compute(for: self.organization) {
             let accounts = store.accounts(of: store.members(of: self.organization)).map {
                 $0.summary(at: now)
             }
@@ -119,11 +120,12 @@ extension ServiceContext {
         _ event: Account.Event,
         _ reason: String,
         isDryRun: Bool,
-        answer: @escaping @Sendable (Revision, String) -> Answer
-    ) throws(Status) -> AnswerSource<Answer> {
-        let change = account.change(event, needs: .manageAccess)
-        _ = try self.write(change, reason: reason, isDryRun: isDryRun)
-        guard !isDryRun else { return .state(answer(self.store.applied, "")) }
-        return .node(.changeAccount(WriteRequest(change, reason: reason)) { answer($0, $1) })
+        answer: (Revision) -> Answer
+    ) async throws(Status) -> Answer {
+        let write = WriteRequest(account.change(event, needs: .manageAccess), reason: reason)
+        let checked = try self.check(write, isDryRun: isDryRun)
+        guard !isDryRun else { return answer(checked.revision) }
+        let revision = try await self.commit(write, answer: answer(.zero))
+        return answer(revision)
     }
 }

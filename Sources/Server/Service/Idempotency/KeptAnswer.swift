@@ -106,3 +106,27 @@ private struct AnswerRoom {
         self.take(effects) { $0.kind.utf8.count + $0.flag.utf8.count + $0.message.utf8.count }
     }
 }
+
+extension ChangeResponse {
+    /// Completes a pending answer with the result of its last entry.
+    mutating func commit(as result: Revision, _ set: ChangeSet?) {
+        guard let set else {
+            // Somebody else made the same changes after the plan.
+            self = ChangeResponse(revision: result, state: Self.unchanged)
+            return
+        }
+        self.isRepeated = result <= self.revision
+        self.complete(with: set)
+        for index in self.changes.indices {
+            let part = self.changes[index].revision.rawValue
+            self.changes[index].revision =
+                set.state == .applied ? Revision(set.firstRevision.rawValue + part) : .zero
+        }
+    }
+
+    mutating func complete(with set: ChangeSet) {
+        (self.id, self.revision, self.state, self.at) = (
+            set.id, set.revision, set.state.rawValue, set.at
+        )
+    }
+}

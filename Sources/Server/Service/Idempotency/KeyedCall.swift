@@ -13,12 +13,7 @@ package final class KeyedCall: ServiceCall {
     /// The call as its door made it.
     package let outer: any ServiceCall
 
-    /// The hash of the caller and their key, which names the receipt.
-    fileprivate let key: String
-    /// The hash of the key and the request.
-    ///
-    /// The key is not stored, so that nobody can test guesses of a request.
-    private let request: String
+    package let key: IdempotencyKey
     private let organization: String
     private let answerType: any KeptAnswer.Type
     private let store: () -> FlagStore
@@ -32,15 +27,19 @@ package final class KeyedCall: ServiceCall {
         by caller: Caller,
         store: @escaping () -> FlagStore
     ) throws(Status) {
-        guard let key = call.idempotencyKey, let answerType = asked.keptAnswer else { return nil }
+        guard let key = call.idempotencyKey, asked.isChange,
+            let answerType = asked.request.keptAnswer
+        else { return nil }
         guard (1...ServiceLimits.idempotencyKeyBytesMax).contains(key.utf8.count),
             key.utf8.allSatisfy({ (0x20..<0x7F).contains($0) })
         else { throw .invalid(.idempotencyKeyInvalid(ServiceLimits.idempotencyKeyBytesMax)) }
         let method = type(of: asked.request).method.rawValue
         self.outer = call
-        self.key = SHA256.hex(Array("\(key)\n\(caller.actor)".utf8))
-        self.request = SHA256.hex(
-            Array("\(key)\n\(method)\n".utf8) + (call.requestAsSent ?? asked.request.encode())
+        self.key = IdempotencyKey(
+            name: SHA256.hex(Array("\(key)\n\(caller.actor)".utf8)),
+            request: SHA256.hex(
+                Array("\(key)\n\(method)\n".utf8) + (call.requestAsSent ?? asked.request.encode())
+            )
         )
         self.organization = caller.authority.organization
         self.answerType = answerType
@@ -62,26 +61,19 @@ package final class KeyedCall: ServiceCall {
         return self.replay()
     }
 
-    /// The note to keep with the key: the request's hash, and the answer as far as it is known before the commit.
-    fileprivate func note(of answer: any WireMessage) -> String {
-        guard let answer = answer as? any KeptAnswer else {
-            preconditionFailure("a write with a key is answered with \(type(of: answer))")
-        }
-        return self.request + Base64Address.encode(answer.kept.encode())
-    }
-
     private func replay() -> Bool {
-        guard let receipt = self.store().receipt(self.key, of: self.organization) else {
+        guard let receipt = self.store().receipt(self.key.name, of: self.organization) else {
             return false
         }
-        guard receipt.note.hasPrefix(self.request) else {
+        guard receipt.note.hasPrefix(self.key.request) else {
             let detail = ErrorDetail(reason: "IDEMPOTENCY_KEY_REUSED")
             self.outer.refuse(
                 Status(code: .invalidArgument, message: .idempotencyKeyReused, detail: detail)
             )
             return true
         }
-        let bytes = Base64Address.decode(String(receipt.note.dropFirst(self.request.count))) ?? []
+        let bytes =
+            Base64Address.decode(String(receipt.note.dropFirst(self.key.request.count))) ?? []
         do throws(WireError) {
             var packed = self.packer.pack(try self.answerType.replaying(bytes, of: receipt))
             packed.isReplayed = true
@@ -117,35 +109,6 @@ package final class KeyedCall: ServiceCall {
     }
 }
 
-/// What the log entry of a write says about its idempotency key.
-package struct KeyClaim: Sendable {
-    /// As in `LogCommand`.
-    package let key: String
-    /// As in `LogCommand`.
-    package let note: String
-
-    /// `nil` if the call has no key.
-    package init?(of call: any ServiceCall, answer: @autoclosure () -> any WireMessage) {
-        guard let call = call as? KeyedCall else { return nil }
-        (self.key, self.note) = (call.key, call.note(of: answer()))
-    }
-}
-
-extension MethodCall {
-    /// The type of its answer, if it writes to the log.
-    fileprivate var keptAnswer: (any KeptAnswer.Type)? {
-        switch self {
-        case .write(let request) where !request.isDryRun: WriteResponse.self
-        case _ where (self.request as? any ResourceWrite)?.isDryRun == false: WriteResponse.self
-        case .putChannel(let request) where !request.isDryRun: WriteResponse.self
-        case .removeChannel(let request) where !request.isDryRun: WriteResponse.self
-        case .invite(let request) where !request.isDryRun: InviteResponse.self
-        case .withdrawInvitation(let request) where !request.isDryRun:
-            WithdrawInvitationResponse.self
-        case .apply(let request) where request.comparesOnly: nil
-        default:
-            (self.request as? any ChangeSetMessage)?.terms.isDryRun == false
-                ? ChangeResponse.self : nil
-        }
-    }
+extension MethodRequest {
+    fileprivate var keptAnswer: (any KeptAnswer.Type)? { Answer.self as? any KeptAnswer.Type }
 }

@@ -9,20 +9,15 @@ package struct AnonymousView: Sendable {
     /// The cluster's time.
     package let now: Timestamp
     let store: FlagStore
-    let access: AccessPolicy
-    private let clientLevels: ClientLevels?
+    private let node: NodeProfile
 
-    package init(
-        of store: FlagStore,
-        access: AccessPolicy,
-        clientLevels: ClientLevels? = nil,
-        now: Timestamp
-    ) {
-        self.clientLevels = clientLevels
+    package init(of store: FlagStore, on node: NodeProfile, now: Timestamp) {
         self.store = store
-        self.access = access
+        self.node = node
         self.now = now
     }
+
+    var access: AccessPolicy { self.node.access }
 
     /// The revision of the state.
     package var applied: Revision { self.store.applied }
@@ -30,9 +25,7 @@ package struct AnonymousView: Sendable {
     /// The view of the person with a session cookie.
     package func view(session: String?) throws(Status) -> CallerView {
         let caller = try self.caller(with: Credentials(session: session))
-        var view = CallerView(of: self.store, for: caller, access: self.access, now: self.now)
-        view.clientLevels = self.clientLevels
-        return view
+        return CallerView(of: self.store, for: caller, on: self.node, now: self.now)
     }
 
     package func caller(with credentials: Credentials) throws(Status) -> Caller {
@@ -63,9 +56,4 @@ package struct AnonymousView: Sendable {
         else { return nil }
         return link
     }
-}
-
-extension TeamMember {
-    /// The member's name in the history.
-    package var actor: String { "member/\(self.organization)/\(self.name)" }
 }

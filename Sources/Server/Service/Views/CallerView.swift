@@ -4,7 +4,7 @@ package import BanderaUsage
 package import BanderaWire
 package import FlagStore
 package import Flags
-package import TimeZones
+internal import TimeZones
 
 /// The part of the replicated state that one caller may read.
 ///
@@ -16,14 +16,12 @@ package struct CallerView: Sendable {
     /// The cluster's time.
     package let now: Timestamp
     @Indirect private var store: FlagStore
-    @Indirect private var access: AccessPolicy
-    /// `nil` outside a running node.
-    var clientLevels: ClientLevels?
+    private let node: NodeProfile
 
-    package init(of store: FlagStore, for caller: Caller, access: AccessPolicy, now: Timestamp) {
+    package init(of store: FlagStore, for caller: Caller, on node: NodeProfile, now: Timestamp) {
         self.store = store
         self.caller = caller
-        self.access = access
+        self.node = node
         self.now = now
     }
 
@@ -34,7 +32,7 @@ package struct CallerView: Sendable {
     package var format: UInt32 { self.store.cluster.format }
 
     /// The fingerprints of the identity providers, by organization.
-    var providers: [String: String] { self.access.providers }
+    var providers: [String: String] { self.node.access.providers }
 
     /// The store, if the caller has a permission in an environment.
     func store(_ action: AccessAction, in environment: EnvironmentID) -> FlagStore? {
@@ -57,12 +55,12 @@ package struct CallerView: Sendable {
 extension CallerView {
     /// Whether the caller may make a call.
     package func permits(_ call: MethodCall) -> Bool {
-        (try? self.access.check(self.caller, makes: call)) != nil
+        (try? self.node.access.check(self.caller, makes: call)) != nil
     }
 
     /// Rejects a call that the caller may not make, and says who may.
     package func check(_ call: MethodCall) throws(Status) {
-        try self.access.check(self.caller, makes: call, in: self.store)
+        try self.node.access.check(self.caller, makes: call, in: self.store)
     }
 
     /// Applies a write to this view alone, with the caller's permissions.
@@ -78,7 +76,7 @@ extension CallerView {
                 on: &self.store,
                 by: self.caller,
                 at: self.now,
-                clients: self.clientLevels,
+                clients: self.node.clientLevels,
                 show: show
             )
     }
@@ -86,12 +84,14 @@ extension CallerView {
     /// The plan of a request, with the caller's permissions, and the view after it.
     package func plan(
         _ request: some ChangeSetRequest,
-        records: EnvironmentRecords? = nil,
-        timeZone: @escaping @Sendable (String) -> TimeZoneRules?
+        records: EnvironmentRecords? = nil
     ) throws(Status) -> (plan: ChangeSetPlan, after: CallerView) {
-        var context = PlanningContext(store: self.store, caller: self.caller, now: self.now)
-        (context.timeZone, context.clientLevels) = (timeZone, self.clientLevels)
-        context.providers = self.providers
+        var context = PlanningContext(
+            store: self.store,
+            caller: self.caller,
+            now: self.now,
+            on: self.node
+        )
         context.ledger = records?.ledger
         let draft = try request.draft(in: context)
         let plan = try ChangeSetPlan(draft, of: request.organization, request.terms, in: context)
@@ -211,7 +211,7 @@ extension CallerView {
     package func sessionStarts(of organization: String) -> [String: Timestamp] {
         guard let store = self.store(.readAccess, of: organization) else { return [:] }
         let sessions = store.signIns(of: organization).filter {
-            !$0.isLink && self.access.caller(of: $0, in: store, now: self.now) != nil
+            !$0.isLink && self.node.access.caller(of: $0, in: store, now: self.now) != nil
         }
         return Dictionary(sessions.map { ($0.actor, $0.openedAt) }) { $1 }
     }
@@ -228,7 +228,7 @@ extension CallerView {
         return account.credentials.map {
             var shown = $0
             (shown.material, shown.tokenHash) = ("", "")
-            let owner = self.access.caller(of: $0, of: account, in: self.store, now: self.now)
+            let owner = self.node.access.caller(of: $0, of: account, in: self.store, now: self.now)
             return (shown, owner != nil)
         }
     }

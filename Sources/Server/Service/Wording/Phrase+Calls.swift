@@ -77,4 +77,17 @@ extension Phrase {
         en: "the step is skipped although a check holds it. {0}",
         es: "el paso se salta aunque una revisión lo retiene. {0}"
     )
+    static let nodeStopping = Phrase(
+        en: "this node is stopping; ask another",
+        es: "este nodo se está deteniendo; usa otro"
+    )
+    package static let tooManyLists = Phrase(
+        en: "too many lists of this organization wait on this node; try again, or ask another node",
+        es:
+            "esta organización tiene demasiadas listas en espera en este nodo; reintenta o usa otro nodo"
+    )
+    static let tooManyRecordReads = Phrase(
+        en: "too many reads of the records wait on this node; try again, or ask another node",
+        es: "este nodo tiene demasiadas lecturas en espera; reintenta o usa otro nodo"
+    )
 }

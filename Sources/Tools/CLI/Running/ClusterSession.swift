@@ -69,6 +69,7 @@ struct ClusterSession: Sendable {
         _ configuration: inout AdministrationConfiguration,
         for settings: ConnectionSettings
     ) -> NodeMemory? {
+        configuration.localNode = Invocation.current.sandbox?.node
         configuration.deadline = { CommandClock.deadline }
         configuration.report = { StandardStreams.warn($0.message) }
         configuration.reportStale = { StaleWarning.tell(of: $0) }

@@ -13,24 +13,23 @@ enum TimeLimit: Sendable {
 
 /// The time that is left for the command, over all of its connections and requests.
 enum CommandClock {
-    private static let limit = Mutex<(milliseconds: Int64, deadline: Moment)?>(nil)
 
     /// When the command must be over; `nil` if only its requests are limited.
-    static var deadline: Moment? { self.limit.withLock { $0?.deadline } }
+    static var deadline: Moment? { Invocation.current.timeLimit.withLock { $0?.deadline } }
 
     /// Starts the clock, unless an earlier connection of the command has.
     static func start(_ timeout: Duration) {
         let milliseconds = timeout.wholeMilliseconds
-        self.limit.withLock { $0 = $0 ?? (milliseconds, .now + milliseconds) }
+        Invocation.current.timeLimit.withLock { $0 = $0 ?? (milliseconds, .now + milliseconds) }
     }
 
     /// From now on, only each request is limited.
-    static func stop() { self.limit.withLock { $0 = nil } }
+    static func stop() { Invocation.current.timeLimit.withLock { $0 = nil } }
 
     /// Reads a line from a person; the whole time is available again afterwards.
     static func readAnswer() -> String? {
         let answer = readLine()
-        self.limit.withLock { limit in
+        Invocation.current.timeLimit.withLock { limit in
             limit = limit.map { ($0.milliseconds, .now + $0.milliseconds) }
         }
         return answer

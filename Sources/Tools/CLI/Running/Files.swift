@@ -19,7 +19,8 @@ enum Files {
 
     /// The bytes of standard input; it stops reading once there are more than `bytesMax`.
     static func readInput(bytesMax: Int) throws(CommandFailure) -> [UInt8] {
-        try self.read(STDIN_FILENO, named: self.inputName, bytesMax: bytesMax)
+        if let sandbox = Invocation.current.sandbox { return sandbox.input }
+        return try self.read(STDIN_FILENO, named: self.inputName, bytesMax: bytesMax)
     }
 
     private static func read(
@@ -76,5 +77,7 @@ enum Files {
     }
 
     /// The process's environment variables.
-    static var environment: [String: String] { ProcessInfo.processInfo.environment }
+    static var environment: [String: String] {
+        Invocation.current.sandbox?.variables ?? ProcessInfo.processInfo.environment
+    }
 }

@@ -7,12 +7,11 @@ internal import Synchronization
 
 /// What the program says about the secrets that it was given: one line each on standard error.
 enum SecretWarnings {
-    private static let isExposureTold = Atomic(false)
 
     /// Warns once that other users can read the profile from which a token comes.
     static func check(_ profile: Profile, at path: String) {
         guard profile.token != nil, SecretFile.isShared(path),
-            !self.isExposureTold.exchange(true, ordering: .relaxed)
+            !Invocation.current.hasWarnedOfExposure.exchange(true, ordering: .relaxed)
         else { return }
         StandardStreams.warn(
             "other users of this machine can read the token in \(path): run 'chmod 600 \(path)'"

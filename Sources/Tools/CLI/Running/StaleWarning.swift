@@ -3,18 +3,21 @@ internal import Synchronization
 
 /// Tells that an answer comes from a node that is cut off from the cluster or behind it.
 enum StaleWarning {
-    private static let isTold = Atomic(false)
 
     /// Warns on standard error, once.
     static func tell(of node: String) {
-        guard !self.isTold.exchange(true, ordering: .relaxed) else { return }
+        guard !Invocation.current.hasWarnedOfStaleness.exchange(true, ordering: .relaxed) else {
+            return
+        }
         StandardStreams.warn(
             "stale: \(node) is cut off from the cluster or behind it, so this answer may be out of date"
         )
     }
 
     /// For a view that fills the terminal, and shows the warning itself.
-    static func silence() { self.isTold.store(true, ordering: .relaxed) }
+    static func silence() {
+        Invocation.current.hasWarnedOfStaleness.store(true, ordering: .relaxed)
+    }
 
     /// A JSON object with the member `stale`; other JSON stays as it is.
     static func marked(_ json: String) -> String {

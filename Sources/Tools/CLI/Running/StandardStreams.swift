@@ -4,23 +4,22 @@ internal import Synchronization
 
 /// The standard streams, without buffering, so that nothing is lost when the program ends.
 enum StandardStreams {
-    private static let isOutputUsed = Atomic(false)
 
     /// Whether anything was printed to standard output.
-    static var hasOutput: Bool { self.isOutputUsed.load(ordering: .relaxed) }
+    static var hasOutput: Bool { Invocation.current.hasOutput.load(ordering: .relaxed) }
 
     /// Whether standard output is a terminal.
-    static var isOutputTerminal: Bool { isatty(STDOUT_FILENO) == 1 }
+    static var isOutputTerminal: Bool { self.isTerminal(STDOUT_FILENO) }
 
     /// Whether standard input is a terminal.
-    static var isInputTerminal: Bool { isatty(STDIN_FILENO) == 1 }
+    static var isInputTerminal: Bool { self.isTerminal(STDIN_FILENO) }
 
     /// Whether standard error is a terminal.
-    static var isErrorTerminal: Bool { isatty(STDERR_FILENO) == 1 }
+    static var isErrorTerminal: Bool { self.isTerminal(STDERR_FILENO) }
 
     /// Prints to standard output.
     static func output(_ text: String) {
-        if !text.isEmpty { self.isOutputUsed.store(true, ordering: .relaxed) }
+        if !text.isEmpty { Invocation.current.hasOutput.store(true, ordering: .relaxed) }
         self.write(text, to: STDOUT_FILENO)
     }
 
@@ -30,7 +29,16 @@ enum StandardStreams {
     /// Prints a warning to standard error: the command goes on.
     static func warn(_ text: String) { self.error("warning: \(text)\n") }
 
+    private static func isTerminal(_ descriptor: CInt) -> Bool {
+        Invocation.current.sandbox == nil && isatty(descriptor) == 1
+    }
+
     private static func write(_ text: String, to descriptor: CInt) {
+        if let sandbox = Invocation.current.sandbox {
+            return sandbox.streams.withLock {
+                if descriptor == STDOUT_FILENO { $0.output += text } else { $0.error += text }
+            }
+        }
         // The error cannot be reported if the output is closed.
         if !TextOutput.write(text, to: descriptor) { exit(ExitStatus.failed.rawValue) }
     }
@@ -55,6 +63,7 @@ enum Interruption {
 
     /// Ends the program on SIGINT and SIGTERM with the status for cancelled commands.
     static func endsProgram() {
+        guard Invocation.current.sandbox == nil else { return }
         for number in [SIGINT, SIGTERM] {
             signal(number) { _ in _exit(ExitStatus.usage.rawValue) }
         }

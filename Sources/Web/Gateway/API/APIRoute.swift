@@ -134,7 +134,7 @@ struct APICall {
     ///   - list: the only list of the answer that is meant.
     ///   - item: the only element of the list that is meant.
     ///   - window: the page of a list that the service answers whole.
-    static func read<Request: ServedRequest>(
+    static func read<Request: JSONRequest>(
         _ request: Request,
         _ call: (Request) -> MethodCall,
         only list: String? = nil,

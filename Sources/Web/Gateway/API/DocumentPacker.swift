@@ -6,7 +6,7 @@ internal import Flags
 internal import Service
 
 /// Writes answers as JSON, as the command line prints them with `-o json`.
-struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
+struct DocumentPacker<Request: JSONRequest>: AnswerPacker {
     private let request: Request
     private let list: String?
     private let item: String?

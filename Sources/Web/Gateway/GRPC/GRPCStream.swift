@@ -4,6 +4,7 @@ internal import GRPCProtocol
 internal import NIOCore
 internal import NIOHPACK
 internal import NIOHTTP2
+internal import Service
 
 /// Reads and writes the HTTP/2 frames of one gRPC call.
 final class GRPCStream: ChannelInboundHandler, Exchange {
@@ -301,7 +302,7 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
     func drain() {
         guard let call = self.call, call.isHeld else { return }
         self.door.stopping(call)
-        self.abort(.answersStopped)
+        self.abort(.shuttingDown)
     }
 
     func cut() { self.context?.close(promise: nil) }

@@ -30,7 +30,7 @@ package struct OFREPDoor: WebDoor {
             let environment = self.host.store.environment(asked.environment)
             // Otherwise it would look as if there were no flag.
             guard environment != nil || !caller.authority.permits(.evaluate, in: asked.environment)
-            else { throw .noEnvironment(asked.environment) }
+            else { throw self.host.refusal(ofUnknown: asked.environment) }
             call.allowPages(of: environment)
             call.packer = asked.packer(prefix: call.request.prefix) { context in
                 let ticket = Ticket(

@@ -1,4 +1,4 @@
-internal import NIOCore
+package import NIOCore
 
 /// Every bound of the gateway, in one place.
 package enum GatewayLimits {
@@ -90,5 +90,5 @@ package enum GatewayLimits {
     /// Requests of one organization that run in tasks, on one event loop.
     static let tasksPerOrganizationMax = 64
     /// How long a task waits for one call.
-    static let taskCallTimeout = TimeAmount.seconds(10)
+    package static let taskCallTimeout = TimeAmount.seconds(10)
 }

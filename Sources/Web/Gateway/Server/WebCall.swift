@@ -70,7 +70,7 @@ package final class WebCall: HoldableCall {
     package var certificate: PeerCertificate? { nil }
     package var answerBytesMax: Int { GatewayLimits.answerBytesMax }
     package var millisecondsRemaining: Int64 {
-        (self.deadline - .now()).nanoseconds / 1_000_000
+        (self.deadline - (self.exchange?.now ?? self.deadline)).nanoseconds / 1_000_000
     }
     /// Whether the call is a stream of events.
     package private(set) var isWatching = false

@@ -1,6 +1,7 @@
 internal import BanderaValues
 package import BanderaWire
 package import Doors
+internal import Service
 
 /// A door that serves some paths of the HTTP port, on one event loop.
 package protocol WebDoor {
@@ -84,7 +85,7 @@ package final class WebRouter: GatewayService {
     package func stopping(_ call: WebCall) {
         self.cancelled(call)
         // Ends a stream, and sends a held call to another node.
-        call.refuse(.answersStopped)
+        call.refuse(.shuttingDown)
     }
 
     private func door(for call: WebCall) -> (any WebDoor)? {

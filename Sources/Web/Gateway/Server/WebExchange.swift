@@ -285,6 +285,9 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
 
     // MARK: Time and trouble
 
+    /// The exact time of its event loop.
+    var now: NIODeadline { self.loop.eventLoop.now }
+
     func extendDeadline(by time: TimeAmount) { self.deadline = self.deadline + time }
 
     /// Gives the connection up if it is past its time.

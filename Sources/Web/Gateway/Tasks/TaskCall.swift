@@ -8,7 +8,10 @@ package import Service
 
 /// A call of the service that a task awaits, such as a page of the panel or a tool of an assistant.
 package final class TaskCall: ServiceCall {
-    package typealias Continuation = CheckedContinuation<Result<[UInt8], Status>, Never>
+    /// The error of a call whose deadline has passed.
+    package static let timedOut = Status(code: .deadlineExceeded, message: .clusterTimedOut)
+
+    private typealias Continuation = CheckedContinuation<Result<[UInt8], Status>, Never>
 
     package let credentials: Credentials
     /// The audit log counts the visit of a page, not each call that renders it.
@@ -16,22 +19,24 @@ package final class TaskCall: ServiceCall {
     package var userState: AnyObject?
     /// Never sent: a page of the panel has a notice, and the door of assistants refuses the request.
     package var isStale = false
+    private let eventLoop: any EventLoop
     private let deadline: NIODeadline
     private var continuation: Continuation?
     private var timeout: Scheduled<Void>?
 
-    package init(
+    private init(
         _ credentials: Credentials,
         on host: any DoorHost,
         extraTime: TimeAmount = .zero,
         _ continuation: Continuation
     ) {
-        self.deadline = .now() + GatewayLimits.taskCallTimeout + extraTime
+        self.deadline = host.eventLoop.now + GatewayLimits.taskCallTimeout + extraTime
+        self.eventLoop = host.eventLoop
         self.credentials = credentials
         self.continuation = continuation
         self.timeout = host.eventLoop.assumeIsolated().scheduleTask(deadline: self.deadline) {
             host.abandon(self)
-            self.refuse(Status(code: .deadlineExceeded, message: .clusterTimedOut))
+            self.refuse(Self.timedOut)
         }
     }
 
@@ -60,7 +65,9 @@ package final class TaskCall: ServiceCall {
 
     package var certificate: PeerCertificate? { nil }
     package var answerBytesMax: Int { GatewayLimits.answerBytesMax }
-    package var millisecondsRemaining: Int64 { (self.deadline - .now()).nanoseconds / 1_000_000 }
+    package var millisecondsRemaining: Int64 {
+        (self.deadline - self.eventLoop.now).nanoseconds / 1_000_000
+    }
     package var isWatching: Bool { false }
     package var packer: any AnswerPacker { MessagePacker() }
 

@@ -35,7 +35,7 @@ package struct MCPDoor: WebDoor {
         )
         let server = MCPServer(backend: tools, version: self.version)
         let bound = NIOLoopBound((tasks: self.tasks, call: call), eventLoop: self.host.eventLoop)
-        let task = Task { [request = call.request] in
+        let task = self.host.runtime.spawn { [request = call.request] in
             let response = await MCPEndpoint.response(to: request, from: server)
             bound.eventLoop.execute {
                 let (tasks, call) = bound.value

@@ -75,7 +75,7 @@ struct ChangeCommit: Sendable {
                 return try await self.context.ask(request)
             } catch {
                 guard let pause = Self.pause(after: error, isRepeatable) else { throw error }
-                try await Task.sleep(for: pause)
+                try await self.context.runtime.sleep(for: pause)
             }
         }
         return try await self.context.ask(request)

@@ -99,7 +99,9 @@ struct ChangeFlow: PanelView {
         let outcome = ChangeOutcome(context: self.context)
         let commit = ChangeCommit(context: self.context, reason: form["_reason"])
         // A task of its own, so that a confirmed change is completed even if the browser leaves.
-        let task = Task { try await commit.send(request, after: run) }
+        let task = Task(executorPreference: self.context.runtime.executor) {
+            try await commit.send(request, after: run)
+        }
         do {
             return outcome.step(change, run, try await task.value)
         } catch {
@@ -115,7 +117,8 @@ struct ChangeFlow: PanelView {
         let outcome = ChangeOutcome(context: self.context)
         let commit = ChangeCommit(context: self.context, reason: form["_reason"])
         // A task of its own, so that a confirmed change is completed even if the browser leaves.
-        let result = await Task { [together = change.isUnordered] in
+        let result = await Task(executorPreference: self.context.runtime.executor) {
+            [together = change.isUnordered] in
             await commit.send(writes, together: together)
         }.value
         if let failure = result.failure {

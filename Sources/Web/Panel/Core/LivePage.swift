@@ -34,7 +34,7 @@ struct LivePage {
                 // An overloaded node gets another round.
                 guard status == 503 else { return WebResponse(status: status) }
             }
-            try? await Task.sleep(
+            try? await backend.runtime.sleep(
                 for: min(.seconds(2), (.now - start) * PanelLimits.liveRestFactor)
             )
         }

@@ -6,6 +6,9 @@ package import TimeZones
 
 /// The services of a node that answer one request of the panel.
 package protocol PanelBackend: SignInBackend {
+    /// The timers and tasks of the node.
+    var runtime: any Runtime { get }
+
     /// Counts the request against the limit of its caller's organization.
     func admit(_ caller: Caller, isLive: Bool) async throws(Status)
 

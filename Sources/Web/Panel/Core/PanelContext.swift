@@ -79,13 +79,15 @@ struct PanelContext: Sendable {
         }
     }
 
+    /// The timers and tasks of the node.
+    var runtime: any Runtime { self.backend.runtime }
+
     /// The plan of a change set with the caller's rights, and the state after it.
     func plan(
         _ request: some ChangeSetRequest
     ) async throws(Status) -> (plan: ChangeSetPlan, after: CallerView) {
         let (store, backend) = (self.store, self.backend)
-        let zone: @Sendable (String) -> TimeZoneRules? = { backend.timeZone(named: $0) }
-        guard request.readsRecords else { return try store.plan(request, timeZone: zone) }
+        guard request.readsRecords else { return try store.plan(request) }
         // Reads of pages wait for no revision, but a plan needs the records of the whole state.
         _ = try await self.ask(
             AuditRequest(
@@ -98,7 +100,7 @@ struct PanelContext: Sendable {
         )
         return try await backend.records(of: self.environment, for: store) {
             records throws(Status) in
-            try store.plan(request, records: records, timeZone: zone)
+            try store.plan(request, records: records)
         }
     }
 

@@ -1,0 +1,29 @@
+internal import Flags
+internal import Logging
+internal import PeerProtocol
+internal import Service
+
+/// The parts of a node that its client loops share.
+struct NodeServices: Sendable {
+    @Indirect private(set) var configuration: NodeConfiguration
+    let profile: NodeProfile
+    /// Tells this start of the node from earlier ones.
+    let incarnation: UInt64
+    let features: NodeFeatures
+    let runtime: any NodeRuntime
+    let time: ClusterTime
+    let certificates: NodeCertificates
+    let ledger: LedgerThread
+    let workers: Workers
+    let metrics: NodeMetrics
+    let requestLog: RequestLog
+    let transfers = Transfers()
+    let watches = WatchCounts()
+    /// Hands requests to the consensus loop.
+    let ask: @Sendable ([ConsensusRequest]) -> Void
+
+    var local: Member { self.profile.local }
+    var logger: Logger { self.profile.logger }
+    /// Counts events, and calls for the audit log.
+    var usage: UsageCounter { self.features.measurement.usage }
+}

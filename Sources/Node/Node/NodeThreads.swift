@@ -1,0 +1,37 @@
+internal import NIOCore
+internal import Service
+
+/// The threads that a node owns.
+struct NodeThreads: Sendable {
+    let consensusGroup: any EventLoopGroup
+    let clientGroup: any EventLoopGroup
+    let log: LogThread
+    let ledger: LedgerThread
+    let workers: Workers
+    let events: EventService
+    /// Applies large change sets.
+    let applier: JobThread
+    /// Writes the `UptimeFile`.
+    let marks: JobThread
+    let source: SnapshotSource
+    let sink: SnapshotSink
+    let backups: BackupCopier
+
+    /// The order matters: nobody may be left who gives work to a thread that has ended.
+    func stop(on runtime: any NodeRuntime) async {
+
+        await self.workers.stop()
+        await self.events.stop()
+
+        await self.applier.stop()
+        await self.marks.stop()
+        await self.sink.stop()
+        await self.log.stop()
+        await self.backups.stop()
+        // Gives work to the record store's thread.
+        await self.source.stop()
+        await self.ledger.stop()
+        await runtime.stop(self.clientGroup)
+        await runtime.stop(self.consensusGroup)
+    }
+}

@@ -1,0 +1,49 @@
+package import BanderaWire
+package import NIOCore
+internal import NIOPosix
+package import Service
+
+/// A runtime that also has event loops.
+package protocol NodeRuntime: Runtime {
+    /// Starts event loops.
+    func makeEventLoops(count: Int) -> any EventLoopGroup
+    /// Ends event loops that it has started.
+    func stop(_ loops: any EventLoopGroup) async
+}
+
+/// The timers and threads of the operating system.
+package struct SystemRuntime: NodeRuntime {
+    package init() {}
+
+    package var uptime: Duration { .nanoseconds(NodeClock.system.monotonicNanoseconds()) }
+    package var executor: any TaskExecutor { globalConcurrentExecutor }
+
+    package func sleep(for duration: Duration) async throws(Status) {
+        guard (try? await Task.sleep(for: duration)) != nil else { throw Status(code: .cancelled) }
+    }
+
+    package func makePool(threads: Int) -> any ThreadPool { SystemThreadPool(threads: threads) }
+
+    package func makeEventLoops(count: Int) -> any EventLoopGroup {
+        MultiThreadedEventLoopGroup(numberOfThreads: count)
+    }
+
+    package func stop(_ loops: any EventLoopGroup) async { try? await loops.shutdownGracefully() }
+}
+
+private struct SystemThreadPool: ThreadPool {
+    private let pool: NIOThreadPool
+
+    init(threads: Int) {
+        self.pool = NIOThreadPool(numberOfThreads: threads)
+        self.pool.start()
+    }
+
+    func submit(_ job: @escaping @Sendable (Bool) -> Void) {
+        self.pool.submit { job($0 == .active) }
+    }
+    func stop(then done: @escaping @Sendable () -> Void) {
+        self.pool.shutdownGracefully { _ in done() }
+    }
+    func join() { try? self.pool.syncShutdownGracefully() }
+}

@@ -1,0 +1,136 @@
+package import BanderaWire
+package import FlagStore
+package import Flags
+package import Ledger
+
+extension Status {
+    package static func noEnvironment(_ environment: EnvironmentID) -> Status {
+        Status(code: .notFound, message: .unknownEnvironment(environment))
+    }
+
+    package static func noFlag(_ key: FlagKey, _ environment: EnvironmentID) -> Status {
+        Status(code: .notFound, message: .noFlag(key, environment))
+    }
+
+    package static func notYet(_ asked: Revision, _ applied: Revision) -> Status {
+        Status(code: .outOfRange, message: .noRevisionYet(asked, applied))
+    }
+
+    /// The node or relay is shutting down.
+    package static let shuttingDown = Status(
+        code: .unavailable,
+        message: .nodeStopping,
+        detail: ErrorDetail(reason: "SHUTTING_DOWN")
+    )
+
+    /// Some nodes run an earlier release.
+    package static let formatTooLow = Status(
+        code: .failedPrecondition,
+        message: .upgradeNodesFirst,
+        detail: ErrorDetail(reason: "FORMAT_LEVEL")
+    )
+
+    /// Too many calls of one kind are waiting.
+    package static func overloaded(
+        _ message: Phrase,
+        retryAfter milliseconds: UInt32 = ServiceLimits.overloadRetryMilliseconds
+    ) -> Status {
+        Status(
+            code: .unavailable,
+            message: message,
+            detail: ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: milliseconds)
+        )
+    }
+
+    /// Runs a check of the state machine, and words its refusal.
+    static func refusing<Checked>(_ check: () throws(Refusal) -> Checked) throws(Status) -> Checked
+    {
+        do {
+            return try check()
+        } catch {
+            throw Status(error)
+        }
+    }
+
+    /// Sends a client to another node.
+    package static func nodeBehind(retryAfter milliseconds: UInt32) -> Status {
+        Status(
+            code: .unavailable,
+            message: .nodeBehind,
+            detail: ErrorDetail(reason: "NODE_BEHIND", retryAfterMilliseconds: milliseconds)
+        )
+    }
+
+    /// How a command that the state machine refused is told to its caller.
+    package init(_ refusal: Refusal) {
+        let code: StatusCode =
+            switch refusal.code {
+            case .notFound: .notFound
+            case .alreadyExists: .alreadyExists
+            case .invalid: .invalidArgument
+            case .sessionExpired, .sequenceTooOld, .illegalTransition: .failedPrecondition
+            case .limitExceeded, .quotaExceeded: .resourceExhausted
+            case .permissionDenied: .permissionDenied
+            case .stale: .aborted
+            }
+        self.init(
+            code: code,
+            message: refusal.phrase,
+            detail: ErrorDetail(
+                reason: refusal.code.rawValue,
+                retryAfterMilliseconds: refusal.retryAfterMilliseconds,
+                metadata: refusal.needsApproval ? [.needsApproval] : []
+            )
+        )
+    }
+
+    /// The same, and who has the right that the caller lacks.
+    package init(_ refusal: Refusal, to caller: Authority, in store: FlagStore) {
+        self.init(refusal)
+        guard let needed = refusal.needed else { return }
+        self = Status(
+            code: self.code,
+            message: store.advising(refusal.phrase, on: needed, to: caller),
+            detail: self.detail
+        )
+    }
+
+    /// Runs a read of the record store and words its failure.
+    package static func reading<Found>(
+        _ read: () throws(LedgerError) -> Found
+    ) throws(Status) -> Found {
+        do throws(LedgerError) {
+            return try read()
+        } catch {
+            throw Status(error)
+        }
+    }
+
+    /// Why the records cannot be read.
+    package init(_ error: LedgerError) {
+        guard error.code != .pruned, error.code != .lost else {
+            self.init(
+                code: .outOfRange,
+                message: error.phrase,
+                detail: ErrorDetail(reason: error.code == .lost ? "REVISION_LOST" : "PRUNED")
+            )
+            return
+        }
+        self.init(
+            code: error.code == .tooFarBack ? .outOfRange : .unavailable,
+            message: .recordsUnreadable(error.phrase)
+        )
+    }
+}
+
+extension MetadataField {
+    /// Marks the refusal of a change that would be accepted as a proposal; its code is that of other refusals too.
+    package static let needsApproval = MetadataField(key: "needs_approval", value: "true")
+}
+
+extension Refusal {
+    /// By the text, which is all that a session keeps of a refusal, and which never changes.
+    fileprivate var needsApproval: Bool {
+        self.code == .illegalTransition && self.message.contains("of what users get: propose it")
+    }
+}

@@ -1,0 +1,90 @@
+import BanderaClientProtocol
+import BanderaTLS
+import BanderaWire
+import ClusterTestKit
+import FlagStore
+import Flags
+import LocalCluster
+import Testing
+import VirtualCluster
+
+struct WriteTests {
+    private let key = FlagKey("checkout")
+
+    @Test func onlyTheClusterWritesItsOwnCommands() throws {
+        let admin = try Acme.start()
+        let steering = SteeringCommand(
+            environment: Acme.environment,
+            flag: self.key,
+            experiment: .zero,
+            basedOn: .zero
+        )
+        for command: Command in [
+            .tenancy(TenancyCommand(kind: .steer(steering))),
+            .advanceRelease(Acme.environment, self.key, release: Revision(1), step: 0),
+        ] {
+            #expect(try admin.failure(WriteRequest(command: command))?.code == .permissionDenied)
+        }
+    }
+
+    @Test func aDryRunSaysWhatWouldChange() throws {
+        let admin = try Acme.start()
+        try admin.run("flag create checkout")
+        let before = try admin.cluster.store().applied
+        var write = WriteRequest(command: .archiveFlag(Acme.environment, self.key), isDryRun: true)
+        let answer = try admin.call(write)
+        #expect(try answer.revision == before && admin.cluster.store().applied == before)
+        #expect(answer.previews.map(\.subject) == ["checkout"])
+        write.command = .archiveFlag(Acme.environment, FlagKey("missing"))
+        #expect(try admin.failure(write)?.code == .notFound)
+    }
+
+    @Test func aRestoredFlagComesFromTheHistoryAndNotFromTheCaller() throws {
+        let admin = try Acme.start()
+        try admin.createFlag("checkout", ["name": "first"])
+        let past = try admin.cluster.store().applied
+        try admin.send("PATCH", "\(Acme.flags)/checkout", ["name": "second"])
+        var claimed = FlagDefinition(key: self.key)
+        claimed.name = "claimed"
+        try admin.call(
+            WriteRequest(command: .restoreFlag(Acme.environment, self.key, claimed, from: past))
+        )
+        #expect(try admin.run("flag get checkout")["name"] == "first")
+        let future = WriteRequest(
+            command: .restoreFlag(Acme.environment, self.key, claimed, from: Revision(999))
+        )
+        #expect(try admin.failure(future)?.code == .outOfRange)
+    }
+
+    @Test func aRevocationLastsAsLongAsTheAuthority() throws {
+        let cluster = try VirtualCluster()
+        try cluster.call(WriteRequest(command: .cluster(.revoke(.holder("operator/ana")))))
+        let authority = try CertificateDescription.load(path: "\(cluster.folder.path)/ca.crt")
+        let end = try cluster.call(RevocationsRequest()).revocations.map(\.expiresAt.milliseconds)
+        #expect(end == [authority.validity.notAfterSeconds * 1_000])
+    }
+
+    @Test func aWriteOverTheQuotaIsRefusedBeforeItIsReplicated() throws {
+        let admin = try Acme.start()
+        try admin.createFlag("checkout")
+        let organization = Organization(
+            id: "acme",
+            name: "Acme",
+            quotas: Quotas(writesPerSecond: 1)
+        )
+        try admin.call(WriteRequest(command: .putOrganization(organization)))
+        admin.cluster.advance(by: .milliseconds(1_000 - admin.cluster.now.milliseconds % 1_000))
+        let write = WriteRequest(
+            command: .putCompany(
+                Company(organization: "acme", id: "c", name: "", plan: "", region: "")
+            )
+        )
+        let last = try admin.call(write).revision
+        let refusal = try #require(try admin.failure(write))
+        #expect(refusal.code == .resourceExhausted)
+        #expect(refusal.detail?.reason == "quota_exceeded")
+        #expect(refusal.detail?.retryAfterMilliseconds == 1_000)
+        #expect(try admin.cluster.store().applied == last)
+        try admin.call(WriteRequest(command: .emergencyRollback(Acme.environment, self.key)))
+    }
+}

@@ -1,0 +1,123 @@
+internal import CLI
+internal import LocalCluster
+package import VirtualCluster
+
+/// A request or a command has not ended as the test expects.
+package struct UnexpectedResult: Error, CustomStringConvertible {
+    package let description: String
+
+    package init(_ description: String) { self.description = description }
+}
+
+/// The holder of a token, who uses a virtual cluster by HTTP and by the command line.
+package struct User {
+    /// The result of a command.
+    package struct Outcome: Sendable {
+        package let status: Int32
+        package let output: String
+        package let error: String
+    }
+
+    package let cluster: VirtualCluster
+    package var token = VirtualCluster.operatorToken
+    /// `nil` for the first connected node.
+    package var node: UInt64?
+    /// The variables of commands.
+    package var variables = ["BANDERA_ENVIRONMENT": "acme/production"]
+
+    // MARK: HTTP
+
+    /// Sends a request without waiting for its response.
+    package func open(
+        _ method: String,
+        _ path: String,
+        body: [UInt8] = [],
+        headers: [String: String] = [:]
+    ) throws -> VirtualConnection {
+        let usual = ["authorization": "Bearer \(self.token)", "content-type": "application/json"]
+        let all = usual.merging(headers.map { ($0.lowercased(), $1) }) { $1 }
+        return try self.cluster.open(method, path, headers: all, body: body, at: self.node)
+    }
+
+    /// Sends a request, whatever its result.
+    package func request(
+        _ method: String,
+        _ path: String,
+        _ json: JSON? = nil,
+        headers: [String: String] = [:]
+    ) throws -> VirtualResponse {
+        let body = Array((json?.description ?? "").utf8)
+        return try self.cluster.response(of: self.open(method, path, body: body, headers: headers))
+    }
+
+    /// Sends a request that must succeed, and returns its JSON.
+    @discardableResult
+    package func send(_ method: String, _ path: String, _ json: JSON? = nil) throws -> JSON {
+        let response = try self.request(method, path, json)
+        guard response.status < 300 else {
+            throw UnexpectedResult("\(method) \(path): \(response.text)")
+        }
+        return try response.json
+    }
+
+    package func get(_ path: String) throws -> JSON { try self.send("GET", path) }
+
+    // MARK: Commands
+
+    /// Runs a command, whatever its result.
+    ///
+    /// - Parameters:
+    ///   - words: the first arguments, separated by spaces.
+    ///   - more: arguments that can contain spaces.
+    package func outcome(
+        _ words: String,
+        _ more: [String] = [],
+        input: String = ""
+    ) throws -> Outcome {
+        let endpoint = try self.cluster.endpoint(token: self.token, at: self.node)
+        let connection = [
+            "BANDERA_ENDPOINTS": "node.invalid:2",
+            "BANDERA_CA": "\(self.cluster.folder.path)/ca.crt",
+            "BANDERA_TOKEN": self.token, "BANDERA_TIMEOUT": "10m",
+        ]
+        let sandbox = CommandSandbox(
+            variables: connection.merging(self.variables) { $1 },
+            input: Array(input.utf8),
+            now: self.cluster.now
+        ) {
+            await endpoint.call($0, $1)
+        }
+        let arguments = words.split(separator: " ").map(String.init) + more
+        let status = try self.cluster.run { await sandbox.run(arguments) }
+        return Outcome(status: status, output: sandbox.output, error: sandbox.error)
+    }
+
+    /// Runs a command that must succeed, and returns its JSON.
+    @discardableResult
+    package func run(_ words: String, _ more: String...) throws -> JSON {
+        try JSON(parsing: self.output(words, more + ["-o", "json"]))
+    }
+
+    /// Runs a command that must succeed, and returns its standard output.
+    package func output(_ words: String, _ more: [String] = []) throws -> String {
+        let outcome = try self.outcome(words, more)
+        guard outcome.status == 0 else {
+            throw UnexpectedResult("bandera \(words): \(outcome.error)")
+        }
+        return outcome.output
+    }
+
+    /// Runs a command that must fail, and returns its standard error.
+    package func refusal(_ words: String, _ more: String...) throws -> String {
+        let outcome = try self.outcome(words, more)
+        guard outcome.status != 0 else {
+            throw UnexpectedResult("bandera \(words) succeeded: \(outcome.output)")
+        }
+        return outcome.error
+    }
+}
+
+extension VirtualResponse {
+    /// The parsed body.
+    package var json: JSON { get throws { try JSON(parsing: self.text) } }
+}
