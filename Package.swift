@@ -114,19 +114,67 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Service",
             """
-            BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire Declarative Events Experiments FlagStore Flags Importing Ledger
-            Logging Notifications PeerProtocol Raft Replica Spreadsheets TimeZones WebClient
+            BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaTLS BanderaWire FlagStore
+            Flags Ledger Logging PeerProtocol Raft Replica TimeZones
+            """
+        ),
+        library(
+            "Accounts",
+            "BanderaClientProtocol BanderaCrypto BanderaTLS BanderaWire FlagStore Flags Service"
+        ),
+        library(
+            "Measurement",
+            """
+            BanderaClientProtocol BanderaUsage BanderaWire Events Experiments FlagStore Flags Ledger
+            Logging PeerProtocol Raft Replica Service Spreadsheets WebClient
+            """
+        ),
+        library(
+            "Changes",
+            """
+            Accounts BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
+            BanderaWire Declarative Experiments FlagStore Flags Importing Ledger Measurement Service
+            Spreadsheets TimeZones
+            """
+        ),
+        library(
+            "Notifications",
+            """
+            BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaWire FlagStore Flags Ledger
+            Logging PeerProtocol Raft Replica Service WebClient
+            """
+        ),
+        library(
+            "Relaying",
+            """
+            BanderaClientProtocol BanderaCrypto BanderaUsage BanderaWire FlagStore Flags Service
+            """
+        ),
+        library(
+            "Operations",
+            """
+            BanderaClientProtocol BanderaWire FlagStore Flags Ledger PeerProtocol Raft Relaying
+            Replica Service
+            """
+        ),
+        library(
+            "Insights",
+            """
+            BanderaChecksum BanderaClientProtocol BanderaReleases BanderaUsage BanderaWire FlagStore
+            Flags Ledger PeerProtocol Raft Service
+            """
+        ),
+        library(
+            "Views",
+            """
+            Accounts BanderaClientProtocol BanderaCrypto BanderaReleases BanderaUsage BanderaWire
+            Changes Experiments FlagStore Flags Ledger Measurement Service
             """
         ),
         library(
             "Backups",
             "BanderaChecksum BanderaCrypto BanderaValues RaftStorage WebClient",
             safe: false
-        ),
-        library(
-            "Notifications",
-            "BanderaChecksum BanderaClientProtocol BanderaCrypto FlagStore Flags WebClient"
         ),
         library("OpenID", "BanderaCrypto BanderaValues Flags WebClient"),
     ],
@@ -161,9 +209,10 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Panel",
             """
-            BanderaClientProtocol BanderaCompression BanderaCrypto BanderaReleases BanderaUsage
-            BanderaValues BanderaWire Declarative Drills Experiments FlagStore Flags Gateway
-            Importing Ledger Markup Notifications OpenID Service Spreadsheets TimeZones WebAssets
+            Accounts BanderaClientProtocol BanderaCompression BanderaCrypto BanderaReleases
+            BanderaUsage BanderaValues BanderaWire Changes Declarative Drills Experiments FlagStore
+            Flags Gateway Importing Insights Ledger Markup Measurement Notifications OpenID Service
+            Spreadsheets TimeZones Views WebAssets
             """
         ),
     ],
@@ -171,13 +220,21 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Node",
             """
-            Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS
-            BanderaTransport BanderaUsage BanderaValues BanderaWire CSendRing Doors Drills Events
-            FlagStore Flags Gateway Ledger Logging MCP NIOCore NIOPosix Notifications OpenID Panel
-            PeerProtocol Raft RaftStorage Replica Service ServiceLifecycle TimeZones WebAssets
-            WebClient
+            Accounts Backups BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaTLS
+            BanderaTransport BanderaValues BanderaWire CSendRing Changes Doors Drills Events
+            FlagStore Flags Gateway Insights Ledger Logging MCP Measurement NIOCore NIOPosix
+            Notifications OpenID Operations Panel PeerProtocol Raft RaftStorage Relaying Replica
+            Service ServiceLifecycle TimeZones Views WebAssets WebClient
             """
-        )
+        ),
+        library(
+            "Relay",
+            """
+            BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport
+            BanderaUsage BanderaWire Doors FlagStore Flags Gateway Ledger Logging Measurement
+            NIOCore NIOPosix Node PeerProtocol Raft Relaying Replica Service ServiceLifecycle
+            """
+        ),
     ],
     "Tools": [
         library(
@@ -198,8 +255,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "VirtualCluster",
             """
             BanderaClientProtocol BanderaCrypto BanderaTLS BanderaWire Doors FlagStore Flags Gateway
-            LocalCluster Logging NIOCore NIOEmbedded NIOHTTP1 Node PeerProtocol Raft Service
-            WebClient
+            LocalCluster Logging NIOCore NIOEmbedded NIOHTTP1 Node PeerProtocol Raft RaftStorage
+            Service WebClient
             """
         ),
         library("Linearizability"),
@@ -215,9 +272,10 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
             BanderaReleases BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire
-            Declarative DrillRunner Drills Experiments FlagStore Flags Gateway Importing LocalCluster
-            Logging MCP Markup NIOCore NIOPosix Node Notifications PeerProtocol Raft Service
-            ServiceLifecycle Spreadsheets TimeZones UnixSignals
+            Changes Declarative DrillRunner Drills Experiments FlagStore Flags Gateway Importing
+            LocalCluster Logging MCP Markup Measurement NIOCore NIOPosix Node Notifications
+            Operations PeerProtocol Raft Relay Service ServiceLifecycle Spreadsheets TimeZones
+            UnixSignals
             """,
             embeds: "drills"
         ),
@@ -318,6 +376,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests("BanderaTestingTests", "BanderaClient BanderaTesting Flags"),
     ],
     "Server": [
+        tests("AccountsTests", "Accounts FlagStore Flags Service"),
         tests("BackupsTests", "Backups BanderaChecksum BanderaValues"),
         tests(
             "EventsTests",
@@ -332,16 +391,47 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         ),
         tests(
             "NotificationsTests",
-            "BanderaClientProtocol FlagStore Flags Notifications WebClient"
+            "BanderaClientProtocol FlagStore Flags Notifications Service WebClient"
+        ),
+        tests(
+            "ChangesTests",
+            """
+            BanderaClientProtocol BanderaTLS BanderaWire Changes ClusterTestKit FlagStore Flags
+            LocalCluster VirtualCluster
+            """
+        ),
+        tests(
+            "InsightsTests",
+            "BanderaClientProtocol FlagStore Flags Insights Ledger PeerProtocol Raft"
+        ),
+        tests(
+            "MeasurementTests",
+            """
+            BanderaClient BanderaClientProtocol BanderaReleases BanderaUsage BanderaWire Changes
+            Events Experiments FlagStore Flags Markup Measurement PeerProtocol PropertyTestKit Raft
+            Replica Service
+            """
+        ),
+        tests(
+            "OperationsTests",
+            """
+            BanderaClientProtocol BanderaWire ClusterTestKit FlagStore Flags Operations PeerProtocol
+            Raft Replica Service VirtualCluster
+            """
+        ),
+        tests(
+            "ViewsTests",
+            """
+            Accounts BanderaClientProtocol BanderaCrypto BanderaReleases BanderaWire Changes
+            FlagStore Flags Ledger Logging PeerProtocol Raft Service Views
+            """
         ),
         tests("SQLiteTests", "PropertyTestKit SQLite"),
         tests(
             "ServiceTests",
             """
-            BanderaClient BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire ClusterTestKit Events Experiments FlagStore Flags Ledger
-            LocalCluster Markup Node PeerProtocol PropertyTestKit Raft Replica Service
-            VirtualCluster
+            Accounts BanderaClientProtocol BanderaCrypto BanderaTLS BanderaWire ClusterTestKit
+            FlagStore Flags Node PeerProtocol Raft Service VirtualCluster
             """
         ),
     ],
@@ -349,8 +439,9 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "GatewayTests",
             """
-            BanderaClient BanderaClientProtocol BanderaValues BanderaWire CBanderaZlib Doors FlagStore
-            Flags Gateway NIOCore NIOEmbedded NIOHTTP1 PropertyTestKit RepositoryTestKit Service
+            BanderaClient BanderaClientProtocol BanderaValues BanderaWire CBanderaZlib Doors
+            FlagStore Flags Gateway NIOCore NIOEmbedded NIOHTTP1 Node PropertyTestKit
+            RepositoryTestKit Service
             """
         ),
         tests("GRPCProtocolTests", "BanderaClientProtocol BanderaWire CBanderaZlib GRPCProtocol"),
@@ -368,9 +459,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "NodeTests",
             """
             BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases BanderaTLS
-            BanderaTransport BanderaUsage BanderaWire ClusterTestKit FlagStore Flags Ledger
-            LocalCluster Logging NIOCore Node PeerProtocol Raft RaftStorage Replica SQLite Service
-            VirtualCluster
+            BanderaTransport BanderaWire ClusterTestKit FlagStore Flags Ledger LocalCluster Logging
+            NIOCore Node PeerProtocol Raft RaftStorage Replica SQLite Service VirtualCluster
             """
         )
     ],
@@ -379,8 +469,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "CLITests",
             """
             ArgumentParser BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases
-            BanderaTLS BanderaValues BanderaWire CLI Declarative Drills FlagStore Flags LocalCluster
-            PropertyTestKit RepositoryTestKit Service TimeZones
+            BanderaTLS BanderaValues BanderaWire CLI Changes Declarative Drills FlagStore Flags
+            LocalCluster Operations PropertyTestKit RepositoryTestKit Service TimeZones
             """
         ),
         tests("LinearizabilityTests", "Linearizability RepositoryTestKit"),

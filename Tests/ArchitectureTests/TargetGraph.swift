@@ -97,10 +97,12 @@ struct TargetGraph: Decodable, Sendable {
             case "BanderaPlatform": ["Darwin", "Glibc", "Musl"]
             // Only behind its protocol `FileSystem`.
             case "RaftStorage": ["Glibc"]
-            case "Linearizability", "Notifications", "Simulation": []
+            case "Linearizability", "Simulation": []
             case _ where Self.deterministicLayers.contains(target.layer): []
             // The SDK also runs without Glibc. Services and doors get their effects from the node.
             case _ where self.sdk.contains(target.name) || target.layer == "Web":
+                ["Synchronization"]
+            case _ where target.layer == "Server" && target.imports.contains("Service"):
                 ["Synchronization"]
             case "OpenID", "Service": ["Synchronization"]
             default: ["FoundationEssentials", "Glibc", "Synchronization"]

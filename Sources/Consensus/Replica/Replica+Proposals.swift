@@ -1,5 +1,5 @@
 internal import BanderaClientProtocol
-internal import BanderaWire
+package import BanderaWire
 package import Flags
 internal import PeerProtocol
 package import Raft
@@ -327,7 +327,7 @@ extension Replica {
 
 extension Status {
     /// The limit that was reached is named; the caller should slow down and try again.
-    static func overloaded(_ what: Phrase) -> Status {
+    package static func overloaded(_ what: Phrase) -> Status {
         Status(
             code: .resourceExhausted,
             message: .slowDown(what),

@@ -1,8 +1,8 @@
-internal import NIOCore
+package import NIOCore
 
 extension EventLoop {
     /// Repeats work that must stay on this loop; call it on the loop.
-    func repeating(
+    package func repeating(
         every interval: TimeAmount,
         first: TimeAmount? = nil,
         _ act: @escaping () -> Void

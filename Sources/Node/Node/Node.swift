@@ -1,17 +1,12 @@
-internal import BanderaTLS
 internal import BanderaTransport
-internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Gateway
-internal import Ledger
 package import Logging
+internal import Measurement
 internal import NIOCore
 internal import NIOPosix
+internal import Notifications
 internal import Raft
-internal import RaftStorage
-internal import Replica
-internal import Service
 internal import ServiceLifecycle
 internal import Synchronization
 

@@ -1,5 +1,6 @@
 package import Doors
 package import Logging
+internal import Measurement
 package import NIOCore
 internal import Replica
 internal import Service

@@ -1,6 +1,6 @@
 internal import BanderaTransport
 internal import Ledger
-internal import RaftStorage
+package import RaftStorage
 package import WebClient
 
 /// What a node reaches outside itself: clocks, threads, the disk, other nodes and the web.
@@ -38,6 +38,8 @@ package struct NodeEnvironment: Sendable {
     package var web: WebSenderFactory = { WebClient(authorityPath: $0, timeoutMilliseconds: $1) }
     /// Replaces the TLS connections to other nodes.
     package var peers: (any PeerNetwork)?
+    /// The sizes of the log's files.
+    package var logLimits = RaftStorageLimits()
     /// Faults of the disk; `nil` for the disk as it is.
     package var disk: Disk?
     /// Ways to the other nodes.

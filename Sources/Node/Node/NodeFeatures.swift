@@ -1,8 +1,14 @@
+internal import Accounts
+internal import Changes
 internal import Flags
+internal import Insights
+internal import Measurement
 internal import Notifications
+internal import Operations
 internal import Panel
 internal import PeerProtocol
 internal import Raft
+internal import Relaying
 internal import Service
 internal import Synchronization
 

@@ -1,15 +1,15 @@
 internal import Ledger
-internal import NIOCore
+package import NIOCore
 internal import Replica
 
 /// Every bound of the node's shell, in one place; the replica's are in `ReplicaLimits`.
-enum NodeLimits {
+package enum NodeLimits {
     /// Clients that one listener serves at once.
-    static let clientConnectionsMax = 50_000
+    package static let clientConnectionsMax = 50_000
     /// Connections from other nodes: two per peer while one replaces the other.
     static let peerConnectionsMax = 256
     /// The configuration file's size.
-    static let configurationBytesMax = 1 << 20
+    package static let configurationBytesMax = 1 << 20
     /// Entries of `region_map`, and bytes of each name in it.
     static let mappedRegionsMax = 256
     static let regionBytesMax = 64
@@ -25,7 +25,7 @@ enum NodeLimits {
     static let peerProtocol = "bandera-peer/1"
     static let clientProtocol = "bandera/1"
     /// What HTTP clients are offered, best first.
-    static let webProtocols = ["h2", "http/1.1"]
+    package static let webProtocols = ["h2", "http/1.1"]
     /// Waits between dials of a peer that does not answer: doubled from the first to the last.
     ///
     /// The first is longer than an election: who lost the leader has better to do. A peer that comes
@@ -37,7 +37,7 @@ enum NodeLimits {
     /// Different causes of one trouble that are logged until all is well again.
     static let causesLoggedMax = 8
     /// How often it is looked whether the files of the certificate have changed.
-    static let certificateInterval = TimeAmount.seconds(2)
+    package static let certificateInterval = TimeAmount.seconds(2)
     /// Warnings about slow and failed requests that a node logs in one second.
     static let requestWarningsPerSecondMax = 10
     /// Bytes of a request's path in the log.
@@ -47,22 +47,22 @@ enum NodeLimits {
     /// How long another node has for a call, such as one page of its raw events.
     static let peerCallTimeout = TimeAmount.seconds(30)
     /// How often it is looked whether an urgent change was acknowledged by all who watch.
-    static let deliveryInterval = TimeAmount.milliseconds(250)
+    package static let deliveryInterval = TimeAmount.milliseconds(250)
     /// The clients of a node that is behind go elsewhere within this time, not all at once.
-    static let behindRetryMilliseconds: UInt32 = 1_000
+    package static let behindRetryMilliseconds: UInt32 = 1_000
     /// How often a watch without changes is told how far the log has got.
-    static let bookmarkInterval = TimeAmount.seconds(10)
+    package static let bookmarkInterval = TimeAmount.seconds(10)
     /// How often subscribers are notified without a write.
     static let subscriberInterval = TimeAmount.seconds(2)
     /// How often the held announcements of relays are checked for their deadline.
-    static let heldSyncInterval = TimeAmount.milliseconds(250)
+    package static let heldSyncInterval = TimeAmount.milliseconds(250)
     /// How long something long rests between two of its parts, so that the loop reads its sockets.
     static let turnPause = TimeAmount.microseconds(20)
     /// Watches whose right is checked before other calls are served.
     static let watchChecksMax = 256
     /// A client loop that has not run for longer was frozen, and how often it checks that.
     static let freezeMin = TimeAmount.seconds(2)
-    static let stalenessInterval = TimeAmount.milliseconds(100)
+    package static let stalenessInterval = TimeAmount.milliseconds(100)
     /// The least time between two observations of the uptime.
     static let uptimeMilliseconds: UInt64 = 50
     /// The time between two writes of the `UptimeFile`, and between two counts of watches and pushes.
@@ -89,7 +89,7 @@ enum NodeLimits {
     /// How often a write is tried again while the disk is full or another program locks the file.
     static let writeRetryInterval = TimeAmount.milliseconds(250)
     /// How long open calls get when the node stops.
-    static let drainTimeout = TimeAmount.seconds(2)
+    package static let drainTimeout = TimeAmount.seconds(2)
     /// What an END frame holds besides the answer.
     static let answerOverheadBytesMax = 64
     /// Threads that read the record store: the recording one needs one of its readers too.

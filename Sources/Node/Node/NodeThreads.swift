@@ -1,3 +1,4 @@
+internal import Measurement
 internal import NIOCore
 internal import Service
 

@@ -114,3 +114,12 @@ extension Phrase {
         es: "{0} eventos esperan su entrega al motor y aún no están incluidos"
     )
 }
+
+extension ExportEventsRequest {
+    /// The media type of the file.
+    package var mediaType: String {
+        self.isCSV ? "text/csv; charset=utf-8" : "application/x-ndjson"
+    }
+
+    package var isCSV: Bool { self.format.lowercased() == "csv" }
+}

@@ -12,6 +12,7 @@ internal import NIOCore
 internal import NIOEmbedded
 internal import NIOHTTP1
 package import Node
+internal import RaftStorage
 internal import Service
 internal import Synchronization
 
@@ -58,7 +59,9 @@ package final class VirtualCluster {
         self.settings = settings
         self.network = VirtualNetwork(on: self.runtime)
         self.wallClock = WallClock(self.runtime)
-        self.folder = try ScratchFolder(under: "/tmp")
+        // In memory, fsync costs nothing; a container can have little of it.
+        let hasMemory = DiskUseResponse.freeBytes(in: "/dev/shm") > 1 << 30
+        self.folder = try ScratchFolder(under: hasMemory ? "/dev/shm" : "/tmp")
         for (name, text) in files { try self.write(text, to: name) }
         let certificates = try ClusterCertificates(cluster: Self.name, folder: self.folder.path)
         for id in self.nodeIDs {
@@ -170,6 +173,7 @@ extension VirtualCluster {
                 wallMilliseconds: { [wallClock] in wallClock.milliseconds }
             )
         )
+        environment.logLimits = RaftStorageLimits(segmentBytes: 256 << 10)
         environment.runtime = self.runtime
         environment.web = { [web] _, _ in web }
         environment.peers = self.network.peers(

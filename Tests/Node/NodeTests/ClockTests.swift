@@ -6,6 +6,7 @@ import Logging
 import Node
 import Synchronization
 import Testing
+import VirtualCluster
 
 /// Nodes in this process, of which one has a clock that is wrong.
 struct ClockTests {

@@ -6,6 +6,7 @@ import Node
 import Raft
 import Synchronization
 import Testing
+import VirtualCluster
 
 /// Faults that reach nodes of this process through their environments.
 struct EnvironmentTests {

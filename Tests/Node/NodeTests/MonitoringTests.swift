@@ -1,6 +1,7 @@
 import Flags
 import PeerProtocol
 import Raft
+import Service
 import Testing
 
 @testable import Node

@@ -4,6 +4,7 @@ import LocalCluster
 import Node
 import PeerProtocol
 import Raft
+import VirtualCluster
 
 /// Three nodes in this process, each in an environment of its own.
 enum ProcessCluster {

@@ -1,5 +1,6 @@
 import Flags
 import Notifications
+import Service
 
 /// The content of each file is its path.
 struct NamedFiles: SettingFiles {

@@ -1,12 +1,15 @@
+import BanderaClientProtocol
+import ClusterTestKit
 import FlagStore
 import Flags
 import PeerProtocol
 import Raft
 import Service
 import Testing
+import VirtualCluster
 
 @Suite struct ClientLevelsTests {
-    private static let production = EventCluster.production
+    private static let production = Acme.environment
     private static let clause = Clause(attribute: "age", .isIn, [18], isLenient: true)
     private static let lenient = Self.flag("menu", Self.clause)
 
@@ -33,11 +36,13 @@ import Testing
     }
 
     @Test func theLevelIsThatOfTheWholeFlagAndOfItsSegments() throws {
-        var cluster = EventCluster { $0 = Self.lenient }
+        let cluster = try Acme.start().cluster
+        try cluster.call(WriteRequest(command: .createFlag(Self.production, Self.lenient)))
+        var store = try cluster.store()
         let levels = ClientLevels()
         levels.add(try #require(Self.group(1)))
         func warns(_ command: Command) -> Bool {
-            !levels.warnings(about: command, in: cluster.store).isEmpty
+            !levels.warnings(about: command, in: store).isEmpty
         }
         var patch = FlagPatch()
         patch.enabled = true
@@ -47,13 +52,16 @@ import Testing
         var adults = SegmentDefinition(key: "adults")
         adults.rules = [[Self.clause]]
         #expect(warns(.putSegment(Self.production, adults)))
-        cluster.apply(.putSegment(Self.production, adults))
+        try cluster.call(WriteRequest(command: .putSegment(Self.production, adults)))
+        store = try cluster.store()
         let member = Self.flag("bar", Clause(attribute: "", .segment, ["adults"]))
         #expect(warns(.createFlag(Self.production, member)))
     }
 
     @Test func prerequisitesAndNestedSegmentsCountAtAnyDepth() throws {
-        var cluster = EventCluster()
+        let admin = try Acme.start()
+        try admin.createFlag("menu")
+        let cluster = admin.cluster
         let levels = ClientLevels()
         levels.add(try #require(Self.group(1)))
         func inSegment(_ key: String) -> Clause { Clause(attribute: "", .segment, [.string(key)]) }
@@ -76,11 +84,11 @@ import Testing
             .updateFlag(Self.production, "tasting", patch),
         ]
         for command in commands {
-            #expect(levels.warnings(about: command, in: cluster.store).count == 1)
-            cluster.apply(command)
+            #expect(try levels.warnings(about: command, in: cluster.store()).count == 1)
+            try cluster.call(WriteRequest(command: command))
         }
         let plain = Command.createFlag(Self.production, flag("dessert", after: "menu"))
-        #expect(levels.warnings(about: plain, in: cluster.store).isEmpty)
+        #expect(try levels.warnings(about: plain, in: cluster.store()).isEmpty)
     }
 
     @Test func nodesAreToldAfterAChangeAndEveryFewSeconds() throws {

@@ -1,3 +1,4 @@
+import Accounts
 import FlagStore
 import Flags
 import Service

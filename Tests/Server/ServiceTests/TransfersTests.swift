@@ -29,7 +29,12 @@ import Testing
     @Test func onlyItsCallerCompletesARequest() throws {
         let own = Self.caller("acme")
         let first = try #require(self.take(TransferRequest(data: [1, 2]), from: own))
-        let last = TransferRequest(id: first.id, method: "m", offset: 2, data: [3])
+        let last = TransferRequest(
+            id: first.id,
+            method: ClientMethod.apply.rawValue,
+            offset: 2,
+            data: [3]
+        )
         #expect(self.take(last, from: Self.caller("globex")) == nil)
         #expect(self.take(last, from: own)?.data == [1, 2, 3])
         #expect(self.take(last, from: own) == nil)

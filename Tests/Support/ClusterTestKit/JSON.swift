@@ -1,4 +1,4 @@
-internal import BanderaValues
+package import BanderaValues
 
 /// A JSON value for tests: written as a literal, and read by subscripts that give `null` for what is missing.
 package struct JSON: Equatable, Sendable, CustomStringConvertible {
@@ -26,8 +26,7 @@ package struct JSON: Equatable, Sendable, CustomStringConvertible {
 
     /// The members of an object.
     package var members: [String: JSON] {
-        guard case .object(let fields) = self.value else { return [:] }
-        return Dictionary(uniqueKeysWithValues: fields.map { ($0.name, JSON($0.value)) })
+        self.value.fields.mapValues { JSON($0) }
     }
 
     package subscript(name: String) -> JSON { self.members[name] ?? .null }

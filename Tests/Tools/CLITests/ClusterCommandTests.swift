@@ -2,7 +2,7 @@ import ArgumentParser
 import BanderaClient
 import BanderaClientProtocol
 import Flags
-import Service
+import Operations
 import Testing
 
 @testable import CLI

@@ -1,5 +1,5 @@
+import Changes
 import Flags
-import Service
 import Testing
 
 @testable import CLI

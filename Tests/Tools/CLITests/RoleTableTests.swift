@@ -5,7 +5,6 @@ import FlagStore
 import Flags
 import FoundationEssentials
 import RepositoryTestKit
-import Service
 import Testing
 
 @testable import CLI

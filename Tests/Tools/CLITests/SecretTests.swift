@@ -1,6 +1,6 @@
 import ArgumentParser
 import Flags
-import Service
+import Operations
 import Testing
 
 @testable import CLI

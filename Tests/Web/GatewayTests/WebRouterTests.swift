@@ -6,6 +6,7 @@ import FlagStore
 import Gateway
 import NIOCore
 import NIOEmbedded
+import Node
 import Service
 import Testing
 
@@ -75,11 +76,14 @@ private final class HeldDoor: WebDoor {
 /// A host that is not a node, and accepts no caller.
 private final class EmptyHost: DoorHost {
     let eventLoop: any EventLoop = EmbeddedEventLoop()
+    let runtime: any Runtime = SystemRuntime()
     let store = FlagStore()
     let now = Timestamp(milliseconds: 0)
     let isStale = false
     var dispatched: [String] = []
     var abandoned = 0
+
+    func refusal(ofUnknown environment: EnvironmentID) -> Status { .noEnvironment(environment) }
 
     func collect() {}
     func checkCurrent() {}

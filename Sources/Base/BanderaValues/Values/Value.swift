@@ -59,3 +59,11 @@ extension Value {
         }
     }
 }
+
+extension Value {
+    /// The members of an object; empty for other values.
+    package var fields: [String: Value] {
+        guard case .object(let fields) = self else { return [:] }
+        return Dictionary(fields.map { ($0.name, $0.value) }) { first, _ in first }
+    }
+}

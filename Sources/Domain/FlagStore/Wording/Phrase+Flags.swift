@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// Flags, variations and schemas.
 extension Phrase {
@@ -6,7 +6,7 @@ extension Phrase {
         en: "a flag that is {0} cannot become {1}, nor anything else",
         es: "un flag {0} no puede quedar {1} ni pasar a otro estado"
     )
-    static let illegalTransition = Phrase(
+    package static let illegalTransition = Phrase(
         en: "a flag that is {0} cannot become {1}, only {2}",
         es: "un flag {0} no puede quedar {1}, solo {2}"
     )

@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// The impact of changes on users.
 extension Phrase {
@@ -60,7 +60,10 @@ extension Phrase {
         en: "{0}, because it depends on {1}",
         es: "{0}, porque usa {1}"
     )
-    static let onceApproved = Phrase(en: "once approved, {0}", es: "tras la aprobación, {0}")
+    package static let onceApproved = Phrase(
+        en: "once approved, {0}",
+        es: "tras la aprobación, {0}"
+    )
     static let atReleaseStep = Phrase(
         en: "{0} at step {1} of the release",
         es: "{0} en el paso {1} del lanzamiento"

@@ -25,7 +25,7 @@ final class BackupSchedule: Sendable {
     private let cluster: String
     private let copier: BackupCopier
     private let leadership: Leadership
-    private let time: ClusterTime
+    private let time: NodeTime
     private let metrics: NodeMetrics
     private let logger: Logger
 

@@ -1,12 +1,12 @@
 internal import Flags
 internal import Notifications
+internal import Operations
 internal import Raft
-internal import Service
 
 /// Decides when it is said that a certificate expires soon: 30, 7 and 1 days before, and after it has.
 package struct ExpiryNotices: Sendable {
     private static let secondsPerDay: Int64 = 86_400
-    private static let days: [Int64] = [ServiceLimits.certificateNoticeDays, 7, 1, 0]
+    private static let days: [Int64] = [HealthLimits.certificateNoticeDays, 7, 1, 0]
 
     /// When the certificate expires that the last notice was about.
     private var end: Int64?

@@ -1,14 +1,14 @@
-internal import BanderaTLS
-internal import FlagStore
+package import BanderaTLS
+package import FlagStore
 internal import Flags
-internal import Logging
+package import Logging
 internal import NIOPosix
 internal import Raft
 internal import Synchronization
 
 /// The certificates that a node goes by: its own, which follow their files, and those that the cluster
 /// has revoked.
-final class NodeCertificates: Sendable {
+package final class NodeCertificates: Sendable {
     private struct State {
         var notices = ExpiryNotices()
         var webNotices = ExpiryNotices()
@@ -24,12 +24,12 @@ final class NodeCertificates: Sendable {
     /// The contexts for the three kinds of connection.
     let peerServer: RenewableTLSContext
     let peerClient: RenewableTLSContext
-    let clientServer: RenewableTLSContext
+    package let clientServer: RenewableTLSContext
     /// For HTTP clients; `nil` when they are served without TLS, or not at all.
-    let webServer: RenewableTLSContext?
+    package let webServer: RenewableTLSContext?
     private let judge: CertificateJudge
     private let paths: NodeConfiguration.Credentials
-    private let time: ClusterTime
+    private let time: NodeTime
     private let logger: Logger
     private let state = Mutex(State())
     /// Held while files are read, so that an older version never replaces a newer one.
@@ -38,7 +38,7 @@ final class NodeCertificates: Sendable {
     /// Reads and checks the files that the configuration names.
     convenience init(
         _ configuration: NodeConfiguration,
-        time: ClusterTime,
+        time: NodeTime,
         logger: Logger
     ) throws(TLSError) {
         try self.init(
@@ -52,12 +52,12 @@ final class NodeCertificates: Sendable {
     }
 
     /// Reads and checks the files of a node or a relay, whom `own` must accept.
-    init(
+    package init(
         _ paths: NodeConfiguration.Credentials,
         naming own: PeerPolicy,
         of cluster: String,
         web: NodeConfiguration.Web?,
-        time: ClusterTime,
+        time: NodeTime,
         logger: Logger
     ) throws(TLSError) {
         let judge = CertificateJudge { time.now.milliseconds / 1_000 }
@@ -132,7 +132,7 @@ final class NodeCertificates: Sendable {
     // MARK: The own certificate
 
     /// Looks after the files on a thread where nobody waits.
-    func lookSoon() {
+    package func lookSoon() {
         NIOThreadPool.singleton.submit { state in
             if case .active = state { self.reading.withLock { _ in self.look() } }
         }
@@ -271,7 +271,7 @@ final class NodeCertificates: Sendable {
     // MARK: Revocations
 
     /// Goes by these revocations from now on.
-    func follow(_ revocations: [CertificateRevocation]) {
+    package func follow(_ revocations: [CertificateRevocation]) {
         let table = RevocationTable(revocations)
         self.state.withLock { $0.revocations = table }
         self.judge(by: table)

@@ -1,9 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import Doors
 internal import Flags
 internal import NIOCore
-internal import Replica
 internal import Service
 
 /// How a node that is cut off from the cluster, or behind it, sends its clients to other nodes.

@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
+internal import Measurement
 internal import Raft
 internal import Replica
 internal import Service

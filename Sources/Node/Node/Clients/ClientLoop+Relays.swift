@@ -1,10 +1,8 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import Doors
 internal import FlagStore
 internal import Flags
-internal import PeerProtocol
-internal import Raft
+internal import Relaying
 internal import Replica
 internal import Service
 

@@ -4,7 +4,7 @@ internal import Doors
 internal import FlagStore
 internal import Flags
 internal import Logging
-internal import NIOCore
+internal import Measurement
 internal import Replica
 internal import Service
 

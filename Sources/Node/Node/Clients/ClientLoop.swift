@@ -1,11 +1,8 @@
-internal import BanderaClientProtocol
 internal import BanderaWire
-internal import Doors
 internal import FlagStore
 internal import Flags
 internal import Logging
 internal import NIOCore
-internal import PeerProtocol
 internal import Raft
 internal import Replica
 internal import Service
@@ -115,7 +112,8 @@ final class ClientLoop: Dispatcher, ServedState {
     }
 
     func stop() {
-        for task in self.tasks { task.cancel() }
+        for task in exchange(&self.tasks, with: []) { task.cancel() }
+        self.port = nil
         for id in self.pendingCalls.keys { self.withdraw(id) }
         self.executor.stop()
     }

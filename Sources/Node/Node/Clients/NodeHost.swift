@@ -4,7 +4,6 @@ internal import FlagStore
 internal import Flags
 internal import Ledger
 internal import NIOCore
-internal import Replica
 internal import Service
 
 /// Connects the tasks of features with a client loop.

@@ -1,5 +1,6 @@
 internal import Flags
 internal import Logging
+internal import Measurement
 internal import PeerProtocol
 internal import Service
 
@@ -11,7 +12,7 @@ struct NodeServices: Sendable {
     let incarnation: UInt64
     let features: NodeFeatures
     let runtime: any NodeRuntime
-    let time: ClusterTime
+    let time: NodeTime
     let certificates: NodeCertificates
     let ledger: LedgerThread
     let workers: Workers

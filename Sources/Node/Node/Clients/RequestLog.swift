@@ -1,17 +1,17 @@
-internal import BanderaValues
+internal import Flags
 internal import Gateway
-internal import Logging
+package import Logging
 internal import NIOCore
 internal import Service
 internal import Synchronization
 
 /// Logs HTTP requests and slow operations.
-final class RequestLog: Sendable {
+package final class RequestLog: Sendable {
     private let logger: Logger
     private let slowMilliseconds: Int64
     private let warnings = Mutex(LogRateLimit())
 
-    init(logger: Logger, slowMilliseconds: Int64) {
+    package init(logger: Logger, slowMilliseconds: Int64) {
         self.logger = logger
         self.slowMilliseconds = slowMilliseconds
     }

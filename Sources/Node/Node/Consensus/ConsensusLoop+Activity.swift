@@ -1,6 +1,8 @@
 internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
+internal import Measurement
+internal import Operations
 internal import PeerProtocol
 internal import Raft
 internal import Replica

@@ -2,7 +2,6 @@ internal import BanderaClientProtocol
 internal import BanderaTransport
 internal import BanderaWire
 internal import Logging
-internal import NIOCore
 internal import PeerProtocol
 internal import Raft
 internal import Replica

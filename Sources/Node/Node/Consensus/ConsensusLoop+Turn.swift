@@ -1,6 +1,7 @@
 internal import Flags
 internal import Logging
 internal import NIOCore
+internal import Operations
 internal import PeerProtocol
 internal import Raft
 internal import Replica

@@ -4,8 +4,9 @@ internal import BanderaTransport
 internal import FlagStore
 internal import Flags
 internal import Logging
+internal import Measurement
 internal import NIOCore
-internal import PeerProtocol
+internal import Operations
 internal import Raft
 internal import Replica
 internal import Service
@@ -47,7 +48,7 @@ package final class ConsensusLoop {
 
     let eventLoop: any EventLoop
     var replica: Replica
-    let time: ClusterTime
+    let time: NodeTime
     let logger: Logger
     var ports: Ports?
     /// The connections that this node opens, to all other members.
@@ -85,7 +86,7 @@ package final class ConsensusLoop {
     /// Whoever waits for this node to be ready to stop.
     var stopping: EventLoopPromise<StopOutcome>?
 
-    init(eventLoop: any EventLoop, replica: Replica, time: ClusterTime, logger: Logger) {
+    init(eventLoop: any EventLoop, replica: Replica, time: NodeTime, logger: Logger) {
         self.eventLoop = eventLoop
         self.replica = replica
         self.time = time

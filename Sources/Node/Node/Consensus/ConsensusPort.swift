@@ -1,6 +1,5 @@
 internal import BanderaClientProtocol
 internal import Flags
-internal import NIOCore
 internal import Raft
 internal import Replica
 internal import Service

@@ -1,4 +1,3 @@
-internal import BanderaChecksum
 internal import FlagStore
 internal import Flags
 internal import Ledger

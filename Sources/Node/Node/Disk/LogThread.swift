@@ -1,5 +1,3 @@
-internal import Logging
-internal import NIOCore
 internal import Raft
 internal import RaftStorage
 internal import Replica

@@ -1,15 +1,15 @@
-internal import BanderaClientProtocol
-internal import BanderaWire
-internal import Doors
+package import BanderaClientProtocol
+package import BanderaWire
+package import Doors
 internal import FlagStore
 internal import Flags
 internal import NIOCore
-internal import Service
+package import Service
 
 /// The event loop of a node or a relay, which takes every call through the same steps.
 ///
 /// Evaluations, writes and watches are answered on the loop. Other methods run as tasks, from the `MethodTable`.
-protocol Dispatcher: DoorHost {
+package protocol Dispatcher: DoorHost {
     var profile: NodeProfile { get }
     var methods: MethodTable { get }
     var metrics: ClientMetrics { get }
@@ -33,7 +33,7 @@ protocol Dispatcher: DoorHost {
 }
 
 extension Dispatcher {
-    func dispatch(
+    package func dispatch(
         _ call: any ServiceCall,
         method name: String,
         read: (Caller) throws(Status) -> (asked: MethodCall, packed: [UInt8]),
@@ -107,7 +107,7 @@ extension Dispatcher {
 
 extension Dispatcher {
     /// Evaluates one flag; `served` sees an evaluation of the current state.
-    func evaluate(
+    package func evaluate(
         _ request: EvaluateRequest,
         in state: some ServedState,
         for call: any ServiceCall,
@@ -134,7 +134,7 @@ extension Dispatcher {
     }
 
     /// Evaluates all flags of an environment.
-    func evaluate(
+    package func evaluate(
         _ request: EvaluateAllRequest,
         in state: some ServedState,
         for call: any ServiceCall,
@@ -157,7 +157,7 @@ extension Dispatcher {
 
 extension Dispatcher {
     /// Runs a method of the table, once the state is as new as the request demands.
-    func answer(
+    package func answer(
         _ asked: MethodCall,
         from state: some ServedState,
         for call: any ServiceCall,

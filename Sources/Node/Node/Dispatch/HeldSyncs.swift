@@ -1,13 +1,14 @@
-internal import BanderaClientProtocol
+package import BanderaClientProtocol
 internal import BanderaTLS
 internal import FlagStore
-internal import Flags
+package import Flags
 internal import NIOCore
+internal import Relaying
 internal import Replica
-internal import Service
+package import Service
 
 /// The announcements of relays that wait, on one event loop, for a change of the credentials.
-final class HeldSyncs {
+package final class HeldSyncs {
     private struct Held {
         let ticket = WaitingTicket()
         let deadline: NIODeadline
@@ -24,10 +25,12 @@ final class HeldSyncs {
     /// What the host noted of its state when it last looked for changes.
     var mark: [UInt64] = []
 
+    package init() {}
+
     var isEmpty: Bool { self.count == 0 }
 
     /// Calls `answer` at once if there is news for the relay, and otherwise when there is or the time is up.
-    func hold(
+    package func hold(
         _ request: RelaySyncRequest,
         of call: any ServiceCall,
         tag: UInt64,
@@ -46,13 +49,13 @@ final class HeldSyncs {
     }
 
     /// Answers the announcements for which `isOutdated` holds.
-    func release(where isOutdated: (EnvironmentID, _ tag: UInt64) -> Bool) {
+    package func release(where isOutdated: (EnvironmentID, _ tag: UInt64) -> Bool) {
         for key in Array(self.held.keys) where isOutdated(key.environment, key.tag) {
             self.answer(self.held.removeValue(forKey: key) ?? [])
         }
     }
 
-    func releaseDue() {
+    package func releaseDue() {
         guard !self.isEmpty else { return }
         let now = NIODeadline.now()
         for (key, all) in self.held {
@@ -71,12 +74,12 @@ final class HeldSyncs {
 
 extension ServiceCall {
     /// Whether the caller has shown a relay certificate.
-    var isCertifiedRelay: Bool { self.certificate?.identity.isRelay == true }
+    package var isCertifiedRelay: Bool { self.certificate?.identity.isRelay == true }
 }
 
 extension WatchServer {
     /// The answer to a relay, without the credentials.
-    func syncResponse(tag: UInt64, in environment: EnvironmentID) -> RelaySyncResponse {
+    package func syncResponse(tag: UInt64, in environment: EnvironmentID) -> RelaySyncResponse {
         let store = self.store
         return RelaySyncResponse(
             tag: tag,

@@ -1,21 +1,21 @@
 internal import BanderaWire
-internal import NIOCore
-internal import Service
+package import NIOCore
+package import Service
 internal import Synchronization
 
 /// Runs tasks on an event loop, so that a method that waits for nothing never changes threads.
-final class LoopExecutor: TaskExecutor {
+package final class LoopExecutor: TaskExecutor {
     private let eventLoop: any EventLoop
     /// Lets the tasks end that outlive the loop.
     private let fallback: any TaskExecutor
     private let isStopped = Mutex(false)
 
-    init(_ eventLoop: any EventLoop, on runtime: any Runtime) {
+    package init(_ eventLoop: any EventLoop, on runtime: any Runtime) {
         self.eventLoop = eventLoop
         self.fallback = runtime.executor
     }
 
-    func enqueue(_ job: consuming ExecutorJob) {
+    package func enqueue(_ job: consuming ExecutorJob) {
         let job = UnownedJob(job)
         let run = { @Sendable in unsafe job.runSynchronously(on: self.asUnownedTaskExecutor()) }
         if !self.schedule(run) { Task(executorPreference: self.fallback) { run() } }
@@ -47,5 +47,5 @@ final class LoopExecutor: TaskExecutor {
     }
 
     /// Call it before the loop shuts down.
-    func stop() { self.isStopped.withLock { $0 = true } }
+    package func stop() { self.isStopped.withLock { $0 = true } }
 }

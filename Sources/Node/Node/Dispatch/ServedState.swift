@@ -1,11 +1,11 @@
-internal import BanderaClientProtocol
-internal import BanderaWire
-internal import FlagStore
-internal import Flags
-internal import Service
+package import BanderaClientProtocol
+package import BanderaWire
+package import FlagStore
+package import Flags
+package import Service
 
 /// A copy of the replicated state that calls are answered from: that of a node, or a relay's environment.
-protocol ServedState: AnyObject {
+package protocol ServedState: AnyObject {
     var shared: SharedStore { get }
     /// Whether it is cut off from the cluster or behind it.
     var isBehind: Bool { get }
@@ -23,7 +23,7 @@ extension ServedState {
     }
 
     /// Runs `proceed` once the state is as new as the call demands; ends the call if either fails.
-    func whenReadable(
+    package func whenReadable(
         _ freshness: Freshness,
         for call: any ServiceCall,
         _ proceed: @escaping () throws(Status) -> Void
@@ -41,4 +41,11 @@ extension ServedState {
         }
         if self.isReadable(freshness) { run(.zero) } else { self.whenCurrent(for: call, run) }
     }
+}
+
+extension ServiceCall {
+    /// Ends the call with the failure of work that it waited for, unless the call was abandoned.
+    ///
+    /// The door that abandons a call also ends it, with the real cause.
+    package func fail(_ status: Status) { if status.code != .cancelled { self.refuse(status) } }
 }

@@ -1,5 +1,5 @@
 /// The `userState` of a call that waits, by which its host abandons it; use it on the call's event loop.
-final class WaitingTicket {
+package final class WaitingTicket {
     /// The task that works for the call.
     var task: Task<Void, Never>?
     package private(set) var isWaitedFor = true
@@ -7,7 +7,7 @@ final class WaitingTicket {
     package init() {}
 
     /// Notes that the caller has stopped waiting.
-    func leave() {
+    package func leave() {
         self.isWaitedFor = false
         self.task?.cancel()
     }

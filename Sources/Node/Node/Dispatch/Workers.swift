@@ -1,9 +1,9 @@
-internal import BanderaWire
-internal import Service
+package import BanderaWire
+package import Service
 internal import Synchronization
 
 /// The threads that compute for methods, so that the event loops keep serving.
-final class Workers: Sendable {
+package final class Workers: Sendable {
     private let queries: any ThreadPool
     private let encoders: any ThreadPool
     private let readers: any ThreadPool
@@ -11,7 +11,7 @@ final class Workers: Sendable {
     /// For each planner, the organizations of its unfinished jobs.
     private let plans = Mutex([[String]](repeating: [], count: NodeLimits.planners))
 
-    init(on runtime: any Runtime) {
+    package init(on runtime: any Runtime) {
         self.queries = runtime.makePool(threads: 1)
         self.encoders = runtime.makePool(threads: 2)
         self.readers = runtime.makePool(threads: 2)
@@ -19,7 +19,7 @@ final class Workers: Sendable {
     }
 
     /// Runs `work` on the threads for its kind.
-    func run<Found: Sendable>(
+    package func run<Found: Sendable>(
         _ workload: Workload,
         _ work: @escaping @Sendable () throws(Status) -> Found
     ) async throws(Status) -> Found {
@@ -47,7 +47,7 @@ final class Workers: Sendable {
         }
     }
 
-    func stop() async {
+    package func stop() async {
         for pool in [self.queries, self.encoders, self.readers] + self.planners {
             await pool.drain()
         }

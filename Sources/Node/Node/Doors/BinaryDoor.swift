@@ -2,13 +2,12 @@ internal import BanderaClientProtocol
 internal import BanderaTLS
 internal import BanderaTransport
 internal import BanderaWire
-internal import Doors
-internal import Logging
+package import Doors
+package import Logging
 internal import NIOCore
-internal import Service
 
 /// The binary protocol on the client port.
-final class BinaryDoor: TransportService {
+package final class BinaryDoor: TransportService {
     private let host: any DoorHost
     private let metrics: ClientMetrics
     private let logger: Logger
@@ -19,7 +18,7 @@ final class BinaryDoor: TransportService {
     /// The revoked certificates that were logged.
     private var refusedCertificates = KnownCauses()
 
-    init(
+    package init(
         host: any DoorHost,
         metrics: ClientMetrics,
         logger: Logger,

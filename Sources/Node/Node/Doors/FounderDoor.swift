@@ -9,7 +9,7 @@ internal import Service
 /// Tells a node with `--initialize` and an empty data folder whether it is one of the founders.
 ///
 /// A founder may start late, so only a known disk or a missing entry speaks against it.
-struct FounderDoor {
+package struct FounderDoor {
     let loop: ClientLoop
 
     func answer(_ call: ServerCall) {

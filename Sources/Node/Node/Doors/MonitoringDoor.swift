@@ -1,17 +1,13 @@
-internal import BanderaClientProtocol
 internal import BanderaWire
-internal import Doors
 internal import Flags
-internal import Gateway
-internal import NIOCore
-internal import NIOPosix
+package import Gateway
 internal import PeerProtocol
 internal import Replica
 internal import Service
 internal import Synchronization
 
 /// The paths for monitoring systems and load balancers.
-enum MonitoringPath: String {
+package enum MonitoringPath: String {
     case metrics, livez, healthz, readyz
 }
 
@@ -101,11 +97,11 @@ struct MonitoringDoor: WebDoor {
 
 extension WebResponse {
     /// One line for a probe.
-    static func text(_ status: Int, _ line: String) -> WebResponse {
+    package static func text(_ status: Int, _ line: String) -> WebResponse {
         .uncached(status, line + "\n", type: "text/plain; charset=utf-8")
     }
 
-    static func uncached(_ status: Int, _ text: String, type: String) -> WebResponse {
+    package static func uncached(_ status: Int, _ text: String, type: String) -> WebResponse {
         WebResponse(
             status: status,
             headers: [("content-type", type), ("cache-control", "no-store")],

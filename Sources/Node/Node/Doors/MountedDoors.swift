@@ -1,5 +1,5 @@
-internal import BanderaValues
-internal import Doors
+package import Doors
+internal import Flags
 package import Gateway
 internal import MCP
 internal import PeerProtocol
@@ -8,8 +8,13 @@ internal import WebAssets
 
 /// The doors of one client loop, by the port that they listen on.
 package struct MountedDoors {
-    let binary: BinaryDoor
+    package let binary: BinaryDoor
     package let web: WebRouter
+
+    package init(binary: BinaryDoor, web: WebRouter) {
+        self.binary = binary
+        self.web = web
+    }
 
     init(on loop: ClientLoop, _ shared: DoorServices) {
         let node = loop.services
@@ -42,7 +47,7 @@ package struct MountedDoors {
 
 extension WebRouter {
     /// Creates a router with gRPC, whose responses are counted and logged.
-    convenience init(
+    package convenience init(
         host: any DoorHost,
         doors: [any WebDoor],
         node: UInt64,

@@ -1,9 +1,9 @@
-internal import BanderaClientProtocol
+internal import Accounts
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Logging
+internal import Measurement
 internal import NIOCore
 internal import OpenID
 internal import Panel

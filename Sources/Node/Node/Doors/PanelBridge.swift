@@ -2,14 +2,14 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Doors
 internal import Events
-internal import FlagStore
 internal import Flags
 internal import Gateway
-internal import Ledger
+internal import Measurement
 internal import NIOCore
 internal import Panel
 internal import Service
 internal import TimeZones
+internal import Views
 
 /// Connects the task of one panel request with the client loop that received it.
 struct PanelBridge: PanelBackend {

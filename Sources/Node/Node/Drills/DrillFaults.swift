@@ -11,7 +11,7 @@ internal import Synchronization
 ///
 /// Its faults reach the node through its ``NodeEnvironment``. A node that does not allow drills has no
 /// such object, and nothing asks for faults there.
-final class DrillFaults: Sendable {
+package final class DrillFaults: Sendable {
     private struct State {
         var faults = ActiveFaults()
         /// One for each peer that was dialled, with the configured distance.

@@ -17,7 +17,7 @@ extension NodeStart {
             configuration: configuration,
             mayInitialize: mayInitialize,
             environment: environment,
-            time: ClusterTime(environment.clock),
+            time: NodeTime(environment.clock),
             logger: logger
         )
         guard configuration.allowsDrills else {
@@ -33,7 +33,7 @@ extension NodeStart {
         )
         start.drills = drills
         start.environment = drills.environment(over: environment)
-        start.time = ClusterTime(start.environment.clock)
+        start.time = NodeTime(start.environment.clock)
         return start
     }
 

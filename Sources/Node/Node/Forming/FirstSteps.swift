@@ -1,5 +1,4 @@
 internal import BanderaClientProtocol
-internal import BanderaTLS
 internal import BanderaTransport
 internal import BanderaWire
 internal import Gateway

@@ -2,8 +2,6 @@ internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
 internal import Logging
-internal import NIOCore
-internal import Notifications
 internal import PeerProtocol
 internal import Raft
 internal import Service

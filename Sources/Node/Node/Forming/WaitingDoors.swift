@@ -1,7 +1,7 @@
 internal import BanderaTLS
 internal import BanderaTransport
-internal import BanderaValues
 internal import BanderaWire
+internal import Flags
 internal import Gateway
 internal import Synchronization
 

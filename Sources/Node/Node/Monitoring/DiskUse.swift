@@ -13,7 +13,7 @@ extension DiskUseResponse {
     }
 
     /// The space that a folder's disk has left.
-    static func freeBytes(in folder: String) -> UInt64 {
+    package static func freeBytes(in folder: String) -> UInt64 {
         var disk = statvfs()
         let blocks = unsafe statvfs(folder, &disk) == 0 ? UInt64(disk.f_bavail) : 0
         return blocks &* UInt64(disk.f_frsize)

@@ -3,12 +3,12 @@ internal import Service
 internal import Synchronization
 
 /// A histogram that one thread fills and a scrape reads.
-final class DurationRecorder: Sendable {
+package final class DurationRecorder: Sendable {
     private let state = Mutex(DurationHistogram())
     private let longest = Atomic<UInt64>(0)
 
     /// The start of a measurement, by the machine's clock: drills do not move it.
-    static var now: UInt64 { NIODeadline.now().uptimeNanoseconds }
+    package static var now: UInt64 { NIODeadline.now().uptimeNanoseconds }
 
     var histogram: DurationHistogram { self.state.withLock { $0 } }
 

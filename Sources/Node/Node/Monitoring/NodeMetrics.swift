@@ -39,11 +39,11 @@ struct ConsensusMetrics: Sendable {
 }
 
 /// The measurements of one client loop.
-final class ClientMetrics: Sendable {
+package final class ClientMetrics: Sendable {
     /// Counters and gauges.
-    struct Counts: Sendable {
+    package struct Counts: Sendable {
         var requests = 0
-        var denied = 0
+        package var denied = 0
         var evaluations = 0
         var writesApplied = 0
         var writesRejected = 0
@@ -59,7 +59,9 @@ final class ClientMetrics: Sendable {
     let pushes = DurationRecorder()
     private let state = Mutex(Counts())
 
+    package init() {}
+
     var counts: Counts { self.state.withLock { $0 } }
 
-    func count(_ change: (inout Counts) -> Void) { self.state.withLock { change(&$0) } }
+    package func count(_ change: (inout Counts) -> Void) { self.state.withLock { change(&$0) } }
 }

@@ -1,5 +1,5 @@
-internal import BanderaValues
 internal import BanderaWire
+internal import Flags
 internal import Gateway
 internal import NIOCore
 internal import NIOPosix

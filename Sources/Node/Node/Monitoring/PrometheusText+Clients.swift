@@ -2,7 +2,7 @@ internal import Service
 
 extension PrometheusText {
     /// Writes what nodes and relays measure of their clients.
-    mutating func addClients(_ loops: [ClientMetrics], region: String) {
+    package mutating func addClients(_ loops: [ClientMetrics], region: String) {
         let counts = loops.map(\.counts)
         self.add("bandera_requests_total", "API calls over all protocols.", counts.sum(\.requests))
         self.add(

@@ -1,5 +1,4 @@
 internal import BanderaClientProtocol
-internal import Events
 internal import Flags
 internal import PeerProtocol
 internal import Raft

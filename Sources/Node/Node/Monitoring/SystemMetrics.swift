@@ -19,7 +19,7 @@ extension PrometheusText {
         )
     }
 
-    mutating func addProcess() {
+    package mutating func addProcess() {
         self.add("process_cpu_seconds_total", "User and system CPU time.", Double(clock()) / 1e6)
         self.add("process_resident_memory_bytes", "Resident memory.", Self.residentBytes())
         self.add("process_max_fds", "Limit of open file descriptors.", Double(getdtablesize()))

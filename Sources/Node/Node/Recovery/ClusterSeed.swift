@@ -117,7 +117,7 @@ package struct ClusterSeed {
         retiring retired: [NodeID],
         as kind: Kind
     ) throws -> ClusterState.Recovery {
-        let now = ClusterTime(NodeEnvironment().clock).now
+        let now = NodeTime(NodeEnvironment().clock).now
         let last = max(store.applied, Revision(log.last.index.rawValue))
         guard let revision = FlagStore.revision(resumingAfter: last, at: now) else {
             throw NodeError(.ledger, "cannot continue after revision \(last): it is too high")

@@ -49,7 +49,7 @@ extension NodeStart {
             configuration: configuration,
             mayInitialize: false,
             environment: environment,
-            time: ClusterTime(environment.clock),
+            time: NodeTime(environment.clock),
             logger: logger
         )
     }

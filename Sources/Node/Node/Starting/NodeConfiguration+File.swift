@@ -1,8 +1,8 @@
 internal import Backups
-internal import BanderaClientProtocol
 internal import Events
 internal import Flags
 internal import FoundationEssentials
+internal import Measurement
 internal import Notifications
 internal import PeerProtocol
 internal import Raft
@@ -46,7 +46,7 @@ extension NodeConfiguration {
         }
     }
 
-    static func read(_ path: String) throws(NodeError) -> [UInt8] {
+    package static func read(_ path: String) throws(NodeError) -> [UInt8] {
         let contents: Data
         do {
             contents = try Data(contentsOf: URL(filePath: path))

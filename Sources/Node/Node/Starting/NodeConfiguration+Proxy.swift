@@ -1,6 +1,6 @@
 internal import Flags
-internal import Gateway
-internal import Logging
+package import Gateway
+package import Logging
 internal import Synchronization
 internal import WebClient
 
@@ -71,7 +71,7 @@ extension NodeConfiguration.Web {
     }
 
     /// What the HTTP port needs of these settings.
-    func reverseProxy(logger: Logger) -> ReverseProxy {
+    package func reverseProxy(logger: Logger) -> ReverseProxy {
         var networks = DestinationPolicy()
         networks.allowed = self.trustedProxies.compactMap { DestinationPolicy.Rule($0) }
         let hasWarned = Atomic(false)

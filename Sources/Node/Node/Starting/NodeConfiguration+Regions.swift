@@ -1,7 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import PeerProtocol
-internal import Service
 
 /// The settings that are listed by region.
 extension NodeConfiguration {

@@ -1,11 +1,11 @@
-internal import Flags
+package import Flags
 internal import FoundationEssentials
 internal import OpenID
 package import PeerProtocol
 internal import WebClient
 
 extension NodeConfiguration.Web {
-    static let names = [
+    package static let names = [
         "address", "certificate", "key", "drill_reports", "url", "identity_providers",
         "metrics_token_sha256", "node_url", "allow_plaintext", "trusted_proxies",
     ]
@@ -39,7 +39,7 @@ extension NodeConfiguration.Web {
     /// Reads the part `web` of the configuration file.
     ///
     /// - Parameter resolve: completes a relative path.
-    init(_ web: DocumentReader, resolve: (String) -> String) throws {
+    package init(_ web: DocumentReader, resolve: (String) -> String) throws {
         self.init(address: try web.text("address"))
         self.drillReports = try web.textIfAny("drill_reports").map(resolve)
         if web.has("certificate") || web.has("key") {

@@ -2,6 +2,7 @@ package import Backups
 package import BanderaClientProtocol
 internal import Events
 internal import FoundationEssentials
+internal import Measurement
 package import Notifications
 package import OpenID
 package import PeerProtocol
@@ -273,7 +274,7 @@ extension NodeConfiguration {
         )
     }
 
-    static func validate(_ web: Web, beside addresses: [String]) throws(NodeError) {
+    package static func validate(_ web: Web, beside addresses: [String]) throws(NodeError) {
         guard let endpoint = SocketEndpoint(web.address) else {
             throw NodeError(
                 .configuration,
@@ -287,7 +288,7 @@ extension NodeConfiguration {
         try self.validatePlaintext(of: web, at: endpoint.host)
     }
 
-    static func require(_ holds: Bool, _ message: String) throws(NodeError) {
+    package static func require(_ holds: Bool, _ message: String) throws(NodeError) {
         guard holds else { throw NodeError(.configuration, "configuration: \(message)") }
     }
 }

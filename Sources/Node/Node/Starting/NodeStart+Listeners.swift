@@ -1,18 +1,14 @@
 internal import BanderaTLS
 internal import BanderaTransport
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Glibc
-internal import Ledger
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
 internal import PeerProtocol
 internal import Raft
-internal import RaftStorage
-internal import Replica
 
 /// The two listeners, and what each allows.
 extension NodeStart {

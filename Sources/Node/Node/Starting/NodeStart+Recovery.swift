@@ -1,14 +1,11 @@
+internal import Accounts
 internal import BanderaChecksum
 internal import BanderaCrypto
 internal import BanderaTLS
-internal import BanderaTransport
-internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Ledger
 internal import Logging
-internal import NIOCore
-internal import NIOPosix
 internal import OpenID
 internal import PeerProtocol
 internal import Raft
@@ -118,7 +115,8 @@ extension NodeStart {
             return try LogStorage.open(
                 directory: "\(folder)/log",
                 identity: self.configuration.logIdentity,
-                files: files
+                files: files,
+                limits: self.environment.logLimits
             )
         } catch {
             guard error.code == .corrupt else {

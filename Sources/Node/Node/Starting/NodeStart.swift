@@ -1,18 +1,15 @@
 internal import BanderaClientProtocol
-internal import BanderaTLS
-internal import BanderaTransport
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
-internal import Gateway
 internal import Ledger
 internal import Logging
+internal import Measurement
 internal import NIOCore
 internal import NIOPosix
-internal import Panel
-internal import PeerProtocol
 internal import Raft
 internal import RaftStorage
+internal import Relaying
 internal import Replica
 internal import Service
 
@@ -22,7 +19,7 @@ struct NodeStart {
     /// Whether an empty data folder may be made into that of a new cluster's node.
     let mayInitialize: Bool
     var environment: NodeEnvironment
-    var time: ClusterTime
+    var time: NodeTime
     /// Whether a port that is taken is waited for.
     var listensPatiently = false
     /// What the node can be asked to suffer; `nil` unless its configuration allows drills.

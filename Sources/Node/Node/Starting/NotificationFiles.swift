@@ -2,6 +2,7 @@ internal import BanderaTLS
 internal import Flags
 internal import FoundationEssentials
 internal import Notifications
+internal import Service
 
 /// Reads the files that notification channels and Prometheus servers name.
 struct NotificationFiles: SettingFiles {

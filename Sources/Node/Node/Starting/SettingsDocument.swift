@@ -1,17 +1,17 @@
-internal import Flags
+package import Flags
 
 /// The settings of a node as one JSON object, put together from a file, variables and defaults.
-struct SettingsDocument {
+package struct SettingsDocument {
     /// No variable of the command line starts like this, and none that Kubernetes makes for a service.
     static let variablePrefix = "BANDERA__"
     private static let depthMax = 8
 
-    private(set) var value: Value
+    package private(set) var value: Value
 
-    init(_ value: Value = .object([])) { self.value = value }
+    package init(_ value: Value = .object([])) { self.value = value }
 
     /// The setting at a path such as `web.address`; `null` if there is none.
-    subscript(path: String) -> Value {
+    package subscript(path: String) -> Value {
         get { path.split(separator: ".").reduce(self.value) { Self.member(String($1), of: $0) } }
         set {
             let names = path.split(separator: ".").map(String.init)
@@ -20,12 +20,12 @@ struct SettingsDocument {
     }
 
     /// Gives a setting a value unless it has one.
-    mutating func suggest(_ path: String, _ text: String) {
+    package mutating func suggest(_ path: String, _ text: String) {
         if self[path] == .null { self[path] = .string(text) }
     }
 
     /// Overrides settings with variables: `BANDERA__WEB__ADDRESS` is `web.address`.
-    mutating func apply(_ variables: [String: String]) throws(NodeError) {
+    package mutating func apply(_ variables: [String: String]) throws(NodeError) {
         // An object comes before the variables of its members.
         for (name, text) in variables.sorted(by: { $0.key < $1.key })
         where name.hasPrefix(Self.variablePrefix) && !text.isEmpty {

@@ -4,12 +4,12 @@ internal import CSendRing
 /// Writes to many sockets with one system call, through io_uring.
 ///
 /// MUST only be used on one event loop.
-@safe final class SendRing: BatchSender {
+@safe package final class SendRing: BatchSender {
     /// `nil` once the kernel has refused a batch.
     private var ring: OpaquePointer?
 
     /// `nil` where io_uring is not available, as in most containers.
-    init?() {
+    package init?() {
         guard let ring = unsafe csendring_open(UInt32(TLSLimits.batchWritesMax)) else { return nil }
         unsafe self.ring = ring
     }

@@ -1,27 +1,27 @@
-internal import NIOCore
+package import NIOCore
 
 /// Whether a node knows that its state is current.
 ///
 /// A process that has just started, or was frozen, cannot know what it missed. It would need two seconds
 /// to notice that it is behind, so its state is in doubt until a linearizable read succeeds.
-struct StalenessWatch {
+package struct StalenessWatch {
     private var awakeAt: NIODeadline
     /// The start, or the end of a freeze, that no read has followed yet.
     private var doubtedSince: NIODeadline?
     private var isAsking = false
 
     /// An empty state has nothing that could be old.
-    init(hasState: Bool, now: NIODeadline) {
+    package init(hasState: Bool, now: NIODeadline) {
         self.awakeAt = now
         self.doubtedSince = hasState ? now : nil
     }
 
-    func isInDoubt(at now: NIODeadline) -> Bool {
+    package func isInDoubt(at now: NIODeadline) -> Bool {
         self.doubtedSince != nil || now - self.awakeAt > NodeLimits.freezeMin
     }
 
     /// Notes that the process runs; returns whether a read is to begin.
-    mutating func tick(_ now: NIODeadline) -> Bool {
+    package mutating func tick(_ now: NIODeadline) -> Bool {
         if now - self.awakeAt > NodeLimits.freezeMin { self.doubtedSince = now }
         self.awakeAt = now
         guard self.doubtedSince != nil, !self.isAsking else { return false }
@@ -30,7 +30,7 @@ struct StalenessWatch {
     }
 
     /// Takes the result of the read that began at `start`.
-    mutating func read(since start: NIODeadline, succeeded: Bool) {
+    package mutating func read(since start: NIODeadline, succeeded: Bool) {
         self.isAsking = false
         if succeeded, let since = self.doubtedSince, since <= start { self.doubtedSince = nil }
     }

@@ -1,17 +1,16 @@
-internal import BanderaClientProtocol
-internal import BanderaWire
+package import BanderaClientProtocol
 internal import Doors
 internal import Flags
 internal import Replica
 internal import Service
 
 /// The calls behind the watches of one client loop: where `WatchHub` sends its events.
-struct WatchConnections: WatchSink {
+package struct WatchConnections: WatchSink {
     /// One watch's call.
-    final class Watch {
+    package final class Watch {
         let slot: WatcherSlot
         /// What was asked for.
-        let request: WatchRequest
+        package let request: WatchRequest
         /// The organization whose quota it is counted by, if it has one.
         let counted: String?
         /// Whether a person watches, who may know who changed things.
@@ -43,7 +42,7 @@ struct WatchConnections: WatchSink {
     private var delivered: [(slot: WatcherSlot, revision: Revision)] = []
 
     /// Every watch, in order of its slot.
-    var all: [Watch] { self.watches.compactMap(\.self) }
+    package var all: [Watch] { self.watches.compactMap(\.self) }
 
     /// One more than the last slot that was ever used.
     var slotCount: Int { self.watches.count }

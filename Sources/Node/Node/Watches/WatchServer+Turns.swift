@@ -1,6 +1,4 @@
-internal import BanderaTLS
 internal import BanderaTransport
-internal import Doors
 internal import NIOCore
 internal import Replica
 
@@ -21,7 +19,7 @@ extension WatchServer {
         self.scheduleTurn()
     }
 
-    var hasHubWork: Bool { inPlace(&self.hub) { $0.hasWork } }
+    package var hasHubWork: Bool { inPlace(&self.hub) { $0.hasWork } }
 
     private func takeTurn() {
         self.isTurnScheduled = false

@@ -1,40 +1,40 @@
-internal import BanderaClientProtocol
+package import BanderaClientProtocol
 internal import BanderaTLS
-internal import BanderaWire
-internal import Doors
-internal import FlagStore
-internal import Flags
-internal import NIOCore
-internal import Replica
-internal import Service
+package import BanderaWire
+package import Doors
+package import FlagStore
+package import Flags
+package import NIOCore
+package import Replica
+package import Service
 
 /// The watches of one store on one event loop, of a node or a relay: it performs what `WatchHub` decides.
-final class WatchServer {
-    typealias Watch = WatchConnections.Watch
+package final class WatchServer {
+    package typealias Watch = WatchConnections.Watch
 
     let eventLoop: any EventLoop
-    let time: ClusterTime
+    let time: NodeTime
     /// Sends the frames of one turn of the hub; `nil` where each needs its own system call.
     let ring: SendRing?
-    var hub: WatchHub<WatchFrame>
+    package var hub: WatchHub<WatchFrame>
     /// The state that the hub has.
-    private(set) var shared: SharedStore
-    var sink = WatchConnections()
+    package private(set) var shared: SharedStore
+    package var sink = WatchConnections()
     /// Whether the hub gets a turn by itself.
     var isTurnScheduled = false
     /// Told of each watch that has ended.
     var onEnd: (Watch) -> Void = { _ in }
     /// Told when watches have taken or acknowledged something.
-    var onProgress: () -> Void = {}
+    package var onProgress: () -> Void = {}
     private let metrics: ClientMetrics
     private let levels: ClientLevels
     private var commitTimes = CommitTimes()
 
-    init(
+    package init(
         store: FlagStore,
         on eventLoop: any EventLoop,
         ring: SendRing?,
-        time: ClusterTime,
+        time: NodeTime,
         metrics: ClientMetrics,
         levels: ClientLevels
     ) {
@@ -47,7 +47,7 @@ final class WatchServer {
         self.levels = levels
     }
 
-    var store: FlagStore {
+    package var store: FlagStore {
         _read {
             // Its own reference: the state can be replaced while it is borrowed.
             let shared = self.shared
@@ -55,12 +55,12 @@ final class WatchServer {
         }
     }
 
-    var count: Int { inPlace(&self.hub) { $0.count } }
+    package var count: Int { inPlace(&self.hub) { $0.count } }
 
     /// Takes over a new state, and sends its changes.
     ///
     /// - Parameter committedAt: when the oldest of them arrived, by `DurationRecorder.now`.
-    func adopt(_ publication: Publication, committedAt: UInt64?) {
+    package func adopt(_ publication: Publication, committedAt: UInt64?) {
         self.hub.now = self.time.now
         self.shared = SharedStore(publication.store)
         self.hub.adopt(publication)
@@ -74,7 +74,7 @@ final class WatchServer {
     }
 
     /// Takes over a state that may be of another history, and sends every watch a snapshot.
-    func replace(by store: FlagStore) {
+    package func replace(by store: FlagStore) {
         self.hub.now = self.time.now
         self.shared = SharedStore(store)
         self.hub.replace(by: store)
@@ -86,7 +86,7 @@ final class WatchServer {
     /// Adds a watch and sends it what it lacks.
     ///
     /// - Parameter counted: the organization whose quota counts it, if it has one.
-    func open(
+    package func open(
         _ client: any WatchClient,
         _ request: WatchRequest,
         isPerson: Bool,
@@ -126,7 +126,7 @@ final class WatchServer {
         return watch
     }
 
-    func acknowledge(_ progress: WatchAcknowledgement, of call: any ServiceCall) -> Bool {
+    package func acknowledge(_ progress: WatchAcknowledgement, of call: any ServiceCall) -> Bool {
         // One that comes from another loop can find the watch ended, and its slot taken by another.
         guard let watch = call.userState as? Watch, watch.client != nil else { return false }
         if inPlace(&self.hub, { $0.hasDeliveries }) { self.hub.now = self.time.now }
@@ -141,14 +141,14 @@ final class WatchServer {
         return true
     }
 
-    func resume(_ call: any ServiceCall) {
+    package func resume(_ call: any ServiceCall) {
         guard let watch = call.userState as? Watch else { return }
         self.hub.resume(watch.slot)
         self.scheduleTurn()
     }
 
     /// Removes a watch; with a `status`, also ends its call.
-    func end(_ watch: Watch, with status: Status? = nil) {
+    package func end(_ watch: Watch, with status: Status? = nil) {
         guard let client = watch.client else { return }
         self.hub.unsubscribe(watch.slot)
         self.metrics.count { $0.watchesEnded += 1 }
@@ -162,7 +162,7 @@ final class WatchServer {
     }
 
     /// Ends the watches of all clients that have flags: they go on elsewhere, from the revision that they have.
-    func sendElsewhere(_ status: Status) {
+    package func sendElsewhere(_ status: Status) {
         for watch in self.sink.all where self.hub.hasBasis(watch.slot) {
             self.end(watch, with: status)
         }
@@ -171,7 +171,7 @@ final class WatchServer {
     // MARK: Upkeep
 
     /// Tells quiet watches how far the log has got.
-    func bookmark() {
+    package func bookmark() {
         self.hub.now = self.time.now
         self.hub.bookmark()
         self.scheduleTurn()
@@ -182,7 +182,7 @@ final class WatchServer {
     /// A token was revoked or has expired, or a member has gone.
     ///
     /// - Parameter first: the slot to begin with; some are checked at a time.
-    func check(on host: any DoorHost, from first: Int = 0) {
+    package func check(on host: any DoorHost, from first: Int = 0) {
         let end = min(first + NodeLimits.watchChecksMax, self.sink.slotCount)
         guard first < end else { return }
         defer { self.afterCalls { $0.check(on: host, from: end) } }
@@ -218,7 +218,7 @@ final class WatchServer {
     /// no such revision any more.
     ///
     /// The watch is open while the leader is asked, so that moving to a node that is a moment behind costs nothing.
-    func isAhead(_ watch: Watch) -> Bool {
+    package func isAhead(_ watch: Watch) -> Bool {
         watch.request.hasBasis && watch.request.from > self.store.applied
     }
 
@@ -226,7 +226,7 @@ final class WatchServer {
     ///
     /// - Returns: whether the watch starts anew.
     @discardableResult
-    func confirmed(_ revision: Revision, basisOf watch: Watch) -> Bool {
+    package func confirmed(_ revision: Revision, basisOf watch: Watch) -> Bool {
         guard watch.client != nil else { return false }
         guard watch.request.from > revision || self.isForeign(watch.request) else {
             // Its greeting lacked the epoch, which a client that continues from its file waits for.

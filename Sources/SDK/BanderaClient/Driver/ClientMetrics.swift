@@ -2,7 +2,7 @@ internal import Flags
 internal import Metrics
 
 /// What a program's own monitoring learns of a client, through swift-metrics.
-struct ClientMetrics {
+package struct ClientMetrics {
     private let connected: Gauge
     private let revision: Gauge
     private let changes: Counter

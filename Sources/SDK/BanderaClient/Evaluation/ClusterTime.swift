@@ -12,7 +12,7 @@ package final class ClusterTime: Sendable {
 
     /// Now.
     @inline(__always)
-    var now: Timestamp { self.corrected(CoarseSystemClock.now) }
+    package var now: Timestamp { self.corrected(CoarseSystemClock.now) }
 
     /// The cluster's time when this machine's clock shows `wallTime`.
     @inline(__always)

@@ -1,5 +1,6 @@
 internal import BanderaCrypto
 internal import Flags
+internal import Service
 internal import WebClient
 
 /// One receiver, and the events that it gets.

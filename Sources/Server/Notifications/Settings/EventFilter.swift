@@ -1,5 +1,6 @@
 package import BanderaChecksum
 package import Flags
+internal import Service
 
 /// Selects the events of a channel.
 package struct EventFilter: Hashable, Sendable {

@@ -1,4 +1,5 @@
 package import Flags
+package import Service
 
 /// The part `notifications` of a node's configuration.
 package struct NotificationSettings: Hashable, Sendable {
@@ -45,19 +46,4 @@ package struct NotificationSettings: Hashable, Sendable {
 
     /// The channel with this name.
     package subscript(name: String) -> ChannelSettings? { self.channels.first { $0.name == name } }
-}
-
-/// The files that settings name.
-package protocol SettingFiles {
-    /// The first line of a file, without surrounding white space; never empty.
-    func secret(at path: String) throws(FlagsError) -> String
-    /// The complete path of a file with certificates.
-    func authority(at path: String) throws(FlagsError) -> String
-}
-
-extension FlagsError {
-    /// An invalid setting in the configuration of a node.
-    package static func setting(_ message: String) -> FlagsError {
-        FlagsError(.invalidDocument, message)
-    }
 }

@@ -1,4 +1,5 @@
 internal import Flags
+internal import Service
 package import WebClient
 
 /// The part `notifications.tenants` of a node's configuration: what organizations' channels may use.

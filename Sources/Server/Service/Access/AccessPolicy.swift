@@ -11,7 +11,7 @@ package import Flags
 package struct AccessPolicy: Sendable {
     private let cluster: String
     /// Of the configuration file, by lower-case hexadecimal SHA-256.
-    let tokens: [String: Caller]
+    package let tokens: [String: Caller]
     /// The fingerprints of the configured identity providers, by organization.
     package let providers: [String: String]
     /// Finds the person behind a session cookie; without it, no session is valid.

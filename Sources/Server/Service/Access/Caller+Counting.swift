@@ -1,5 +1,4 @@
 package import BanderaClientProtocol
-internal import FlagStore
 package import Flags
 
 /// What calls are counted as for the audit log.

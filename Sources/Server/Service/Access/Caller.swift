@@ -54,21 +54,21 @@ package struct Caller: Hashable, Sendable {
 
 extension Caller {
     /// Whether it may know who owns and changes flags: applications may not, for their users read what they do.
-    var mayReadNames: Bool { self.authority.role.isHuman }
+    package var mayReadNames: Bool { self.authority.role.isHuman }
 
     /// Whether it is a person, whichever token they use.
-    var isMember: Bool { self.actor.hasPrefix("member/") }
+    package var isMember: Bool { self.actor.hasPrefix("member/") }
 
     /// The only organization that a request is about; `nil` when it is about all.
     ///
     /// A request that names none is about all that the caller may see.
-    func scope(_ named: String) -> String? {
+    package func scope(_ named: String) -> String? {
         if !named.isEmpty { return named }
         return self.authority.organization.isEmpty ? nil : self.authority.organization
     }
 
     /// The only environment that a request is about; empty when it is about all.
-    func environment(_ named: String) -> String {
+    package func environment(_ named: String) -> String {
         named.isEmpty ? self.authority.environment : named
     }
 }

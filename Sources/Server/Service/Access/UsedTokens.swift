@@ -85,7 +85,7 @@ package struct UsedTokens {
 
 extension FlagStore {
     /// `nil` if no use of the token is known.
-    func lastUse(of token: AccessToken) -> Timestamp? {
+    package func lastUse(of token: AccessToken) -> Timestamp? {
         // An older use is that of a removed token with the same ID.
         guard let use = self.resource(UsedTokens.kind, token.id, of: token.organization),
             use.revision > token.revision || token.revokedAt != nil,

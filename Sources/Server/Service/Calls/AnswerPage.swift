@@ -13,7 +13,7 @@ package struct AnswerPage<Element> {
     /// - Parameters:
     ///   - limit: how many elements the caller asks for; 0 for as many as fit.
     ///   - message: an answer with one element, by which its bytes are measured.
-    init(
+    package init(
         _ all: some Sequence<Element>,
         for context: ServiceContext,
         limit: UInt32,
@@ -43,7 +43,7 @@ package struct AnswerPage<Element> {
     ///   - countMax: how many elements there may be.
     ///   - bytesMax: how many bytes they may have together.
     ///   - size: how many bytes an element has at most.
-    init(
+    package init(
         _ all: some Sequence<Element>,
         countMax: Int,
         bytesMax: Int = ServiceLimits.pageBytesMax,
@@ -62,5 +62,5 @@ package struct AnswerPage<Element> {
 
 extension ServiceContext {
     /// How many bytes a part of a list may have.
-    var pageBytesMax: Int { min(self.answerBytesMax, ServiceLimits.pageBytesMax) }
+    package var pageBytesMax: Int { min(self.answerBytesMax, ServiceLimits.pageBytesMax) }
 }

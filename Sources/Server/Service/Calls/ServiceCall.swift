@@ -52,11 +52,6 @@ extension ServiceCall {
     package var idempotencyKey: String? { nil }
     package var requestAsSent: [UInt8]? { nil }
 
-    /// Ends the call with the failure of work that it waited for, unless the call was abandoned.
-    ///
-    /// The door that abandons a call also ends it, with the real cause.
-    package func fail(_ status: Status) { if status.code != .cancelled { self.refuse(status) } }
-
     /// Ends the call with its answer.
     package func answer(_ message: some WireMessage) { self.answer(self.packer.pack(message)) }
 }

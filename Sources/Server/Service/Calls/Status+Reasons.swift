@@ -23,6 +23,11 @@ extension Status {
         detail: ErrorDetail(reason: "SHUTTING_DOWN")
     )
 
+    /// The refusal of a request that is wrong in any state.
+    package static func invalid(_ phrase: Phrase) -> Status {
+        Status(Refusal(code: .invalid, message: phrase))
+    }
+
     /// Some nodes run an earlier release.
     package static let formatTooLow = Status(
         code: .failedPrecondition,
@@ -43,8 +48,9 @@ extension Status {
     }
 
     /// Runs a check of the state machine, and words its refusal.
-    static func refusing<Checked>(_ check: () throws(Refusal) -> Checked) throws(Status) -> Checked
-    {
+    package static func refusing<Checked>(
+        _ check: () throws(Refusal) -> Checked
+    ) throws(Status) -> Checked {
         do {
             return try check()
         } catch {

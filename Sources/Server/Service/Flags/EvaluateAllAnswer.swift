@@ -2,7 +2,6 @@ package import BanderaClientProtocol
 package import BanderaWire
 package import FlagStore
 package import Flags
-internal import Replica
 
 /// Evaluates all flags of an environment for a context, except the archived ones.
 extension EvaluateAllRequest: ServedRequest {

@@ -1,7 +1,7 @@
 package import BanderaClientProtocol
 package import BanderaWire
 internal import FlagStore
-internal import Flags
+package import Flags
 internal import Ledger
 
 extension GetFlagRequest: ServedRequest {
@@ -90,7 +90,7 @@ extension SegmentsRequest: ServedRequest {
 
 extension Ledger {
     /// A flag as it was at a revision.
-    func pastFlag(
+    package func pastFlag(
         _ key: FlagKey,
         in environment: EnvironmentID,
         asOf past: Revision

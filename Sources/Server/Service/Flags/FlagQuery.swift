@@ -47,7 +47,7 @@ package struct FlagQuery: Sendable {
     }
 
     /// Whether a flag passes all filters but that of the state.
-    func admits(_ flag: Flag) -> Bool {
+    package func admits(_ flag: Flag) -> Bool {
         let (audience, labels) = (flag.audience, flag.labels)
         return Self.includes(audience.plans, self.plan)
             && Self.includes(audience.regions, self.region)
@@ -67,7 +67,7 @@ package struct FlagQuery: Sendable {
 
 extension Flag {
     /// Whether the flag passes a filter by owner.
-    func belongs(to owner: String) -> Bool {
+    package func belongs(to owner: String) -> Bool {
         owner.isEmpty || self.labels.owner.isSameLabel(as: owner)
     }
 }
@@ -82,7 +82,8 @@ extension EnvironmentView {
     /// The flags after a key, sorted; only those that are read cost time.
     ///
     /// - Parameter key: empty for all.
-    func laterFlags(after key: String, includeArchived: Bool = false) -> some Sequence<Flag> {
+    package func laterFlags(after key: String, includeArchived: Bool = false) -> some Sequence<Flag>
+    {
         let size = ServiceLimits.flagsPerBatch
         let batch = { (key: FlagKey?) -> [Flag] in
             self.flags(after: key, limit: size, includeArchived: includeArchived).map(\.flag)

@@ -70,7 +70,11 @@ package final class ClientLevels: Sendable {
     }
 
     /// Replaces the clients that a relay has reported.
-    func replace(_ old: [RelayClients], by new: [RelayClients], in environment: EnvironmentID) {
+    package func replace(
+        _ old: [RelayClients],
+        by new: [RelayClients],
+        in environment: EnvironmentID
+    ) {
         self.state.withLock { state in
             for (clients, sign) in old.map({ ($0, -1) }) + new.map({ ($0, 1) }) {
                 let sdk = String(clients.sdk.prefix(Self.relayedNameMax))

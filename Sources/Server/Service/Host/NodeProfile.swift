@@ -1,4 +1,3 @@
-internal import BanderaWire
 package import FlagStore
 package import Flags
 package import Logging

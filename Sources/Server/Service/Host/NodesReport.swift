@@ -42,7 +42,7 @@ extension NodesReport {
 
     package func vitals(of member: Member) -> Vitals? { self.view(of: member.id)?.vitals }
 
-    func health(_ view: NodeView, seenFrom local: Member) -> NodeHealth {
+    package func health(_ view: NodeView, seenFrom local: Member) -> NodeHealth {
         guard view.isReachable else { return .unreachable }
         guard let vitals = view.vitals else { return .unknown }
         guard vitals.condition == .well, vitals.snapshot == nil else { return .lagging }

@@ -1,4 +1,4 @@
-internal import BanderaClientProtocol
+package import BanderaClientProtocol
 package import Flags
 internal import PeerProtocol
 internal import Raft
@@ -32,7 +32,7 @@ package struct PushHistory: Sendable {
 
 extension NodesReport {
     /// `nil` for a node that is unreachable, or runs an earlier release.
-    func load(of node: UInt64) -> NodeLoad? {
+    package func load(of node: UInt64) -> NodeLoad? {
         let view = self.nodes.first { $0.member.id.rawValue == node && $0.isReachable }
         guard let activity = view?.vitals?.activity else { return nil }
         let pushes = self.pushes.slowest.sorted { $0.key < $1.key }.compactMap { minute, times in

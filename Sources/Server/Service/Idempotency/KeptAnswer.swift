@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import FlagStore
-internal import Flags
+package import Flags
 
 /// The answer to a write, which the receipt of an idempotency key keeps.
 protocol KeptAnswer: WireMessage {
@@ -109,7 +109,7 @@ private struct AnswerRoom {
 
 extension ChangeResponse {
     /// Completes a pending answer with the result of its last entry.
-    mutating func commit(as result: Revision, _ set: ChangeSet?) {
+    package mutating func commit(as result: Revision, _ set: ChangeSet?) {
         guard let set else {
             // Somebody else made the same changes after the plan.
             self = ChangeResponse(revision: result, state: Self.unchanged)
@@ -124,7 +124,7 @@ extension ChangeResponse {
         }
     }
 
-    mutating func complete(with set: ChangeSet) {
+    package mutating func complete(with set: ChangeSet) {
         (self.id, self.revision, self.state, self.at) = (
             set.id, set.revision, set.state.rawValue, set.at
         )

@@ -2,11 +2,6 @@ package import Flags
 
 /// Refusals and warnings of the service layer.
 extension Phrase {
-    static let signInLinkNeedsPerson = Phrase(
-        en: "a sign-in link needs a person's token or an operator's certificate",
-        es:
-            "un enlace de inicio de sesión requiere el token de una persona o el certificado de un operador"
-    )
     static let olderClients = Phrase(
         en:
             "this needs SDKs of evaluation level {0}, but some connected clients have level {1} and cannot evaluate it correctly; upgrade them first. Older clients: {2}",
@@ -47,35 +42,9 @@ extension Phrase {
         en: "there was no flag {0} in {1} at revision {2}",
         es: "el flag {0} no existía en {1} en la revisión {2}"
     )
-    static let noPrometheus = Phrase(
-        en:
-            "no Prometheus server is configured for organization {0}: guardrails with a query cannot pass until an operator adds one",
-        es:
-            "la organización {0} no tiene un servidor Prometheus: los guardrails con consulta no se cumplirán hasta que un operador configure uno"
-    )
-    static let queryRejected = Phrase(
-        en: "guardrail {0} cannot be checked: {1}; correct its query",
-        es: "el guardrail {0} no se puede revisar: {1}; corrige su consulta"
-    )
-    static let queryUnanswered = Phrase(
-        en: "guardrail {0} cannot pass until its query has a complete result: {1}",
-        es: "el guardrail {0} no se cumplirá hasta que su consulta tenga un resultado completo: {1}"
-    )
-    static let queryAlreadyBreached = Phrase(
-        en: "the query of guardrail {0} already exceeds its maximum, so it is breached at once",
-        es: "la consulta del guardrail {0} ya supera su máximo, así que se incumple de inmediato"
-    )
     static let unknownEnvironment = Phrase(
         en: "there is no environment {0}",
         es: "no existe el entorno {0}"
-    )
-    static let nameMeansFolder = Phrase(
-        en: "\"{0}\" cannot be a name: it means a folder in addresses",
-        es: "«{0}» no puede ser un nombre: en las direcciones indica una carpeta"
-    )
-    static let skipsCheck = Phrase(
-        en: "the step is skipped although a check holds it. {0}",
-        es: "el paso se salta aunque una revisión lo retiene. {0}"
     )
     static let nodeStopping = Phrase(
         en: "this node is stopping; ask another",

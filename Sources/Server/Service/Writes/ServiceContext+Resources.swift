@@ -32,3 +32,15 @@ extension ServiceContext {
         return answer
     }
 }
+
+extension ResourceChange {
+    /// Edits that the history records.
+    package init(_ edits: [ResourceEdit], of organization: String, needing action: AccessAction) {
+        self.init(
+            organization: organization,
+            edits: edits,
+            permission: action.rawValue,
+            isRecorded: true
+        )
+    }
+}

@@ -1,10 +1,10 @@
 internal import BanderaClientProtocol
-internal import FlagStore
-internal import Flags
+package import FlagStore
+package import Flags
 
 extension WritePreview {
     /// What an effect changes for people; `nil` for what is only counted.
-    init?(_ effect: Effect) {
+    package init?(_ effect: Effect) {
         switch effect {
         case .flag(let row):
             self.init(
@@ -29,5 +29,14 @@ extension WritePreview {
         default:
             return nil
         }
+    }
+}
+
+extension CodeScan {
+    /// The scan without its references.
+    package var summary: CodeScan {
+        var summary = self
+        summary.flags = []
+        return summary
     }
 }

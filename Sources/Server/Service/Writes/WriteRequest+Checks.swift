@@ -1,6 +1,6 @@
-internal import BanderaClientProtocol
+package import BanderaClientProtocol
 package import BanderaWire
-internal import FlagStore
+package import FlagStore
 package import Flags
 
 extension WriteRequest {
@@ -10,7 +10,8 @@ extension WriteRequest {
     }
 
     /// The stamp that the write would get as the next entry of the log.
-    func stamp(after store: FlagStore, by caller: Caller, at now: Timestamp) -> CommandStamp {
+    package func stamp(after store: FlagStore, by caller: Caller, at now: Timestamp) -> CommandStamp
+    {
         let reserved = store.revisionsToReserve(for: self.command, isProposal: self.isProposal)
         return CommandStamp(
             revision: Revision(store.applied.rawValue + UInt64(reserved) + 1),
@@ -30,7 +31,7 @@ extension WriteRequest {
     }
 
     /// Refuses the write if this node's state shows that its organization has no writes left.
-    func checkQuota(in store: FlagStore, now: Timestamp) throws(Status) {
+    package func checkQuota(in store: FlagStore, now: Timestamp) throws(Status) {
         do throws(Refusal) {
             try store.checkWriteQuota(
                 of: self.command,
@@ -44,7 +45,7 @@ extension WriteRequest {
     }
 
     /// Applies the write to a copy of the state, and returns the changed objects.
-    func previews(
+    package func previews(
         on store: FlagStore,
         by caller: Caller,
         at now: Timestamp

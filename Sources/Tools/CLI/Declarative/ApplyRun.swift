@@ -1,8 +1,8 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Changes
 internal import Declarative
 internal import Flags
-internal import Service
 
 /// Makes the steps of a plan as one change set for each organization.
 struct ApplyRun: Sendable {

@@ -1,5 +1,5 @@
 internal import BanderaClientProtocol
-internal import Service
+internal import Operations
 
 /// The status of the cluster at one refresh of `cluster top`.
 struct TopSample {

@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaTLS
 internal import Flags
-internal import Service
+internal import Operations
 
 /// Prints certificates.
 enum CertificateRendering {

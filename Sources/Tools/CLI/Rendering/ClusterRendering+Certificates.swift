@@ -1,6 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
-internal import Service
+internal import Operations
 
 extension ClusterRendering {
     /// The status, followed by the expiry of the nodes' certificates, by node ID.

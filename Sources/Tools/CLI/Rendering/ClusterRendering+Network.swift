@@ -1,6 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
-internal import Service
+internal import Operations
 
 /// The links, the timing and the backups of a cluster.
 extension ClusterRendering {

@@ -1,6 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
-internal import Service
+internal import Operations
 
 /// Prints the status of a cluster and the results of changing it.
 enum ClusterRendering {

@@ -1,5 +1,4 @@
 internal import BanderaClientProtocol
-internal import Node
 internal import Service
 
 /// The output formats of `bandera cluster health`.

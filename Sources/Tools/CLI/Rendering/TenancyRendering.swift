@@ -1,6 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
-internal import Service
+internal import Operations
 
 /// Prints organizations and the objects that belong to them.
 enum TenancyRendering {

@@ -2,6 +2,7 @@ internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaTLS
 internal import Flags
+internal import Operations
 internal import Service
 internal import Synchronization
 

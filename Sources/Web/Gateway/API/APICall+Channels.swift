@@ -1,6 +1,5 @@
 internal import BanderaClientProtocol
 internal import Flags
-internal import Service
 
 extension APICall {
     /// Passes `If-Match` to a change of a channel, and refuses options that a test or a change of nodes would ignore.

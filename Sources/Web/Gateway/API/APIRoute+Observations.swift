@@ -1,6 +1,5 @@
 internal import BanderaClientProtocol
 package import Flags
-internal import Service
 
 extension APIRoute {
     /// The exposures and outcomes of many units, as a server reports them.

@@ -1,7 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaUsage
 internal import Flags
-internal import Service
 
 extension APIRoute {
     /// The usage of one user, as a web page reports it.

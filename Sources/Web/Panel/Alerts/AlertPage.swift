@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// One alert, and how far its rollback has come in each region.
 struct AlertPage: PanelPage {

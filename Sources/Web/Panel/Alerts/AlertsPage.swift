@@ -4,7 +4,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// The alerts of an environment, newest first.
 struct AlertsPage: PanelPage {

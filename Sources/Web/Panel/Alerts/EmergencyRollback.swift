@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
 internal import Service
+internal import Views
 
 /// Turns a flag off everywhere; typing or picking its key is the confirmation.
 struct EmergencyRollbackAction: PanelAction {

@@ -1,7 +1,8 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// One change in the audit log: its sentence, its difference, and the button that undoes it.
 struct AuditEntry: PanelView {

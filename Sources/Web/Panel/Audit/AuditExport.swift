@@ -1,7 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Gateway
-internal import Service
 internal import TimeZones
 
 /// The changes that match the filters, as a file.

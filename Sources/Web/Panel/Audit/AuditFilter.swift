@@ -3,6 +3,7 @@ internal import Flags
 internal import Markup
 internal import Service
 internal import TimeZones
+internal import Views
 
 /// The filters of the audit log, as its address has them.
 struct AuditFilter: PanelView {

@@ -4,7 +4,7 @@ internal import Experiments
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// One row of the history as a sentence: "**ana** turned on **new_search** “first half”".
 struct AuditSentence: PanelView {

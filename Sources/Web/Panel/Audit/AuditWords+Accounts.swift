@@ -1,6 +1,6 @@
+internal import Accounts
 internal import BanderaClientProtocol
 internal import Flags
-internal import Service
 
 extension AuditSentence {
     /// The change of a person's invitation or credentials; `nil` for all other rows.

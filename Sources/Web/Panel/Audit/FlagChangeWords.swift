@@ -1,5 +1,4 @@
 internal import Flags
-internal import Service
 
 /// The words for a change of a flag, whose recorded action names only one of the fields that it changed.
 struct FlagChangeWords: PanelView {

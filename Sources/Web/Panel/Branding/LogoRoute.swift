@@ -4,6 +4,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Service
+internal import Views
 
 /// Serves uploaded logos at `/panel/_logo/ORGANIZATION/FINGERPRINT`.
 enum LogoRoute {

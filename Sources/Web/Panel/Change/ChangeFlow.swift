@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Gateway

@@ -1,10 +1,11 @@
 internal import BanderaClientProtocol
 internal import BanderaCrypto
 internal import BanderaWire
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Shows what a change would do, and asks for the reason and the confirmation.
 struct ChangeReview: PanelView {

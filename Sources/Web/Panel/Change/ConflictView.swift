@@ -1,6 +1,6 @@
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 
 /// Shows the fields that two people changed side by side, and asks which value to keep.
 struct ConflictView: PanelView {

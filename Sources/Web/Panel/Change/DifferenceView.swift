@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 
 /// The difference between two states of objects, in words.
 struct DifferenceView: PanelView {

@@ -1,9 +1,10 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import FlagStore
 internal import Flags
-internal import Service
 internal import TimeZones
+internal import Views
 
 /// The effects of writes, found by applying them to a copy of the caller's view.
 struct DryRun {

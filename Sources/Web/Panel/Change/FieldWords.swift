@@ -1,6 +1,6 @@
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 
 /// The names and values of the fields of documents, for people.
 struct FieldWords: PanelView {

@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import Flags
-internal import Service
+internal import Views
 
 /// Consequences of a change of flags that its difference does not show.
 struct FlagCautions: PanelView {

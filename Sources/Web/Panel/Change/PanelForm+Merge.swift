@@ -1,6 +1,6 @@
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 
 extension PanelForm {
     /// The hidden input that `merge` needs.

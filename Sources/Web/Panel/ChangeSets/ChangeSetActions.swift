@@ -1,7 +1,8 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Cancels a scheduled change set.
 struct ChangeSetCancelAction: PanelAction {

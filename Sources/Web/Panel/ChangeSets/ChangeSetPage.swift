@@ -1,7 +1,7 @@
 internal import BanderaWire
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// All parts of a proposed or scheduled change set, page by page.
 struct ChangeSetPage: PanelPage {

@@ -4,6 +4,7 @@ internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Service
+internal import Views
 
 /// A change set that is proposed or scheduled.
 struct ChangeSetView: PanelView {

@@ -1,6 +1,6 @@
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The scheduled change sets of an environment, the next one first.
 struct ComingChanges: PanelView {

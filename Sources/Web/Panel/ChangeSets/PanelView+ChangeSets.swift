@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
-internal import Service
+internal import Views
 
 extension PanelView {
     /// Whether the cluster's format level has change sets.

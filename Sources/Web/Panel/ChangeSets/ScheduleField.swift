@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 internal import TimeZones
 
 /// The choice between making a change now and at a time of the organization's time zone.

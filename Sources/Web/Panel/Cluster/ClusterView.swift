@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The health and the regions of the cluster, for the overview and the cluster page.
 struct ClusterView: PanelView {

@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The running relays; nothing without any.
 struct RelaysSection: PanelView {

@@ -1,9 +1,10 @@
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
 internal import Spreadsheets
+internal import Views
 
 /// The customers of an organization.
 struct CompaniesPage: PanelPage {

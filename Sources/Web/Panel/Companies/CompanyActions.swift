@@ -1,6 +1,7 @@
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Creates or changes a company.
 struct SaveCompanyAction: PanelAction {

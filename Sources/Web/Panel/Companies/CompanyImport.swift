@@ -1,6 +1,7 @@
+internal import Changes
 internal import Flags
-internal import Service
 internal import Spreadsheets
+internal import Views
 
 /// A table of companies, compared with those that an organization has.
 struct CompanyImport {

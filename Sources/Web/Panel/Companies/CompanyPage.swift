@@ -1,7 +1,7 @@
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// One company: the features that it gets, and its fields.
 struct CompanyPage: PanelPage {

@@ -1,6 +1,7 @@
 internal import FlagStore
 internal import Flags
 internal import Service
+internal import Views
 
 /// The companies that match the filters of an address, found in one pass.
 struct CompanySearch {

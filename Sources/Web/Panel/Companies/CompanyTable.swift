@@ -1,7 +1,8 @@
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// One page of companies, with the flags that each can get.
 struct CompanyTable: PanelView {

@@ -2,8 +2,8 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Markup
-internal import Service
 internal import Spreadsheets
+internal import Views
 
 /// Creates and updates companies from a CSV file; rows with errors are skipped.
 struct ImportCompaniesAction: PanelAction {

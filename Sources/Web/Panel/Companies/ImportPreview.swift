@@ -1,7 +1,6 @@
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
 internal import Spreadsheets
 
 /// The review of an import: how columns are read, the problems, and the first changes.

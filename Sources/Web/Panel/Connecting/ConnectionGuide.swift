@@ -3,7 +3,7 @@ internal import BanderaUsage
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Leads from a flag to its first evaluation: a token, a program, and the arrival.
 struct ConnectionGuide: PanelView {

@@ -1,7 +1,7 @@
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The checklist of a new organization; it ends with the first evaluation.
 struct FirstSteps: PanelView {

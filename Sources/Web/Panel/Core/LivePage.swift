@@ -3,6 +3,7 @@ internal import Flags
 internal import Gateway
 internal import Markup
 internal import Service
+internal import Views
 
 /// Keeps an open page current: renders it after each change, and sends it if it differs.
 ///

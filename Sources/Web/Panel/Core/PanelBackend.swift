@@ -3,6 +3,7 @@ package import BanderaWire
 package import Flags
 package import Service
 package import TimeZones
+package import Views
 
 /// The services of a node that answer one request of the panel.
 package protocol PanelBackend: SignInBackend {

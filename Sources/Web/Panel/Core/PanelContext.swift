@@ -1,11 +1,13 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import Flags
 internal import Gateway
 internal import Ledger
 internal import Markup
 internal import Service
 internal import TimeZones
+internal import Views
 
 /// One request of a person who has signed in, and the state that answers it.
 struct PanelContext: Sendable {

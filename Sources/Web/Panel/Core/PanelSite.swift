@@ -4,6 +4,7 @@ internal import Flags
 package import Gateway
 internal import Markup
 internal import Service
+internal import Views
 internal import WebAssets
 
 /// Answers one request below `/panel`.

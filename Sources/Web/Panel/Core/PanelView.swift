@@ -1,7 +1,7 @@
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// Anything that writes for the reader of a request: a page, a part of one, an action.
 protocol PanelView {

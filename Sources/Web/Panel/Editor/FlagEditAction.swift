@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 
 /// Saves the editor of a flag, or only its slider.
 struct FlagEditAction: PanelAction {

@@ -1,6 +1,6 @@
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 internal import TimeZones
 
 /// The inputs for the parts of a flag; `FlagEditAction` reads those of lists and rules.

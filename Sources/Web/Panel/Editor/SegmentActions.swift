@@ -1,7 +1,8 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import Flags
-internal import Service
+internal import Views
 
 /// Creates or changes a segment.
 struct SegmentSaveAction: PanelAction {

@@ -1,7 +1,7 @@
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// The segments of an environment, and the editor of one.
 struct SegmentsPage: PanelPage {

@@ -4,7 +4,8 @@ internal import Experiments
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Measurement
+internal import Views
 
 /// Any metric by variation and dimension, from raw events.
 struct BreakdownPage: PanelPage {

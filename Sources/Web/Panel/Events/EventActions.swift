@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Markup
-internal import Service
+internal import Measurement
 
 /// Sets whether an environment keeps raw events.
 struct EventSettingsAction: PanelAction {

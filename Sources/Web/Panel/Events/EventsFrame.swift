@@ -3,7 +3,7 @@ internal import BanderaWire
 internal import Experiments
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The parts that the pages about raw events share.
 struct EventsFrame: PanelView {

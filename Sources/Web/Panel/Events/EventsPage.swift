@@ -3,7 +3,6 @@ internal import BanderaWire
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
 
 /// The raw events of an environment, newest first; the first page of the last day is a live tail.
 struct EventsPage: PanelPage {

@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The metrics that an organization has defined once.
 struct SavedMetricsPage: PanelPage {

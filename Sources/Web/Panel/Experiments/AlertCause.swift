@@ -1,6 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import Service
+internal import Views
 
 /// The automatic decision that raised an alert.
 struct AlertCause {

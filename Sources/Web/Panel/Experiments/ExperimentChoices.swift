@@ -3,7 +3,7 @@ internal import BanderaWire
 internal import Experiments
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The ways to end a running experiment; the recommended one comes first.
 struct ExperimentChoices: PanelView {

@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import Experiments
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// A row of the history about an experiment or a guarded release.
 struct ExperimentEntry: PanelView {

@@ -1,7 +1,7 @@
 internal import Experiments
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Starts an experiment.
 struct ExperimentStartAction: PanelAction {

@@ -3,7 +3,7 @@ internal import Experiments
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The metrics that can decide an experiment on a flag; those that are reported come first.
 struct GoalChoices: PanelView {

@@ -3,7 +3,7 @@ internal import BanderaWire
 internal import Experiments
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 extension PanelView {
     /// The sentences that the panel shares with the command line, with the reader's number format.

@@ -1,6 +1,7 @@
 internal import Flags
+internal import Insights
 internal import Markup
-internal import Service
+internal import Views
 
 /// The files and lines that contain a flag's key.
 struct CodeReferencesSection: PanelView {

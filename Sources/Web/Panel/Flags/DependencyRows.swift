@@ -1,6 +1,6 @@
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The rows of a flag's comparison for the segments and prerequisites that differ between environments.
 struct DependencyRows: PanelView {

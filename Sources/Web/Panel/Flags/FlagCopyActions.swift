@@ -1,7 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
-internal import Service
 
 /// Brings a flag from another environment into this one.
 struct FlagPromoteAction: PanelAction {

@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// One flag in all environments side by side, with the buttons that promote it.
 struct FlagEnvironmentsPage: PanelPage {

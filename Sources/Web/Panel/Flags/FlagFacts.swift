@@ -1,6 +1,6 @@
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The values of a flag, and the flags that require it.
 struct FlagFacts: PanelView {

@@ -3,7 +3,7 @@ internal import Experiments
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// The changes of a flag, newest first.
 struct FlagHistoryPage: PanelPage {

@@ -2,7 +2,6 @@ internal import BanderaClientProtocol
 internal import Flags
 internal import Importing
 internal import Markup
-internal import Service
 
 /// Imports the flags and segments of another system into this environment.
 struct FlagImportAction: PanelAction {

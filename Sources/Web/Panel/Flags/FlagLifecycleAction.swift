@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Pauses, completes, reopens, archives or deletes a flag.
 struct FlagLifecycleAction: PanelAction {

@@ -1,7 +1,7 @@
 internal import BanderaReleases
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// What is in the way of changing a flag.
 struct FlagNotices: PanelView {

@@ -1,7 +1,7 @@
 internal import BanderaWire
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 
 /// Sets an override of a flag; without a variation, removes it.
 struct FlagOverrideAction: PanelAction {

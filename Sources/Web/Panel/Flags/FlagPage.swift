@@ -2,7 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// One flag: who gets it, why, with what results, and its history.
 struct FlagPage: PanelPage {

@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
-internal import Service
+internal import Views
 
 /// Restores a flag to an earlier revision.
 struct FlagRestoreAction: PanelAction {

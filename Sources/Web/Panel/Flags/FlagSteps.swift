@@ -1,6 +1,6 @@
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 
 /// The targeting of a flag, in the order of its evaluation.
 struct FlagSteps: PanelView {

@@ -1,8 +1,9 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
+internal import Insights
 internal import Markup
-internal import Service
+internal import Views
 
 /// Turns one flag on or off.
 struct FlagSwitchAction: PanelAction {

@@ -1,6 +1,6 @@
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
 
 /// The parts of a flag, in words.
 struct FlagWords: PanelView {

@@ -2,7 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// The flags of an environment, searched and filtered by the server.
 struct FlagsPage: PanelPage {

@@ -3,6 +3,7 @@ internal import Flags
 internal import Markup
 internal import Service
 internal import TimeZones
+internal import Views
 
 /// The form that creates a flag.
 struct NewFlagPage: PanelPage {

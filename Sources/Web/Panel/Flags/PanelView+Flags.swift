@@ -4,7 +4,7 @@ internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 extension PanelView {
     var flagWords: FlagWords { FlagWords(context: self.context) }

@@ -1,6 +1,6 @@
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The cells of a list that say what users get from a flag now.
 struct ServingCells: PanelView {

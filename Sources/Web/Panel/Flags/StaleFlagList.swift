@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The flags that are probably no longer needed, and the cause for each.
 struct StaleFlagList: PanelView {

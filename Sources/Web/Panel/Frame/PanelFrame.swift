@@ -1,7 +1,7 @@
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// What surrounds every page: navigation, header and dialogs.
 struct PanelFrame: PanelView {

@@ -3,6 +3,7 @@ internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Service
+internal import Views
 
 /// The side bar: sections, preferences, and the person who has signed in.
 struct PanelNavigation: PanelView {

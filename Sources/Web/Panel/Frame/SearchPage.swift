@@ -2,6 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Service
+internal import Views
 
 /// Finds flags, segments, companies, actions and pages: the contents of the palette.
 struct SearchPage: PanelPage {

@@ -1,8 +1,9 @@
 internal import BanderaWire
+internal import Changes
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// Answers `suggest.js`: the suggestions for a search `q`, or the names of each `value`.
 struct SuggestionRoute: PanelView {

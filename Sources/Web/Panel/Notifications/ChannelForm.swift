@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
 internal import Notifications
-internal import Service
+internal import Views
 
 /// The dialog that adds or edits a notification channel.
 struct ChannelForm: PanelView {

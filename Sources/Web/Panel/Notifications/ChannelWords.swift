@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
 internal import Notifications
-internal import Service
+internal import Views
 
 /// Notification channels and their deliveries in words.
 struct ChannelWords: PanelView {

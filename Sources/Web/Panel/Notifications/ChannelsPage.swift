@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
 internal import Notifications
-internal import Service
+internal import Views
 
 /// The notification channels of an organization, with the state of their last delivery.
 struct ChannelsPage: PanelPage {

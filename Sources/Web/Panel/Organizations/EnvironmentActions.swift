@@ -1,7 +1,7 @@
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Creates or changes an environment.
 struct SaveEnvironmentAction: PanelAction {

@@ -1,7 +1,8 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Creates an organization with its first environments.
 struct CreateOrganizationAction: PanelAction {

@@ -1,6 +1,7 @@
 internal import Flags
 internal import Markup
 internal import Service
+internal import Views
 
 /// All organizations of the cluster that match the search; only for those who manage the platform.
 struct OrganizationList: PanelView {

@@ -2,7 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// The current organization with its environments and, for the platform, all organizations.
 struct OrganizationsPage: PanelPage {

@@ -1,7 +1,7 @@
 internal import BanderaWire
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The form of the current organization (`edit`) or the current environment (`environment`).
 struct TenantEditPage: PanelPage {

@@ -2,7 +2,7 @@ internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The alerts, approvals, paused releases and expiring tokens that wait for a person.
 struct AttentionList: PanelView {

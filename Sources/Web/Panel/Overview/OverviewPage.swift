@@ -4,7 +4,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// The first page: health, key figures, open work and the latest changes.
 struct OverviewPage: PanelPage {

@@ -1,8 +1,8 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Gateway
+internal import Insights
 internal import Markup
-internal import Service
 
 /// The whole platform: its uptime, and all organizations ranked by what needs attention.
 struct PlatformPage: PanelPage {

@@ -1,7 +1,8 @@
+internal import Accounts
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Creates a member's invitation, in place of an earlier one.
 struct InviteMemberAction: PanelAction {

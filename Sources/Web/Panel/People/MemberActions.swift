@@ -3,7 +3,7 @@ internal import BanderaWire
 internal import Flags
 internal import Markup
 internal import OpenID
-internal import Service
+internal import Views
 
 /// Adds members with one role, and invites them.
 struct AddMembersAction: PanelAction {

@@ -1,9 +1,11 @@
+internal import Accounts
 internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
 internal import Markup
 internal import OpenID
 internal import Service
+internal import Views
 
 /// The table of members, which is also the editor of their roles.
 struct MemberList: PanelView {

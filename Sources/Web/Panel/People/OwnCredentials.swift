@@ -1,6 +1,8 @@
+internal import Accounts
 internal import Flags
 internal import Markup
 internal import Service
+internal import Views
 
 /// The reader's passkeys and password, on the page of settings.
 struct OwnCredentials: PanelView {

@@ -1,7 +1,7 @@
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// The members of an organization, their roles, and its tokens.
 struct PeoplePage: PanelPage {

@@ -1,5 +1,4 @@
 internal import Flags
-internal import Service
 
 /// The roles of some members as one document, so that concurrent edits merge cell by cell.
 struct RoleCells: Documented {

@@ -1,3 +1,4 @@
+internal import Accounts
 internal import Flags
 internal import Markup
 internal import Service

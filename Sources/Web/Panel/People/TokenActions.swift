@@ -4,6 +4,7 @@ internal import Flags
 internal import Markup
 internal import Service
 internal import TimeZones
+internal import Views
 
 /// Creates a token, and shows its secret once.
 struct CreateTokenAction: PanelAction {

@@ -1,6 +1,7 @@
 internal import Flags
 internal import Markup
 internal import Service
+internal import Views
 
 /// The table of an organization's tokens.
 struct TokenList: PanelView {

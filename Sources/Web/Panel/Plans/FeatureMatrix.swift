@@ -3,6 +3,7 @@ internal import Flags
 internal import Gateway
 internal import Markup
 internal import Service
+internal import Views
 
 /// A table of flags by plans, or by one company, whose cells can be selected and overridden.
 struct FeatureMatrix: PanelView {

@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Sets or removes the overrides of the selected cells of a `FeatureMatrix`.
 struct GrantFeaturesAction: PanelAction {

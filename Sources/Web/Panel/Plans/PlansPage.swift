@@ -2,6 +2,7 @@ internal import Flags
 internal import Gateway
 internal import Markup
 internal import Service
+internal import Views
 
 /// What each plan includes.
 struct PlansPage: PanelPage {

@@ -1,6 +1,6 @@
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The reach of one flag, in words.
 struct ReachWords: PanelView {

@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The results of all flags for the user in the parameters of an address.
 struct AllFlagsView: PanelView {

@@ -1,7 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
-internal import Service
 internal import TimeZones
 
 /// The cluster's explanation of a flag for the user in the parameters of an address.

@@ -1,5 +1,5 @@
+internal import Changes
 internal import Flags
-internal import Service
 
 /// One step of an explanation in the reader's language.
 ///

@@ -3,7 +3,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// The users whom a reader has saved in the playground; a cookie keeps them.
 struct TestUsers: PanelView {

@@ -1,6 +1,7 @@
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// A user whom the playground's form describes, completed from the record of their company.
 struct TrialUser: PanelView {

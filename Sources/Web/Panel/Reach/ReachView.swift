@@ -1,8 +1,9 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Says how many users a flag or a change reaches.
 struct ReachView: PanelView {

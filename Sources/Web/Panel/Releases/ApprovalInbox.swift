@@ -2,7 +2,7 @@ internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The proposals and release steps of other environments that the reader can approve.
 struct ApprovalInbox: PanelView {

@@ -1,8 +1,9 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Names the people who can approve a change.
 struct ApproversView: PanelView {

@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The first step of starting a release or an experiment: the choice of its flag.
 struct FlagQuestion: PanelView {

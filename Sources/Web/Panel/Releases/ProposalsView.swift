@@ -5,6 +5,7 @@ internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Service
+internal import Views
 
 /// Changes that wait for approval, and the last decisions.
 struct ProposalsView: PanelView {

@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import BanderaWire
 internal import Flags
-internal import Service
+internal import Views
 
 /// Approves, advances, pauses, resumes or aborts a release at the step that the reader saw.
 struct ReleaseControlAction: PanelAction {

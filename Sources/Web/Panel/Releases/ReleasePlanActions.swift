@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import Flags
 internal import Markup
 internal import Service

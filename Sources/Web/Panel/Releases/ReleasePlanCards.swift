@@ -1,7 +1,8 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The choice of a release plan; each card shows the steps that would run on one flag.
 struct ReleasePlanCards: PanelView {

@@ -1,8 +1,9 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The inputs for steps of one's own, and the plan that a form describes.
 struct ReleasePlanFields: PanelView {

@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Experiments
 internal import Flags
-internal import Service
+internal import Views
 
 /// Starts a release.
 struct ReleaseStartAction: PanelAction {

@@ -2,7 +2,6 @@ internal import BanderaClientProtocol
 internal import Experiments
 internal import Flags
 internal import Markup
-internal import Service
 
 /// The form that starts a release; it first asks for the flag, on which the steps depend.
 struct ReleaseStartPage: PanelPage {

@@ -2,8 +2,8 @@ internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
 internal import TimeZones
+internal import Views
 
 /// Releases, scheduled changes and start dates as stairs, on a common axis of ten days.
 struct ReleaseTimeline: PanelView {

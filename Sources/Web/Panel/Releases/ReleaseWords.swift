@@ -1,7 +1,7 @@
 internal import BanderaReleases
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Releases and their steps, in words.
 struct ReleaseWords: PanelView {

@@ -3,7 +3,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// Changes that wait for approval, scheduled changes, running releases with their controls, and the timeline.
 struct ReleasesPage: PanelPage {

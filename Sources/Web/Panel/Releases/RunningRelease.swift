@@ -2,7 +2,7 @@ internal import BanderaReleases
 internal import BanderaUsage
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// A release that has not ended: its steps, what it waits for, and its controls.
 struct RunningRelease: PanelView {

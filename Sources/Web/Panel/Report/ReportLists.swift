@@ -5,6 +5,7 @@ internal import Flags
 internal import Ledger
 internal import Markup
 internal import Service
+internal import Views
 
 /// The features that a report names.
 ///

@@ -3,7 +3,7 @@ internal import Flags
 internal import Gateway
 internal import Ledger
 internal import Markup
-internal import Service
+internal import Views
 
 /// The releases of a month or a quarter, on one printed page.
 struct ReportPage: PanelPage {

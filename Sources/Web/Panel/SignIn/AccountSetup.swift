@@ -1,8 +1,10 @@
+internal import Accounts
 internal import BanderaCrypto
 internal import BanderaWire
 internal import Flags
 internal import Gateway
 internal import Service
+internal import Views
 
 /// Makes, changes and removes a person's credentials: with an invitation, or after a recent sign-in.
 struct AccountSetup {

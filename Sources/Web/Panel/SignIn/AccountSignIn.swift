@@ -1,8 +1,10 @@
+internal import Accounts
 internal import BanderaCrypto
 internal import BanderaWire
 internal import Flags
 internal import Gateway
 internal import Service
+internal import Views
 
 /// Signing in with a passkey, or with a password and a code.
 struct AccountSignIn {

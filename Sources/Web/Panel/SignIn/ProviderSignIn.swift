@@ -1,9 +1,11 @@
+internal import Accounts
 internal import BanderaCrypto
 internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import OpenID
 internal import Service
+internal import Views
 
 /// Single sign-on: sends the browser to an organization's identity provider, and takes it back.
 struct ProviderSignIn {

@@ -1,7 +1,8 @@
+internal import Accounts
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// Sensitive changes need a recent sign-in, so that an unattended browser cannot make them.
 extension PanelView {

@@ -1,7 +1,9 @@
+package import Accounts
 package import BanderaWire
 package import Flags
 package import OpenID
 package import Service
+package import Views
 
 /// The services of a node that need no caller.
 package protocol SignInBackend: Sendable {

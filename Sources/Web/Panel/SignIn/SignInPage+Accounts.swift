@@ -1,8 +1,9 @@
+internal import Accounts
 internal import BanderaCrypto
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// The forms of passkeys and passwords.
 extension SignInPage {

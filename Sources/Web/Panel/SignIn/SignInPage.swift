@@ -1,9 +1,10 @@
+internal import Accounts
 internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
 internal import OpenID
-internal import Service
+internal import Views
 
 /// The pages before a session: the form, and the steps of links and of single sign-on.
 struct SignInPage {

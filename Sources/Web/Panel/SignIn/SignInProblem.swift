@@ -1,6 +1,6 @@
+internal import Accounts
 internal import Flags
 internal import Markup
-internal import Service
 
 /// Why signing in or out has failed.
 enum SignInProblem: Error {

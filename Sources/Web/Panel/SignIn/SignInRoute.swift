@@ -1,3 +1,4 @@
+internal import Accounts
 internal import BanderaCrypto
 internal import BanderaWire
 internal import FlagStore
@@ -5,6 +6,7 @@ internal import Flags
 internal import Gateway
 internal import Markup
 internal import Service
+internal import Views
 
 /// Signs people in and out.
 struct SignInRoute {

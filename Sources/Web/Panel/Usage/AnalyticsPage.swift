@@ -2,7 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import Service
+internal import Views
 
 /// Usage over time, and its breakdown.
 struct AnalyticsPage: PanelPage {

@@ -1,7 +1,7 @@
 internal import BanderaUsage
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The evaluations of the last 24 hours, for each flag on one page of a list.
 struct FlagSparklines: PanelView {

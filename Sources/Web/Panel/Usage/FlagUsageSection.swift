@@ -1,7 +1,7 @@
 internal import BanderaUsage
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The results of a flag by variation, as a table and as charts.
 ///

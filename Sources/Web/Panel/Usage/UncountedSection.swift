@@ -1,6 +1,6 @@
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The events of the environment that were dropped, late or repeated; empty if there are none.
 struct UncountedSection: PanelView {

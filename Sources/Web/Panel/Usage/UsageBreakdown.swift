@@ -1,7 +1,8 @@
 internal import BanderaUsage
+internal import Changes
 internal import Flags
 internal import Markup
-internal import Service
+internal import Views
 
 /// The table of usage by flag, variation, company, plan or region.
 struct UsageBreakdown: PanelView {

@@ -2,7 +2,7 @@ internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Ledger
-internal import Service
+internal import Views
 
 /// Reads the usage and the history of a request's environment from the record store.
 struct UsageReader: PanelView {

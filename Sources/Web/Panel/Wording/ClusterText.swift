@@ -1,8 +1,8 @@
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
 internal import TimeZones
+internal import Views
 
 /// Rewrites the identifiers in the cluster's messages for people.
 enum ClusterText {

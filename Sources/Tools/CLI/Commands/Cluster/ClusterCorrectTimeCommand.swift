@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Flags
-internal import Service
+internal import Operations
 
 /// The command `bandera cluster correct-time`.
 struct ClusterCorrectTimeCommand: AsyncParsableCommand {

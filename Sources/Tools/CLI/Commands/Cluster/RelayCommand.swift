@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Glibc
 internal import Logging
 internal import Node
+internal import Relay
 
 /// `bandera relay`.
 struct RelayCommand: AsyncParsableCommand {

@@ -3,7 +3,7 @@ internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Experiments
 internal import Flags
-internal import Service
+internal import Measurement
 
 /// The command `bandera events breakdown`.
 struct BreakdownCommand: AsyncParsableCommand {

@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Changes
 internal import Declarative
 internal import Flags
-internal import Service
 
 /// The options and the work of the commands that apply files.
 struct ApplyOptions: ParsableArguments {

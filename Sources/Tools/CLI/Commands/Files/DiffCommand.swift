@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Changes
 internal import Declarative
-internal import Service
 
 /// The command `bandera diff`.
 struct DiffCommand: AsyncParsableCommand {

@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Changes
 internal import Declarative
 internal import Flags
-internal import Service
 internal import Spreadsheets
 
 /// The command `bandera company import`.

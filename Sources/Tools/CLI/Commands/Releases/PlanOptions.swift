@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Changes
 internal import Declarative
 internal import Flags
-internal import Service
 
 /// The plan of a release: on the command line, or in a file.
 struct PlanOptions: ParsableArguments {

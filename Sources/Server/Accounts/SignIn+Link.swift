@@ -1,0 +1,30 @@
+internal import BanderaCrypto
+internal import BanderaTLS
+internal import BanderaWire
+internal import Flags
+internal import Service
+
+extension SignIn {
+    /// A one-time link that is bound to the token or certificate of a call.
+    static func link(_ secret: SignInSecret, for call: ServiceContext) throws(Status) -> SignIn {
+        var link = SignIn(secret, of: call.caller, tokenHash: "", now: call.now)
+        link.isLink = true
+        link.expiresAt = call.now.advanced(by: Self.linkMilliseconds)
+        if let certificate = call.certificate, case .operator = certificate.identity.name {
+            link.certificate = SignInCertificate(
+                serial: certificate.serial.description,
+                issuedAt: Timestamp(milliseconds: certificate.issuedAt * 1_000),
+                expiresAt: Timestamp(milliseconds: certificate.expiresAt * 1_000)
+            )
+        } else if call.certificate == nil, !call.credentials.token.isEmpty {
+            link.tokenHash = SHA256.hex(call.credentials.token)
+        } else {
+            throw Status(
+                code: .permissionDenied,
+                message: .signInLinkNeedsPerson,
+                detail: ErrorDetail(reason: "permission_denied")
+            )
+        }
+        return link
+    }
+}

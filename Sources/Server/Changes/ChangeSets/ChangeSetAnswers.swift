@@ -1,0 +1,127 @@
+package import BanderaClientProtocol
+internal import BanderaReleases
+package import BanderaWire
+package import FlagStore
+package import Flags
+package import Service
+
+extension ChangeSetsRequest: ServedRequest {
+    package func answer(in context: ServiceContext) async throws(Status) -> ChangeSetsResponse {
+        let (store, authority) = (context.store, context.caller.authority)
+        let environment = context.caller.environment(self.environment)
+        let isVisible = { (set: ChangeSet) in
+            set.state != .staging && (environment.isEmpty || set.environments.contains(environment))
+        }
+        guard self.id == .zero else {
+            guard let stored = store.changeSet(self.id, of: self.organization),
+                isVisible(stored.set)
+            else {
+                throw Status(code: .notFound, message: .noChangeSet(self.id, self.organization))
+            }
+            let planning = PlanningContext(context)
+            return try await context.compute(for: self.organization) {
+                self.answer(about: stored, in: planning)
+            }
+        }
+        let sets = store.changeSets(of: self.organization).filter { set in
+            isVisible(set) && (self.after == .zero || set.id < self.after)
+                && (self.includeFinished || set.isWaiting) && (!self.scheduled || set.at != nil)
+        }
+        let page = AnswerPage(
+            sets.lazy.map { $0.seen(by: authority) },
+            for: context,
+            limit: self.limit
+        ) {
+            ChangeSetsResponse(revision: store.applied, changeSets: [$0])
+        }
+        return ChangeSetsResponse(
+            revision: store.applied,
+            changeSets: page.elements,
+            hasMore: page.hasMore
+        )
+    }
+
+    /// One set, with its plan if it waits and the caller may read all that it changes.
+    package func answer(
+        about stored: StoredChangeSet,
+        in context: PlanningContext
+    ) -> ChangeSetsResponse {
+        let (set, authority) = (stored.set, context.caller.authority)
+        var answer = ChangeSetsResponse(
+            revision: context.store.applied,
+            changeSets: [set.seen(by: authority)]
+        )
+        guard set.isWaiting, set.places.allSatisfy({ authority.permits(.readFlags, in: $0) }),
+            authority.permits(.readTenancy, organization: set.organization)
+                || stored.parts.allSatisfy({ $0.place != nil })
+        else { return answer }
+        do throws(Status) {
+            answer.plans = [try self.plan(of: stored, in: context)]
+        } catch {
+            answer.problem = error.message
+        }
+        if let conflict = set.conflict { answer.problem = conflict.phrase.english }
+        return answer
+    }
+
+    /// Plans a set as it would run now, with its author's rights.
+    private func plan(
+        of stored: StoredChangeSet,
+        in context: PlanningContext
+    ) throws(Status) -> ChangeResponse {
+        let (set, store) = (stored.set, context.store)
+        let stamp = CommandStamp(revision: store.applied, time: context.now, actor: set.author)
+        let author = try Status.refusing { () throws(Refusal) in
+            try store.authorStamp(of: set, reason: set.reason, stamp)
+        }
+        let own = PlanningContext(
+            store: store.without(set),
+            caller: Caller(actor: author.actor, authority: author.authority),
+            now: context.now,
+            on: context.node
+        )
+        var terms = ChangeTerms()
+        (terms.reason, terms.listed) = (set.reason, self.listed)
+        terms.isProposal = set.state == .proposed
+        if let at = set.at, at > own.now { terms.at = at.rfc3339 }
+        let writes = stored.parts.map {
+            WriteRequest(command: $0.command, basedOn: $0.basedOn, choosesClientSide: true)
+        }
+        var draft = ChangeDraft(writes, source: set.source)
+        draft.isWaiting = true
+        let plan = try ChangeSetPlan(draft, of: set.organization, terms, in: own)
+        var answer = ChangeResponse(plan, terms)
+        answer.complete(with: set)
+        return answer
+    }
+}
+
+extension ChangeSet {
+    /// The set without the names of other environments and their objects, for a caller who is limited to one.
+    package func seen(by authority: Authority) -> ChangeSet {
+        let own = authority.environment
+        guard !own.isEmpty else { return self }
+        var set = self
+        if set.conflict?.environment != own { set.conflict = nil }
+        guard self.environments != [own] else { return set }
+        (set.environments, set.home, set.flags, set.problem) = ([own], own, [], "")
+        return set
+    }
+}
+
+extension InboxRequest: ServedRequest {
+    package func answer(in context: ServiceContext) async throws(Status) -> InboxResponse {
+        let (caller, revision) = (context.caller, context.store.applied)
+        let stamp = WriteRequest(command: .openSession)
+            .stamp(after: context.store, by: caller, at: context.now)
+        let proposals = context.store.proposals(of: self.organization, awaiting: stamp)
+        let page = AnswerPage(
+            proposals.filter { $0.id > self.after },
+            for: context,
+            limit: self.limit
+        ) {
+            InboxResponse(revision: revision, proposals: [$0])
+        }
+        return InboxResponse(revision: revision, proposals: page.elements, hasMore: page.hasMore)
+    }
+}

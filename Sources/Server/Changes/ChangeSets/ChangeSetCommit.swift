@@ -1,0 +1,65 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Measurement
+internal import Service
+
+extension ChangesFeature {
+    /// Plans a change set, and commits it entry by entry, so that other writes go between them.
+    func answer(
+        _ request: some ChangeSetRequest,
+        in context: ServiceContext
+    ) async throws(Status) -> ChangeResponse {
+        if let answer = request.earlierAnswer(in: context) { return answer }
+        switch try await request.prepare(in: context) {
+        case .answered(let answer): return answer
+        case .planned(var set):
+            for write in set.queried {
+                let warnings = try await self.measurement.checkQueries(
+                    of: write.command,
+                    in: context
+                )
+                set.answer.warnings += warnings.map(\.english)
+            }
+            while let write = set.next {
+                let revision = try await set.commit(write, in: context)
+                let store = try await context.host.state()
+                set.committed(as: revision, in: store)
+            }
+            context.hasLargeAnswer = set.answer.changes.count > ServiceLimits.listedChanges
+            return set.answer
+        }
+    }
+}
+
+extension PreparedChangeSet {
+    /// Commits the next entry, and discards the staged ones if that fails.
+    fileprivate func commit(
+        _ write: WriteRequest,
+        in context: ServiceContext
+    ) async throws(Status) -> Revision {
+        do throws(Status) {
+            return try await context.commit(
+                write,
+                answer: self.isStaging ? nil : self.pendingAnswer
+            )
+        } catch {
+            // A submission that may have been logged must stay. The leader discards what is left.
+            let mayBeSubmitted = error.code == .unknown && !self.isStaging
+            if let discard = self.discarding, !mayBeSubmitted,
+                ![.unavailable, .cancelled].contains(error.code)
+            {
+                context.host.runtime.spawn {
+                    try? await context.host.commit(discard, as: context.caller)
+                }
+            }
+            guard error.code == .unknown, self.isStaging else { throw error }
+            throw Status(
+                code: .unavailable,
+                message: .stagingLost,
+                detail: ErrorDetail(reason: "NO_LEADER")
+            )
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package import BanderaClientProtocol
+package import BanderaWire
+internal import FlagStore
+package import Flags
+internal import Ledger
+package import Service
+
+/// A request that makes a change set.
+///
+/// It only says which changes it wants: planning, approvals, scheduling and committing are the same for all.
+package protocol ChangeSetRequest: ChangeSetMessage {
+    /// Whether `draft(in:)` reads the history.
+    var readsRecords: Bool { get }
+
+    /// The changes, given the current state. It runs on a worker thread, and checks the caller's right to read.
+    func draft(in context: PlanningContext) throws(Status) -> ChangeDraft
+
+    /// Plans the changes outside the event loop.
+    func prepare(in context: ServiceContext) async throws(Status) -> Preparation
+}
+
+/// The result of planning a request.
+package enum Preparation: Sendable {
+    case planned(PreparedChangeSet)
+    /// The request needs no change set.
+    case answered(ChangeResponse)
+}
+
+extension ChangeSetRequest {
+    package var readsRecords: Bool { false }
+
+    package func prepare(in context: ServiceContext) async throws(Status) -> Preparation {
+        guard self.terms.isDryRun || context.store.cluster.format >= FormatLevel.events else {
+            throw .formatTooLow
+        }
+        let plan = { @Sendable (ledger: Ledger?) throws(Status) -> Preparation in
+            var planning = PlanningContext(context)
+            planning.ledger = ledger
+            let draft = try self.draft(in: planning)
+            let plan = try ChangeSetPlan(draft, of: self.organization, self.terms, in: planning)
+            return .planned(try PreparedChangeSet(plan, self.terms))
+        }
+        if self.readsRecords { return try await context.records(of: self.organization, plan) }
+        return try await context.compute(for: self.organization, isPlan: true) {
+            () throws(Status) in
+            try plan(nil)
+        }
+    }
+}
+
+extension ChangeSetMessage {
+    /// The result of an earlier attempt, which may have changed the state so that a second plan would be refused.
+    func earlierAnswer(in context: ServiceContext) -> ChangeResponse? {
+        let store = context.store
+        guard let session = store.session(self.terms.session),
+            session.actor == context.caller.actor, session.lastSequence == self.terms.sequence,
+            case .done(let id)? = session.lastOutcome
+        else { return nil }
+        let owners =
+            context.caller.scope(self.organization).map { [$0] } ?? store.organizations.map(\.id)
+        guard let set = owners.compactMap({ store.changeSet(id, of: $0) }).first?.set else {
+            return nil
+        }
+        var answer = ChangeResponse(revision: .zero, state: "", counts: set.counts)
+        answer.complete(with: set)
+        return answer
+    }
+}
+
+/// The changes that a request asks for, before they are checked.
+package struct ChangeDraft: Sendable {
+    /// The changes, in order.
+    package var writes: [WriteRequest]
+    /// As in `ChangeSet`.
+    package var source: String
+    package var warnings: [Phrase] = []
+    /// As in `ChangeSet`.
+    package var undoes = Revision.zero
+    /// Whether the changes are those of a waiting set, whose bases were checked when it was submitted.
+    var isWaiting = false
+
+    package init(_ writes: [WriteRequest], source: String = "") {
+        self.writes = writes
+        self.source = source
+    }
+}

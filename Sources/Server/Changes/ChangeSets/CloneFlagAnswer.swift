@@ -1,0 +1,32 @@
+package import BanderaClientProtocol
+package import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Service
+
+extension CloneFlagRequest: ChangeSetRequest {
+    package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
+        let home = try context.readable(self.environment, of: self.organization)
+        guard try context.liveFlag(self.key, in: home) != nil else { throw .noFlag(self.key, home) }
+        let places =
+            self.allEnvironments
+            ? context.store.environments(of: self.organization).map(\.id) : [home]
+        var draft = ChangeDraft([], source: "clone")
+        for place in places {
+            try context.demand(.readFlags, in: place)
+            guard let flag = context.store.flag(place, self.key)?.flag, !flag.isArchived else {
+                continue
+            }
+            var copy = context.portableDefinition(of: flag, in: place)
+            // With a salt of its own, the copy does not reach the same users first.
+            for field in FlagDefinition.localFields + [.key, .salt] {
+                copy.take(field, from: .draft(self.newKey))
+            }
+            if copy.name == self.key.rawValue { copy.name = "" }
+            draft.writes.append(
+                WriteRequest(command: .createFlag(place, copy), choosesClientSide: true)
+            )
+        }
+        return draft
+    }
+}

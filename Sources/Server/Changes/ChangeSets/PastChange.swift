@@ -1,0 +1,114 @@
+internal import BanderaChecksum
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import Service
+
+/// The net change of one object by a change set or a single revision, as the history records it.
+struct PastChange {
+    typealias Members = [String: Value]
+
+    let object: ChangedObject
+    /// The object's members before, of a flag only those that changed; `nil` if it was created.
+    private(set) var before: Members?
+    /// The same afterwards; `nil` if it was removed.
+    private(set) var after: Members?
+    /// The revisions of its first and its last change.
+    private(set) var revisions: ClosedRange<Revision>
+
+    private mutating func append(_ later: PastChange) {
+        self.revisions = self.revisions.lowerBound...later.revisions.upperBound
+        guard self.object.kind == .flag, let members = later.after, self.after != nil else {
+            self.after = later.after
+            return
+        }
+        self.before?.merge(later.before ?? [:]) { first, _ in first }
+        self.after?.merge(members) { _, last in last }
+    }
+
+    /// The changes of the set with an ID, or else of that revision, in the order of their first rows.
+    static func all(
+        of id: Revision,
+        in organization: String,
+        _ ledger: Ledger
+    ) throws(Status) -> [PastChange] {
+        var changes: [PastChange] = []
+        var positions: [ChangedObject: Int] = [:]
+        let revisions = try self.revisions(of: id, in: organization, ledger)
+        var selection = AuditSelection(
+            organization: organization,
+            after: revisions.lowerBound.rawValue << 3 - 1
+        )
+        selection.before = (revisions.upperBound.rawValue + 1) << 3
+        while true {
+            let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
+            for row in page.rows {
+                guard let change = try PastChange(row.link) else { continue }
+                if let position = positions[change.object] {
+                    changes[position].append(change)
+                } else {
+                    positions[change.object] = changes.count
+                    changes.append(change)
+                }
+            }
+            guard page.hasMore, let last = page.rows.last else { return changes }
+            selection.after = last.link.id
+        }
+    }
+
+    private static func revisions(
+        of id: Revision,
+        in organization: String,
+        _ ledger: Ledger
+    ) throws(Status) -> ClosedRange<Revision> {
+        var byID = AuditSelection(organization: organization, kind: ChangeSet.kind)
+        // The audit log also shows a set by its last revision.
+        var byRevision = byID
+        byID.subject = id.description
+        (byRevision.after, byRevision.before) = (id.rawValue << 3 - 1, (id.rawValue + 1) << 3)
+        for selection in [byID, byRevision] {
+            let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
+            guard let row = page.rows.last?.link else { continue }
+            let set: ChangeSet = try Self.members(row.after).object()
+            guard set.state == .applied else { throw .notApplied(set) }
+            return set.firstRevision...set.revision
+        }
+        return id...id
+    }
+
+    private static func members(_ json: String) throws(Status) -> Members {
+        guard let document = try? JSONReader.value(json) else { throw .unreadableRow }
+        return document.fields
+    }
+
+    /// `nil` for a row that only accompanies a change, or is about nothing that a set can change.
+    private init?(_ row: HistoryLink) throws(Status) {
+        guard let kind = ChangedObject.Kind(rawValue: row.kind) else { return nil }
+        let hasPlace = kind == .flag || kind == .segment
+        self.object = ChangedObject(kind, row.subject, in: hasPlace ? row.environment : "")
+        self.before = row.before.isEmpty ? nil : try Self.members(row.before)
+        self.after = row.after.isEmpty ? nil : try Self.members(row.after)
+        self.revisions = Revision(row.revision)...Revision(row.revision)
+    }
+}
+
+extension PastChange.Members {
+    /// The object that has these members.
+    func object<Object: Documented>() throws(Status) -> Object {
+        guard let object = try? Object(members: self) else { throw .unreadableRow }
+        return object
+    }
+}
+
+extension Status {
+    /// The refusal to undo a set that changed nothing.
+    static func notApplied(_ set: ChangeSet) -> Status {
+        let phrase: Phrase = set.isWaiting ? .setStillWaits : .setNeverApplied
+        return Status(Refusal(code: .illegalTransition, message: phrase(set.id)))
+    }
+
+    fileprivate static var unreadableRow: Status {
+        Status(Refusal(code: .illegalTransition, message: .rowUnreadable))
+    }
+}

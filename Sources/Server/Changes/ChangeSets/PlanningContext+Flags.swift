@@ -1,0 +1,65 @@
+package import BanderaClientProtocol
+package import BanderaWire
+internal import Declarative
+internal import FlagStore
+package import Flags
+internal import Service
+
+/// Steps that promotion, cloning and undoing share.
+extension PlanningContext {
+    /// An environment that exists, and whose flags the caller may read.
+    func readable(_ name: String, of organization: String) throws(Status) -> EnvironmentID {
+        let place = EnvironmentID(organization: organization, environment: name)
+        try self.demand(.readFlags, in: place)
+        guard self.store.hasEnvironment(place) else { throw .noEnvironment(place) }
+        return place
+    }
+
+    /// A flag that is not archived; `nil` if there is no flag with the key.
+    func liveFlag(_ key: FlagKey, in place: EnvironmentID) throws(Status) -> Flag? {
+        guard let flag = self.store.flag(place, key)?.flag else { return nil }
+        guard !flag.isArchived else {
+            throw Status(Refusal(code: .illegalTransition, message: .unarchiveFirst(key, place)))
+        }
+        return flag
+    }
+
+    /// The definition of a flag without the settings of its running experiment.
+    func portableDefinition(of flag: Flag, in place: EnvironmentID) -> FlagDefinition {
+        var flag = flag
+        if flag.release == nil, let id = flag.phase?.experiment,
+            let running = self.store.experiment(id, of: place.organization)?.experiment
+        {
+            flag.leave(running, keepsHoldout: false)
+        }
+        return flag.definition
+    }
+}
+
+extension FlagDefinition {
+    /// The fields that say how far a flag is released in its environment.
+    static let localFields: [Flag.Field] = [.enabled, .status, .rollout, .overrides]
+
+    /// A disabled draft at 0 %.
+    static func draft(_ key: FlagKey) -> FlagDefinition {
+        var flag = FlagDefinition(key: key)
+        (flag.enabled, flag.status, flag.rollout) = (false, .draft, RolloutPercentage.none)
+        return flag
+    }
+
+    /// The writes that turn `present` into this definition, unless the flag changes meanwhile.
+    package func writes(
+        from present: FlagDefinition,
+        at revision: Revision,
+        in place: EnvironmentID
+    ) throws(Status) -> [WriteRequest] {
+        do throws(FlagsError) {
+            return try self.update(from: present, in: place).map {
+                WriteRequest(command: $0, basedOn: revision)
+            }
+        } catch {
+            let flag = ChangedObject(.flag, self.key.rawValue).phrase
+            throw .invalid(.aboutObject(flag, error.phrase))
+        }
+    }
+}

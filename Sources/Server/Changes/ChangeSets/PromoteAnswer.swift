@@ -1,0 +1,165 @@
+package import BanderaClientProtocol
+package import BanderaWire
+internal import Declarative
+internal import FlagStore
+internal import Flags
+internal import Service
+
+extension PromoteRequest: ChangeSetRequest {
+    package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
+        let context = try context.anticipating(
+            self.terms,
+            of: self.organization,
+            source: Promotion.name,
+            except: self.from
+        )
+        var promotion = Promotion(
+            context: context,
+            source: try context.readable(self.from, of: self.organization),
+            target: try context.readable(self.to, of: self.organization),
+            kept: try self.keptFields(),
+            chosen: Set(self.flags.map { FlagKey($0) }),
+            replacesSegments: self.replaceSegments
+        )
+        guard self.from != self.to else { throw .invalid(.sameEnvironment(promotion.source)) }
+        guard !self.flags.isEmpty else { throw .invalid(.nothingToPromote) }
+        for key in self.flags { try promotion.addFlag(FlagKey(key)) }
+        return promotion.draft
+    }
+
+    /// The fields that stay as they are in the target.
+    private func keptFields() throws(Status) -> FieldSet<Flag.Field> {
+        let (included, excluded) = (try Self.fields(self.include), try Self.fields(self.exclude))
+        if let both = included.inOrder.first(where: excluded.contains) {
+            throw .invalid(.includedAndExcluded(both.rawValue))
+        }
+        var kept = excluded.union(FieldSet(FlagDefinition.localFields + [.salt]))
+        kept.subtract(included)
+        return kept
+    }
+
+    private static func fields(_ names: [String]) throws(Status) -> FieldSet<Flag.Field> {
+        var known = FieldSet(Flag.Field.inOrder)
+        known.subtract([
+            .key, .archived, .recordedStart, .recordedEnd, .release, .phase, .createdAt, .createdBy,
+            .updatedAt, .updatedBy, .revision, .createdRevision,
+        ])
+        var fields: FieldSet<Flag.Field> = []
+        for name in names {
+            // The command line's option has the short name.
+            let field = name == "rollout" ? .rollout : Flag.Field(rawValue: name)
+            guard let field, known.contains(field) else {
+                var nearest = NearestName(to: name)
+                let all = known.inOrder.map(\.rawValue)
+                for other in all + ["rollout"] { nearest.consider(other) }
+                let unknown = Phrase.noPromotedField(String(name.prefix(64)))
+                throw .invalid(
+                    nearest.found.map { .nearestField(unknown, $0) }
+                        ?? .fieldsAre(unknown, all.joined(separator: ", "))
+                )
+            }
+            fields.insert(field)
+        }
+        return fields
+    }
+}
+
+/// Collects the writes that bring flags to another environment, dependencies first.
+private struct Promotion {
+    /// The source of its change set.
+    static let name = "promote"
+
+    let context: PlanningContext
+    let source: EnvironmentID
+    let target: EnvironmentID
+    let kept: FieldSet<Flag.Field>
+    /// The flags that were asked for; others are only created if they are missing.
+    let chosen: Set<FlagKey>
+    let replacesSegments: Bool
+    var draft = ChangeDraft([], source: Promotion.name)
+    var visited: Set<ChangedObject> = []
+
+    mutating func addFlag(_ key: FlagKey) throws(Status) {
+        guard self.visited.insert(ChangedObject(.flag, key.rawValue)).inserted else { return }
+        guard let original = try self.context.liveFlag(key, in: self.source) else {
+            throw .noFlag(key, self.source)
+        }
+        let present = try self.context.liveFlag(key, in: self.target)
+        let wanted = self.definition(of: original, over: present)
+        if let present, !self.chosen.contains(key) {
+            let fields = wanted.changes(since: present.definition).inOrder.map(\.rawValue)
+            guard !fields.isEmpty else { return }
+            self.draft.warnings.append(
+                .prerequisiteDiffers(key, self.target, fields.joined(separator: ", "))
+            )
+            return
+        }
+        try self.addDependencies(of: wanted, original: original)
+        guard let present else {
+            if !self.chosen.contains(key), !wanted.enabled || wanted.status == .draft {
+                self.draft.warnings.append(.prerequisiteCreatedOff(key, self.target))
+            }
+            self.draft.writes += wanted.creation(in: self.target).map {
+                WriteRequest(command: $0, choosesClientSide: !self.kept.contains(.clientSide))
+            }
+            return
+        }
+        if original.bucketBy != present.bucketBy, !self.kept.contains(.bucketBy) {
+            self.draft.warnings.append(.bucketingStays(key, self.target))
+        }
+        self.draft.writes += try wanted.writes(
+            from: present.definition,
+            at: present.revision,
+            in: self.target
+        )
+    }
+
+    /// The flag as the target gets it.
+    private mutating func definition(of original: Flag, over present: Flag?) -> FlagDefinition {
+        var wanted = self.context.portableDefinition(of: original, in: self.source)
+        let own = present?.definition ?? .draft(original.key)
+        for field in self.kept.inOrder { wanted.take(field, from: own) }
+        guard let present else { return wanted }
+        (wanted.salt, wanted.bucketBy) = (own.salt, own.bucketBy)
+        let uncontrolled = wanted
+        wanted.keepControlled(of: present)
+        let held = wanted.changes(since: uncontrolled).inOrder.map(\.rawValue)
+        if !held.isEmpty, self.chosen.contains(present.key) {
+            self.draft.warnings.append(
+                .controlledFieldsStay(present.key, self.target, held.joined(separator: ", "))
+            )
+        }
+        return wanted
+    }
+
+    private mutating func addDependencies(of flag: FlagDefinition, original: Flag) throws(Status) {
+        // The target's own rules and prerequisites, if they stay, have what they need.
+        if flag.targeting.rules == original.targeting.rules {
+            for key in flag.targeting.segmentKeys { self.addSegment(key) }
+        }
+        for needed in flag.targeting.prerequisites
+        where original.targeting.prerequisites.contains(needed) {
+            try self.addFlag(needed.flag)
+        }
+    }
+
+    private mutating func addSegment(_ key: String) {
+        guard self.visited.insert(ChangedObject(.segment, key)).inserted,
+            let wanted = self.context.store.segment(self.source, key)?.definition
+        else { return }
+        let present = self.context.store.segment(self.target, key)
+        let differs = present?.definition != wanted
+        if differs, present != nil, !self.replacesSegments {
+            self.draft.warnings.append(.segmentDiffers(key, self.target))
+            return
+        }
+        for inner in wanted.segmentKeys { self.addSegment(inner) }
+        guard differs else { return }
+        self.draft.writes.append(
+            WriteRequest(
+                command: .putSegment(self.target, wanted),
+                basedOn: present?.revision ?? .zero
+            )
+        )
+    }
+}

@@ -1,0 +1,31 @@
+internal import BanderaClientProtocol
+internal import FlagStore
+internal import Flags
+internal import Service
+
+extension FlagStore {
+    /// The warning that a start date turns off a flag that serves at `now`.
+    func startDateWarnings(about command: Command, now: Timestamp) -> [Phrase] {
+        guard case .updateFlag(let place, let key, let patch) = command,
+            case .at(let start)? = patch.start, start > now, patch.enabled != false,
+            let flag = self.flag(place, key)?.flag, flag.isServing,
+            flag.rollout > .none || !flag.targeting.rules.isEmpty || !flag.targeting.targets.isEmpty
+                || !flag.targeting.overrides.isEmpty,
+            flag.start.map({ $0 <= now }) ?? true, flag.end.map({ $0 > now }) ?? true
+        else { return [] }
+        return [.offUntilStart(key, start.rfc3339)]
+    }
+}
+
+extension WriteRequest {
+    /// The warning that the caller's proposal of the same change is still open.
+    func repetitionWarnings(in context: PlanningContext) -> [Phrase] {
+        guard self.isProposal else { return [] }
+        var copy = context.store
+        let stamp = self.stamp(after: copy, by: context.caller, at: context.now)
+        guard case .done(let id) = copy.apply(self.command, stamp: stamp).outcome,
+            id <= context.store.applied
+        else { return [] }
+        return [.alreadyProposed(id)]
+    }
+}

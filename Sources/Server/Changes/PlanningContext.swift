@@ -1,0 +1,79 @@
+internal import BanderaClientProtocol
+package import BanderaWire
+package import FlagStore
+package import Flags
+package import Ledger
+package import Service
+package import TimeZones
+
+/// The inputs of a plan, which any thread can use.
+package struct PlanningContext: Sendable {
+    private var shared: SharedStore
+    package let caller: Caller
+    /// The cluster's time.
+    package let now: Timestamp
+    let node: NodeProfile
+    /// The records, which hold at least the state; `nil` unless the request reads them.
+    package var ledger: Ledger?
+
+    package init(store: SharedStore, caller: Caller, now: Timestamp, on node: NodeProfile) {
+        self.shared = store
+        self.caller = caller
+        self.now = max(now, store.store.time)
+        self.node = node
+    }
+
+    package init(store: FlagStore, caller: Caller, now: Timestamp, on node: NodeProfile) {
+        self.init(store: SharedStore(store), caller: caller, now: now, on: node)
+    }
+
+    package init(_ context: ServiceContext) {
+        self.init(store: context.store, caller: context.caller, now: context.now, on: context.node)
+    }
+
+    package var store: FlagStore { _read { yield self.shared.store } }
+    var cluster: String { self.node.cluster }
+    var timeZone: @Sendable (String) -> TimeZoneRules? { self.node.timeZone }
+    var clientLevels: ClientLevels { self.node.clientLevels }
+    /// The fingerprints of the identity providers, by organization.
+    var providers: [String: String] { self.node.access.providers }
+
+    /// The time zone of an organization.
+    package func zone(of organization: String) throws(Status) -> TimeZoneRules {
+        let name = self.store.organization(organization)?.timeZone ?? ""
+        guard let zone = name.isEmpty ? .utc : self.timeZone(name) else {
+            throw Status(code: .failedPrecondition, message: .timeZoneMissing(name))
+        }
+        return zone
+    }
+
+    /// The context at the time of a schedule, for a request that compares the state with the one that it wants.
+    ///
+    /// - Parameters:
+    ///   - source: as in `ChangeSet`.
+    ///   - kept: an environment that is read as it is now.
+    func anticipating(
+        _ terms: ChangeTerms,
+        of organization: String,
+        source: String,
+        except kept: String = ""
+    ) throws(Status) -> PlanningContext {
+        guard let schedule = try ScheduledTime(terms.at, of: organization, in: self) else {
+            return self
+        }
+        let earlier = self.store.schedules(of: organization, until: schedule.time).filter {
+            !$0.set.environments.contains(kept)
+                && !(schedule.mayRepeat($0.set, by: self.caller) && $0.set.source == source)
+        }
+        var context = self
+        context.shared = SharedStore(Outlook(self.store, after: earlier, for: nil).store)
+        return context
+    }
+
+    /// Refuses a caller who lacks a permission in an environment, and says who has it.
+    package func demand(_ action: AccessAction, in environment: EnvironmentID) throws(Status) {
+        let authority = self.caller.authority
+        guard !authority.permits(action, in: environment) else { return }
+        throw Status(authority.refusal(action, environment), to: authority, in: self.store)
+    }
+}

@@ -1,0 +1,188 @@
+package import BanderaClientProtocol
+package import BanderaWire
+package import FlagStore
+package import Flags
+internal import Measurement
+internal import Service
+
+/// A write that has passed the checks of a node, and is ready for the log.
+package struct PreparedWrite: Sendable {
+    /// The write as it is logged; `nil` if that is the request.
+    package let completed: WriteRequest?
+    /// The answer as planned.
+    package let answer: WriteResponse
+    /// A result up to this revision is that of an earlier write with the same sequence number.
+    fileprivate let replayedThrough: Revision
+
+    /// The answer after the commit.
+    package func answer(at revision: Revision) -> WriteResponse {
+        var answer = self.answer
+        answer.revision = revision
+        if revision <= self.replayedThrough {
+            // The effects were planned for a change that has not been made now.
+            answer.effects = []
+            answer.isReplayed = true
+        }
+        return answer
+    }
+}
+
+/// Single writes.
+extension ChangesFeature {
+    /// Prepares a write without waiting; `nil` if it needs a task, as dry runs and reads of the history do.
+    package func prepare(
+        _ write: WriteRequest,
+        in context: PlanningContext
+    ) throws(Status) -> PreparedWrite? {
+        switch write.command {
+        case .restoreFlag, .cluster: return nil
+        default: break
+        }
+        guard !write.isDryRun, write.command.queries.isEmpty,
+            context.store.changeSet(approvedBy: write.command) == nil
+        else { return nil }
+        try self.validate(write, in: context.store)
+        return try self.plan(write, completed: write.completed(on: context.store), in: context)
+    }
+
+    func answer(
+        _ request: WriteRequest,
+        in context: ServiceContext
+    ) async throws(Status) -> WriteResponse {
+        try self.validate(request, in: context.store)
+        let write = try await self.complete(request, in: context)
+        let warnings = try await self.measurement.checkQueries(of: write.command, in: context)
+        let store = try await context.host.state()
+        let planning = PlanningContext(
+            store: store,
+            caller: context.caller,
+            now: context.host.now,
+            on: context.node
+        )
+        let plan = { @Sendable () throws(Status) in
+            try self.plan(request, completed: write, queryWarnings: warnings, in: planning)
+        }
+        let prepared: PreparedWrite
+        // Trying a change set can take long.
+        if let set = store.changeSet(approvedBy: write.command) {
+            prepared = try await context.compute(for: set.organization, plan)
+        } else {
+            prepared = try plan()
+        }
+        guard !write.isDryRun else { return prepared.answer }
+        let revision = try await context.commit(write, answer: prepared.answer)
+        return prepared.answer(at: revision)
+    }
+
+    private func validate(_ write: WriteRequest, in store: FlagStore) throws(Status) {
+        try write.checkCommand(at: store.cluster.format)
+        try write.checkPlannedUnits(in: store, storage: self.measurement.storage)
+    }
+
+    /// Adds what no caller is trusted to say: the earlier state of a flag, and the end of a revocation.
+    private func complete(
+        _ request: WriteRequest,
+        in context: ServiceContext
+    ) async throws(Status) -> WriteRequest {
+        let write = try request.completingRevocation(
+            by: context.certificate,
+            authorityExpiresAt: self.authorityExpiresAt()
+        )
+        var flag: Flag?
+        if case .restoreFlag(let environment, let key, _, let past) = write.command {
+            guard past <= context.store.applied else { throw .notYet(past, context.store.applied) }
+            flag = try await context.records(of: environment.organization) {
+                ledger throws(Status) in
+                try ledger.pastFlag(key, in: environment, asOf: past)
+            }
+        }
+        return try write.completed(on: context.store, restoring: flag) ?? write
+    }
+
+    /// Finds the warnings of a write and its effects on users, as far as this node's state tells.
+    private func plan(
+        _ request: WriteRequest,
+        completed: WriteRequest?,
+        queryWarnings: [Phrase] = [],
+        in context: PlanningContext
+    ) throws(Status) -> PreparedWrite {
+        let write = completed ?? request
+        var answer = WriteResponse(revision: context.store.applied)
+        if write.isDryRun {
+            answer.previews = try write.previews(
+                on: context.store,
+                by: context.caller,
+                at: context.now
+            )
+        } else {
+            try write.checkQuota(in: context.store, now: context.now)
+        }
+        let stamp = write.stamp(after: context.store, by: context.caller, at: context.now)
+        var warnings = write.warnings(
+            in: context.store,
+            at: context.now,
+            clients: context.clientLevels,
+            signals: self.measurement.signals
+        )
+        warnings += queryWarnings
+        warnings += write.repetitionWarnings(in: context)
+        warnings += write.approverWarnings(in: context)
+        warnings += context.store.waitingWarnings(about: write.command, stamp: stamp) { time in
+            context.store.text(time, of: write.command.organization, context.timeZone)
+        }
+        answer.warnings = warnings.map(\.english)
+        if write.isDryRun || write.command.mayAffectUsers {
+            let impact = context.store.impact(of: write.command, stamp: stamp)
+            answer.effects = (write.isProposal ? impact.onceApproved : impact).effects
+        }
+        let canReplay = write.session != .zero && !write.isProposal
+        return PreparedWrite(
+            completed: completed,
+            answer: answer,
+            replayedThrough: canReplay ? context.store.applied : .zero
+        )
+    }
+}
+
+extension ChangeImpact {
+    /// The notes, as answers contain them.
+    package var effects: [UserEffect] {
+        self.notes.map {
+            UserEffect(kind: $0.kind.rawValue, flag: $0.flag, message: $0.text.english)
+        }
+    }
+}
+
+extension Command {
+    /// Refuses what only the cluster itself writes.
+    fileprivate func checkOrigin() throws(Status) {
+        let isOwn: Bool =
+            switch self {
+            case .recordSchedule, .advanceRelease, .recordUsage: true
+            case .cluster(let command): command.isOwn
+            case .tenancy(let command):
+                switch command.kind {
+                case .steer, .stageChanges, .submitChanges, .runChangeSet, .changeResources: true
+                default: false
+                }
+            default: false
+            }
+        guard isOwn else { return }
+        throw Status(
+            code: .permissionDenied,
+            message: "only the cluster itself may write this command",
+            detail: ErrorDetail(reason: "permission_denied")
+        )
+    }
+}
+
+extension WriteRequest {
+
+    /// Refuses commands that no caller may send, or not at this format level.
+    package func checkCommand(at format: UInt32) throws(Status) {
+        try self.command.checkOrigin()
+        try self.command.checkNames()
+        try self.checkFormat(format)
+    }
+
+}

@@ -1,0 +1,58 @@
+package import BanderaClientProtocol
+package import BanderaWire
+package import FlagStore
+package import Flags
+internal import Measurement
+internal import Service
+
+/// The steps that single writes, rehearsals and the parts of change sets share.
+extension WriteRequest {
+    /// The write as a node logs it; `nil` if it stays as it is.
+    ///
+    /// - Parameter past: the flag that it restores, from the records.
+    /// - Throws: if a regular expression does not compile, or a saved metric does not exist.
+    package func completed(
+        on store: FlagStore,
+        restoring past: Flag? = nil
+    ) throws(Status) -> WriteRequest? {
+        var command: Command?
+        if case .createFlag(let place, var flag) = self.command, !self.choosesClientSide,
+            store.environment(place)?.hidesNewFlags == true
+        {
+            flag.clientSide = false
+            command = .createFlag(place, flag)
+        }
+        if let past, case .restoreFlag(let place, let key, _, let revision) = self.command {
+            command = .restoreFlag(place, key, past.definition, from: revision)
+        }
+        if self.writesFloats { command = store.declaringFloats(command ?? self.command) ?? command }
+        do throws(FlagsError) {
+            try (command ?? self.command).checkPatterns()
+            command = try store.resolvingMetrics(in: self.command) ?? command
+        } catch {
+            throw .invalid(error.phrase)
+        }
+        guard let command else { return nil }
+        var completed = self
+        completed.command = command
+        return completed
+    }
+
+    /// The warnings about a completed write that is made at `time`.
+    func warnings(
+        in store: FlagStore,
+        at time: Timestamp,
+        clients: ClientLevels?,
+        signals: (any SignalSource)? = nil
+    ) -> [Phrase] {
+        var all = store.warnings(about: self.command)
+        all += store.nameWarnings(about: self.command)
+        all += store.startDateWarnings(about: self.command, now: time)
+        all += store.skipWarnings(about: self.command, source: signals, now: time)
+        all += clients?.warnings(about: self.command, in: store) ?? []
+        if self.writesFloats, let lost = store.lostFloatsWarning(about: self.command) {
+            all.append(lost)
+        }
+        return all
+    }
+}

@@ -1,0 +1,113 @@
+package import BanderaClientProtocol
+package import BanderaWire
+package import FlagStore
+package import Flags
+package import Service
+
+/// Events that applications report, and evaluations that the node counts for them.
+extension UsageCounter {
+    /// Counts a report, and returns its receipt.
+    func count(
+        _ report: UsageReport,
+        from sender: Caller,
+        in context: ServiceContext
+    ) async throws(Status) -> UsageReceipt {
+        let organization = report.environment.organization
+        guard report.waitsForCommit else {
+            let count = { @Sendable () throws(Status) in
+                try self.add(report, from: sender, context.store, now: context.now)
+            }
+            // The evaluations of a batch, or parsing a long text, would delay the other calls of the event loop.
+            let isLong = report.json?.count ?? 0 > MeasurementLimits.loopParsedBytesMax
+            guard report.units.count + report.events.count > 1 || isLong else { return try count() }
+            defer { context.hasLargeAnswer = false }
+            return try await context.compute(for: organization, count)
+        }
+        let permit = try context.enter(self.waitingReports, for: organization)
+        let (results, committed) = AsyncStream.makeStream(of: Result<UsageReceipt, Status>.self)
+        _ = try await context.host.compute(.query) { () throws(Status) in
+            try self.add(report, from: sender, context.store, now: context.now) { result in
+                committed.yield(result)
+                extendLifetime(permit)
+            }
+        }
+        for await result in results { return try result.get() }
+        throw Status(code: .cancelled)
+    }
+
+    /// Counts what a relay passes on, as if its client had called this node.
+    func count(
+        _ relayed: RelayedUsage,
+        in context: ServiceContext
+    ) async throws(Status) -> UsageReceipt {
+        try context.caller.checkRelaying()
+        if let report = try relayed.unpackedReport() {
+            return try await self.count(report, from: relayed.caller, in: context)
+        }
+        defer { context.hasLargeAnswer = false }
+        return try await context.compute(for: relayed.environment.organization) {
+            let store = SharedStore(context.store)
+            for served in relayed.evaluations {
+                guard let report = EventIntake.read(served, of: relayed, store, now: context.now)
+                else {
+                    continue
+                }
+                self.queue(for: report).add(served: report)
+            }
+            return UsageReceipt(dropped: 0)
+        }
+    }
+
+    /// Counts an application's evaluation of one flag.
+    package func count(
+        _ request: EvaluateRequest,
+        from caller: Caller,
+        _ store: SharedStore,
+        now: Timestamp
+    ) {
+        guard !caller.authority.role.isHuman,
+            let report = EventIntake.read(request, from: caller, store, now: now)
+        else { return }
+        self.queue(for: report).add(served: report)
+    }
+
+    /// Queues a report, and returns its receipt; `completion` receives it after the commit.
+    private func add(
+        _ report: UsageReport,
+        from caller: Caller,
+        _ store: FlagStore,
+        now: Timestamp,
+        completion: (@Sendable (Result<UsageReceipt, Status>) -> Void)? = nil
+    ) throws(Status) -> UsageReceipt {
+        let report = try report.parsed(in: store, now: now)
+        guard var counted = EventIntake.read(report, from: caller, store, now: now) else {
+            throw .noEnvironment(report.environment)
+        }
+        counted.completion = completion
+        if let completion, let (change, undo) = counted.stage() {
+            // The sender relies on the answer, so the raw events reach the disk before the log.
+            let keeper = self.keeper
+            guard keeper.hasRoom else { throw .tooManyEvents }
+            counted.completion = { result in keeper.afterWrites { completion(result) } }
+            keeper.submit([change])
+            keeper.afterWrites { [counted] in
+                guard !self.queue(for: counted).add(counted) else { return }
+                keeper.submit([undo])
+                completion(.failure(.tooManyEvents))
+            }
+        } else if !self.queue(for: counted).add(counted) {
+            throw .tooManyEvents
+        }
+        var receipt = counted.receipt
+        receipt.isDuplicate = counted.isCommitted(in: store, now: now)
+        return receipt
+    }
+}
+
+extension Status {
+    package static let tooManyEvents = Status(
+        code: .unavailable,
+        message: "too many events wait on this node, so the report was not counted: send it again",
+        detail: ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: 1_000)
+    )
+}

@@ -1,0 +1,209 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Events
+internal import Experiments
+internal import FlagStore
+internal import Flags
+internal import Service
+internal import Synchronization
+
+/// Asks the nodes or the engine about one stream, and notes the events that the answers lack.
+struct EventSearch {
+    private let source: EventSource
+    private let stream: UInt64
+    /// The nodes must know all erasures up to it.
+    private let revision: Revision
+    private var silent: [UInt64: String] = [:]
+    private var counts: [UInt64: (lost: UInt64, undelivered: UInt64)] = [:]
+
+    init(_ source: EventSource, of stream: KeptStream, at revision: Revision) {
+        (self.source, self.stream, self.revision) = (source, stream.id, revision)
+    }
+
+    var gaps: EventGaps {
+        EventGaps(
+            silentNodes: self.silent.sorted { $0.key < $1.key }.map {
+                SilentNode(node: $0, problem: $1)
+            },
+            lost: self.counts.values.reduce(0) { $0 &+ $1.lost },
+            undelivered: self.counts.values.reduce(0) { $0 &+ $1.undelivered }
+        )
+    }
+
+    /// A page of events in the order of their times, and whether more follow.
+    mutating func page(
+        _ request: LocalEventsRequest
+    ) async throws(Status) -> (events: [RawEvent], hasMore: Bool) {
+        let pages: [LocalEventsResponse]
+        if self.source.storage == .sqlite {
+            pages = Array(try await self.readAll { _ in request }.values)
+        } else {
+            try await self.countBacklog(of: request.selection)
+            pages = [
+                try await self.source.ask(about: self.stream) {
+                    engine,
+                    erasures throws(EventError) in try engine.read(request, without: erasures)
+                }
+            ]
+        }
+        return try await self.source.compute {
+            let precedes: (EventPosition, EventPosition) -> Bool =
+                request.reading == .newest ? (>) : (<)
+            // Beyond the end of one node's page, the events of that node would be skipped.
+            let end = pages.compactMap { EventPosition($0.next) }.min(by: precedes)
+            let merged = pages.flatMap(\.events).map { ($0.position, $0) }.sorted {
+                precedes($0.0, $1.0)
+            }
+            .prefix { position, _ in end.map { !precedes($0, position) } ?? true }
+            let page = AnswerPage(
+                merged.lazy.map(\.1),
+                countMax: Int(request.limit),
+                bytesMax: EventLimits.pageBytesMax,
+                size: \.pageBytes
+            )
+            return (page.elements, page.hasMore || end != nil)
+        }
+    }
+
+    /// The events that each node has received after its position; an unknown node starts at its end.
+    mutating func arrivals(
+        _ request: LocalEventsRequest,
+        after positions: inout [UInt64: String]
+    ) async throws(Status) -> [RawEvent] {
+        let known = positions
+        let pages = try await self.readAll { node in
+            var own = request
+            own.after = known[node] ?? ""
+            return own
+        }
+        var (events, room) = ([RawEvent](), EventLimits.pageBytesMax)
+        // In a random order, so that a busy node does not hide the others.
+        for (node, page) in pages.shuffled() {
+            let part = AnswerPage(
+                page.events,
+                countMax: Int(request.limit) - events.count,
+                bytesMax: room,
+                size: \.pageBytes
+            )
+            guard part.elements.isEmpty || room > 0 else { continue }
+            events += part.elements
+            room -= part.elements.reduce(0) { $0 + $1.pageBytes }
+            positions[node] =
+                part.hasMore
+                ? part.elements.last.map { "\($0.position.sequence)" } ?? known[node] : page.next
+        }
+        return events.map { ($0.position, $0) }.sorted { $0.0 < $1.0 }.map(\.1)
+    }
+
+    /// The number of units in each group of a cohort.
+    mutating func groups(of query: CohortQuery) async throws(Status) -> [UnitGroup: Int] {
+        guard self.source.storage == .sqlite else {
+            try await self.countBacklog(of: query.members)
+            return try await self.source.ask(about: self.stream) {
+                engine,
+                erasures throws(EventError) in
+                try engine.groups(of: query, without: erasures)
+            }
+        }
+        let join = SharedJoin(query)
+        try await self.scan(.members, query.members, of: query) { page in
+            join.state.withLock {
+                $0.add(members: page)
+                return $0.unitCount <= EventLimits.joinedUnitsMax
+            }
+        }
+        try await self.scan(.outcomes, query.outcomes, of: query) { page in
+            join.state.withLock { $0.add(outcomes: page) }
+            return true
+        }
+        return try await self.source.compute { join.state.withLock { $0.groups } }
+    }
+
+    /// Hands all pages of all nodes to `add`, which tells whether it has room for more.
+    private mutating func scan(
+        _ reading: EventReading,
+        _ selection: EventSelection,
+        of query: CohortQuery,
+        _ add: @escaping @Sendable (LocalEventsResponse) -> Bool
+    ) async throws(Status) {
+        var positions = Dictionary(self.source.nodes.map { ($0, "") }) { first, _ in first }
+        while !positions.isEmpty {
+            let pages = try await self.readAll { [positions] node in
+                positions[node].map {
+                    LocalEventsRequest(
+                        selection: selection,
+                        reading: reading,
+                        after: $0,
+                        isByCompany: query.isByCompany,
+                        dimension: query.dimension
+                    )
+                }
+            }
+            guard try await self.source.compute({ pages.values.allSatisfy(add) }) else {
+                throw Status(
+                    Refusal(
+                        code: .limitExceeded,
+                        message: .tooManyJoinedUnits(EventLimits.joinedUnitsMax)
+                    )
+                )
+            }
+            positions = pages.compactMapValues { $0.next.isEmpty ? nil : $0.next }
+        }
+    }
+
+    private mutating func countBacklog(of selection: EventSelection) async throws(Status) {
+        guard self.counts.isEmpty else { return }
+        _ = try await self.readAll { _ in LocalEventsRequest(selection: selection, reading: .gaps) }
+    }
+
+    /// Asks the nodes side by side; one that fails is not asked again.
+    private mutating func readAll(
+        _ request: (UInt64) -> LocalEventsRequest?
+    ) async throws(Status) -> [UInt64: LocalEventsResponse] {
+        let (source, revision) = (self.source, self.revision)
+        let requests = source.nodes.compactMap { node in
+            self.silent[node] == nil ? request(node).map { (node, $0) } : nil
+        }
+        let results = await withTaskGroup(of: (UInt64, Result<LocalEventsResponse, Status>).self) {
+            group in
+            for (node, request) in requests {
+                group.addTask {
+                    var fresh = request
+                    fresh.atLeast = revision
+                    do throws(Status) {
+                        // Optimized, Swift 6.3 corrupts a task's tuple that is half built at a suspension.
+                        let page = try await source.read(fresh, at: node)
+                        return (node, .success(page))
+                    } catch { return (node, .failure(error)) }
+                }
+            }
+            return await group.reduce(into: []) { $0.append($1) }
+        }
+        var pages: [UInt64: LocalEventsResponse] = [:]
+        for (node, result) in results {
+            switch result {
+            case .success(let page) where page.storage == source.storage.rawValue:
+                (pages[node], self.counts[node]) = (page, (page.lost, page.undelivered))
+            case .success(let page):
+                self.silent[node] =
+                    "its storage is \(page.storage), not \(source.storage.rawValue); "
+                    + "an operator must give all nodes the same setting events.engine"
+            case .failure(let status) where status.code == .cancelled: throw status
+            case .failure(let status): self.silent[node] = status.message
+            }
+        }
+        return pages
+    }
+}
+
+/// Lets one page after the other change a join in place, on another thread.
+private final class SharedJoin: Sendable {
+    let state: Mutex<CohortJoin>
+
+    init(_ query: CohortQuery) { self.state = Mutex(CohortJoin(query)) }
+}
+
+extension RawEvent {
+    /// About its bytes in an answer.
+    fileprivate var pageBytes: Int { self.size + 2 * (self.metadata?.json.utf8.count ?? 0) }
+}

@@ -1,0 +1,102 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Events
+internal import FlagStore
+internal import Flags
+internal import Logging
+internal import PeerProtocol
+internal import Raft
+internal import Replica
+internal import Service
+internal import Synchronization
+
+/// The raw events of all nodes, for one call.
+struct EventSource: Sendable {
+    let events: EventService
+    let host: any FeatureHost
+    let store: FlagStore
+    let members: [NodeView]
+
+    /// The IDs of all nodes.
+    var nodes: [UInt64] { self.members.map(\.member.id.rawValue) }
+    /// Where this node stores events.
+    var storage: SQLDialect { self.events.storage }
+
+    /// Reads from a node's disk.
+    func read(
+        _ request: LocalEventsRequest,
+        at id: UInt64
+    ) async throws(Status) -> LocalEventsResponse {
+        guard !Task.isCancelled else { throw Status(code: .cancelled) }
+        guard id != self.host.node.id else {
+            return try await self.events.read(request, following: self.store)
+        }
+        let silence = Status(code: .unavailable, message: "it cannot be reached")
+        guard let view = self.members.first(where: { $0.member.id.rawValue == id }),
+            view.isReachable
+        else { throw silence }
+        let (end, answering) = await self.events.askPeer(request, view.member)
+        // Behind a load balancer, another node could answer, and its events would count twice.
+        if end.status.code == .ok, answering == id,
+            let page = try? LocalEventsResponse.decode(end.body)
+        {
+            return page
+        }
+        if end.status.message == Status.damagedEvents.message { throw .damagedEvents }
+        // Tenants read the cause, so it names no address.
+        self.host.node.logger.warning(
+            "cannot read the raw events of a node",
+            metadata: [
+                "node": "\(id)", "answered_by": "\(answering)", "error": "\(end.status.message)",
+            ]
+        )
+        throw answering == 0
+            ? silence : Status(code: .unavailable, message: "it cannot read its events now")
+    }
+
+    /// Asks the engine, given the erasures of a stream that it may not have finished.
+    func ask<Found: Sendable>(
+        about stream: UInt64,
+        _ query: @escaping @Sendable (any EventEngine, [Erasure]) throws(EventError) -> Found
+    ) async throws(Status) -> Found {
+        let keeper = self.events.keeper
+        let now = self.host.now
+        guard let engine = keeper.settings.engine, !Task.isCancelled else {
+            throw Status(code: .cancelled)
+        }
+        do throws(EventError) {
+            let erasures = try await keeper.withFile(following: self.store) { _, policies in
+                policies.recentErasures(of: stream, now: now)
+            }
+            return try await self.events.queries.attempt { try query(engine, erasures ?? []) }
+        } catch {
+            guard !Task.isCancelled else { throw Status(code: .cancelled) }
+            self.host.node.logger.warning(
+                "cannot query the event engine",
+                metadata: ["error": "\(error.message)"]
+            )
+            let id = self.host.node.id
+            let isBroken = keeper.metrics.withLock { $0.engineProblem != nil }
+            throw Status(
+                code: .failedPrecondition,
+                message: isBroken ? .engineUnusable(id) : .engineFailed(id),
+                detail: ErrorDetail(reason: "ENGINE_FAILED")
+            )
+        }
+    }
+
+    /// Computes on a thread that no other work of the node needs.
+    func compute<Found: Sendable>(
+        _ work: @escaping @Sendable () -> Found
+    ) async throws(Status) -> Found {
+        try await self.events.readers.run { work() }
+    }
+
+    /// Runs work that takes much memory; throws if too much of it is running.
+    func reserving<Found>(_ work: () async throws(Status) -> Found) async throws(Status) -> Found {
+        let running = self.events.breakdowns.add(1, ordering: .relaxed).newValue
+        defer { self.events.breakdowns.subtract(1, ordering: .relaxed) }
+        guard running <= MeasurementLimits.breakdownsMax else { throw .tooManyEventQueries }
+        return try await work()
+    }
+}

@@ -1,0 +1,373 @@
+package import Accounts
+package import BanderaClientProtocol
+package import BanderaReleases
+package import BanderaUsage
+package import BanderaWire
+package import Changes
+package import FlagStore
+package import Flags
+package import Service
+
+/// The part of the replicated state that one caller may read.
+///
+/// Queries have the names of those of `FlagStore`. Each requires the permission of the method that
+/// returns the same objects, and without it answers as if they did not exist. The view shares the
+/// store's memory, so creating one copies nothing.
+package struct CallerView: Sendable {
+    @Indirect package private(set) var caller: Caller
+    /// The cluster's time.
+    package let now: Timestamp
+    @Indirect private var store: FlagStore
+    private let node: NodeProfile
+
+    package init(of store: FlagStore, for caller: Caller, on node: NodeProfile, now: Timestamp) {
+        self.store = store
+        self.caller = caller
+        self.node = node
+        self.now = now
+    }
+
+    /// The revision of the state.
+    package var applied: Revision { self.store.applied }
+
+    /// The cluster's format level.
+    package var format: UInt32 { self.store.cluster.format }
+
+    /// The fingerprints of the identity providers, by organization.
+    var providers: [String: String] { self.node.access.providers }
+
+    /// The store, if the caller has a permission in an environment.
+    func store(_ action: AccessAction, in environment: EnvironmentID) -> FlagStore? {
+        self.caller.authority.permits(action, in: environment) ? self.store : nil
+    }
+
+    /// The store, if the caller has a permission in the whole of an organization.
+    private func store(_ action: AccessAction, of organization: String) -> FlagStore? {
+        self.caller.authority.permits(action, organization: organization) ? self.store : nil
+    }
+
+    private func belongs(to organization: String) -> Bool {
+        let own = self.caller.authority.organization
+        return own.isEmpty || own == organization
+    }
+}
+
+// MARK: Permissions and dry runs
+
+extension CallerView {
+    /// Whether the caller may make a call.
+    package func permits(_ call: MethodCall) -> Bool {
+        (try? self.node.access.check(self.caller, makes: call)) != nil
+    }
+
+    /// Rejects a call that the caller may not make, and says who may.
+    package func check(_ call: MethodCall) throws(Status) {
+        try self.node.access.check(self.caller, makes: call, in: self.store)
+    }
+
+    /// Applies a write to this view alone, with the caller's permissions.
+    ///
+    /// - Parameter show: writes the times in warnings.
+    package mutating func rehearse(
+        _ write: WriteRequest,
+        show: (Timestamp) -> String = { $0.rfc3339 }
+    ) throws(Status) -> WriteRehearsal {
+        try write.checkCommand(at: self.format)
+        return try (write.completed(on: self.store) ?? write)
+            .rehearse(
+                on: &self.store,
+                by: self.caller,
+                at: self.now,
+                clients: self.node.clientLevels,
+                show: show
+            )
+    }
+
+    /// The plan of a request, with the caller's permissions, and the view after it.
+    package func plan(
+        _ request: some ChangeSetRequest,
+        records: EnvironmentRecords? = nil
+    ) throws(Status) -> (plan: ChangeSetPlan, after: CallerView) {
+        var context = PlanningContext(
+            store: self.store,
+            caller: self.caller,
+            now: self.now,
+            on: self.node
+        )
+        context.ledger = records?.ledger
+        let draft = try request.draft(in: context)
+        let plan = try ChangeSetPlan(draft, of: request.organization, request.terms, in: context)
+        var after = self
+        after.store = plan.after
+        return (plan, after)
+    }
+
+    /// The view that a plan starts from.
+    package func before(_ plan: ChangeSetPlan) -> CallerView {
+        var before = self
+        before.store = plan.before
+        return before
+    }
+
+    /// The command that replaces a member, and removes the environment roles that it omits.
+    package func replacement(of member: TeamMember) -> Command {
+        let command = Command.putMember(member)
+        return self.store(.readAccess, of: member.organization).map(command.replacing) ?? command
+    }
+}
+
+// MARK: Tenancy
+
+extension CallerView {
+    /// The caller's organization, or all for the platform; sorted by id.
+    package var organizations: [Organization] {
+        let own = self.caller.authority.organization
+        return (own.isEmpty ? self.store.organizations.map(\.id) : [own])
+            .compactMap(self.organization)
+    }
+
+    /// Everybody in an organization sees its name and branding; quotas require `readTenancy`.
+    package func organization(_ id: String) -> Organization? {
+        guard self.belongs(to: id), var organization = self.store.organization(id) else {
+            return nil
+        }
+        if self.store(.readTenancy, of: id) == nil { organization.quotas = Quotas() }
+        return organization
+    }
+
+    package func environments(of organization: String) -> [Environment] {
+        self.store.environments(of: organization).filter {
+            self.caller.authority.permits(.readFlags, in: $0.id)
+        }
+    }
+
+    package func environment(_ id: EnvironmentID) -> Environment? {
+        self.store(.readFlags, in: id)?.environment(id)
+    }
+
+    package func hasEnvironment(_ id: EnvironmentID) -> Bool { self.environment(id) != nil }
+
+    package func plans(of organization: String) -> [Plan] {
+        self.store(.readTenancy, of: organization)?.plans(of: organization) ?? []
+    }
+
+    package func company(_ id: String, of organization: String) -> Company? {
+        self.store(.readTenancy, of: organization)?.company(id, of: organization)
+    }
+
+    package func visitCompanies(of organization: String, _ body: (Company) -> Void) {
+        self.store(.readTenancy, of: organization)?.visitCompanies(of: organization, body)
+    }
+
+    package func size(of organization: String) -> (environments: Int, companies: Int, members: Int)
+    {
+        guard var size = self.store(.readTenancy, of: organization)?.size(of: organization) else {
+            return (0, 0, 0)
+        }
+        if self.store(.readAccess, of: organization) == nil { size.members = 0 }
+        return size
+    }
+
+    package func overview(of organization: String) -> StoreOverview? {
+        self.store(.readUsage, of: organization)?.overview(of: organization)
+    }
+}
+
+// MARK: Members, tokens and sessions
+
+extension CallerView {
+    package func members(of organization: String) -> [TeamMember] {
+        self.store(.readAccess, of: organization)?.members(of: organization) ?? []
+    }
+
+    package func member(_ name: String, of organization: String) -> TeamMember? {
+        self.store(.readAccess, of: organization)?.member(name, of: organization)
+    }
+
+    /// The names of a few members who have a permission; any person of the organization may ask.
+    package func members(who question: AccessQuestion) -> [String] {
+        self.caller.mayReadNames && self.belongs(to: question.organization)
+            ? self.store.members(who: question) : []
+    }
+
+    /// The tokens of an organization, without the hashes of their secrets.
+    package func tokens(of organization: String) -> [AccessToken] {
+        (self.store(.readAccess, of: organization)?.tokens(of: organization) ?? []).map {
+            var token = $0
+            token.sha256 = ""
+            return token
+        }
+    }
+
+    /// The last known use of a token.
+    package func lastUse(of token: AccessToken) -> Timestamp? {
+        self.store(.readAccess, of: token.organization)?.lastUse(of: token)
+    }
+
+    /// Whether a token is neither revoked nor expired, and its member still exists.
+    package func isValid(_ token: AccessToken) -> Bool {
+        self.store(.readAccess, of: token.organization)?.authority(of: token, now: self.now) != nil
+    }
+
+    /// The start of the latest valid session of each person in an organization, by actor.
+    package func sessionStarts(of organization: String) -> [String: Timestamp] {
+        guard let store = self.store(.readAccess, of: organization) else { return [:] }
+        let sessions = store.signIns(of: organization).filter {
+            !$0.isLink && self.node.access.caller(of: $0, in: store, now: self.now) != nil
+        }
+        return Dictionary(sessions.map { ($0.actor, $0.openedAt) }) { $1 }
+    }
+
+    /// The invitations and kinds of credentials of some members of one organization.
+    package func accounts(of members: [TeamMember]) -> [AccountSummary] {
+        let store = members.first.flatMap { self.store(.readAccess, of: $0.organization) }
+        return store?.accounts(of: members).map { $0.summary(at: self.now) } ?? []
+    }
+
+    /// The caller's own passkeys and password, without their secrets.
+    package var ownCredentials: [(credential: AccountCredential, isValid: Bool)] {
+        guard let account = self.store.account(of: self.caller.actor) else { return [] }
+        return account.credentials.map {
+            var shown = $0
+            (shown.material, shown.tokenHash) = ("", "")
+            let owner = self.node.access.caller(of: $0, of: account, in: self.store, now: self.now)
+            return (shown, owner != nil)
+        }
+    }
+
+    /// One of the caller's own sessions, by the text of its cookie.
+    package func session(secret: String) -> SignIn? {
+        self.store.signIn(secret: secret).flatMap { $0.actor == self.caller.actor ? $0 : nil }
+    }
+}
+
+// MARK: Flags and segments
+
+extension CallerView {
+    package func view(of environment: EnvironmentID) -> EnvironmentView? {
+        self.store(.readFlags, in: environment)?.view(of: environment)
+    }
+
+    package func flag(_ environment: EnvironmentID, _ key: FlagKey) -> Flag? {
+        self.store(.readFlags, in: environment)?.flag(environment, key)?.flag
+    }
+
+    package func flags(affectedBy changes: [Change], in environment: EnvironmentID) -> [FlagKey] {
+        self.store(.readFlags, in: environment)?.flags(affectedBy: changes, in: environment) ?? []
+    }
+
+    /// The impact on users of the writes that were rehearsed on this view since it was `before`.
+    package func impact(
+        of previews: [WritePreview],
+        since before: CallerView,
+        in environment: EnvironmentID
+    ) -> ChangeImpact {
+        guard let old = before.view(of: environment), let new = self.view(of: environment) else {
+            return ChangeImpact()
+        }
+        return self.store.impact(
+            flags: previews.filter { $0.kind == "flag" }.map { FlagKey($0.subject) },
+            segments: previews.filter { $0.kind == "segment" }.map(\.subject),
+            releases: previews.filter { $0.kind == "release" }.compactMap {
+                UInt64($0.subject).map { Revision($0) }
+            },
+            in: environment,
+            from: FlagSource(old, at: self.now),
+            to: FlagSource(new, at: self.now)
+        )
+    }
+
+    /// The impact that a proposal has on users once it is approved.
+    package func impact(of proposal: Proposal) -> ChangeImpact {
+        self.store(.readReleases, in: proposal.environment)?.impact(of: proposal, now: self.now)
+            ?? ChangeImpact()
+    }
+
+    /// Whether restoring a revision undoes the completion of a flag.
+    package var undoesCompletion: Bool { self.store.undoesCompletion }
+
+    package func segments(in environment: EnvironmentID) -> [Segment] {
+        self.view(of: environment)?.segments() ?? []
+    }
+
+    package func segment(_ environment: EnvironmentID, _ key: String) -> Segment? {
+        self.store(.readFlags, in: environment)?.segment(environment, key)
+    }
+}
+
+// MARK: Releases, experiments and alerts
+
+extension CallerView {
+    package func releases(
+        in environment: EnvironmentID,
+        flag: FlagKey? = nil,
+        includeFinished: Bool = true
+    ) -> [Release] {
+        self.store(.readReleases, in: environment)?
+            .releases(in: environment, flag: flag, includeFinished: includeFinished) ?? []
+    }
+
+    package func proposals(
+        in environment: EnvironmentID,
+        includeFinished: Bool = true
+    ) -> [Proposal] {
+        self.store(.readReleases, in: environment)?
+            .proposals(in: environment, includeFinished: includeFinished) ?? []
+    }
+
+    package func experiments(in environment: EnvironmentID) -> [StoredExperiment] {
+        self.store(.readReleases, in: environment)?.experiments(in: environment) ?? []
+    }
+
+    package func experiment(_ id: Revision, of organization: String) -> Experiment? {
+        self.store.experiment(id, of: organization).map(\.experiment).flatMap {
+            self.caller.authority.permits(.readReleases, in: $0.environment) ? $0 : nil
+        }
+    }
+
+    package func alerts(in environment: EnvironmentID, includeAcknowledged: Bool) -> [Alert] {
+        self.store(.readReleases, in: environment)?
+            .alerts(of: environment.organization, includeAcknowledged: includeAcknowledged)
+            .filter { $0.environment == environment } ?? []
+    }
+
+    package func alert(_ id: Revision) -> Alert? {
+        self.store.alert(id).flatMap {
+            self.caller.authority.permits(.readReleases, in: $0.environment) ? $0 : nil
+        }
+    }
+}
+
+// MARK: Usage
+
+extension CallerView {
+    package func totals(_ environment: EnvironmentID, _ key: FlagKey) -> UsageTotals? {
+        self.store(.readUsage, in: environment)?.totals(environment, key)
+    }
+
+    /// Whether an application has evaluated any flag of an environment.
+    package func hasEvaluations(in environment: EnvironmentID) -> Bool {
+        guard let store = self.store(.readUsage, in: environment) else { return false }
+        return store.view(of: environment)?.unsortedFlags.contains {
+            store.totals(environment, $0.flag.key)?.evaluations ?? 0 > 0
+        } ?? false
+    }
+
+    /// The metrics of a flag without the estimates of users, which are most of their cost.
+    package func eventMetrics(_ environment: EnvironmentID, _ key: FlagKey) -> FeatureMetrics? {
+        guard let store = self.store(.readUsage, in: environment),
+            var totals = store.totals(environment, key),
+            let flag = store.flag(environment, key)?.flag
+        else { return nil }
+        for index in totals.variations.indices { totals.variations[index].registers = [] }
+        return FeatureMetrics(totals, of: flag)
+    }
+
+    package func uncountedEvents(in environment: EnvironmentID) -> [EventCount] {
+        self.store(.readUsage, in: environment)?.uncountedEvents(in: environment) ?? []
+    }
+
+    package func codeScans(in environment: EnvironmentID) -> [CodeScan] {
+        self.store(.readUsage, in: environment)?.codeScans(in: environment) ?? []
+    }
+}

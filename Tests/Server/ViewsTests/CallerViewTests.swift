@@ -1,0 +1,404 @@
+import Accounts
+import BanderaClientProtocol
+import BanderaCrypto
+import BanderaReleases
+import BanderaWire
+import Changes
+import FlagStore
+import Flags
+import Foundation
+import Ledger
+import Logging
+import PeerProtocol
+import Service
+import Testing
+import Views
+
+import struct Raft.NodeID
+
+/// The objects that a caller sees of its own, a foreign and a missing organization.
+struct CallerViewTests {
+    private typealias Query = (CallerView, EnvironmentID) -> Bool
+
+    private static let own = EnvironmentID(organization: "acme", environment: "production")
+    private static let staging = EnvironmentID(organization: "acme", environment: "staging")
+    private static let foreign = EnvironmentID(organization: "globex", environment: "production")
+    private static let missing = EnvironmentID(organization: "nobody", environment: "production")
+    private static let key = FlagKey("checkout")
+    private static let live = FlagKey("search")
+    private static let now = Timestamp(milliseconds: 1_000_000)
+
+    private let node: NodeProfile
+    private var store = FlagStore()
+    private var alerts: [EnvironmentID: Revision] = [:]
+    private var sets: [EnvironmentID: Revision] = [:]
+
+    init() throws {
+        self.node = NodeProfile(
+            cluster: "dev",
+            local: Member(
+                id: NodeID(1),
+                name: "",
+                region: "",
+                zone: "",
+                peerAddress: "",
+                clientAddress: ""
+            ),
+            access: try AccessPolicy(cluster: "dev", tokens: []).acceptingSessions(),
+            clientLevels: ClientLevels(),
+            logger: Logger(label: "test")
+        )
+        for raise in Command.formatRaises { self.apply(raise) }
+        for id in ["acme", "globex"] {
+            var organization = Organization(id: id, name: id)
+            organization.quotas.flags = 100
+            organization.branding.host = "\(id).example.com"
+            self.apply(.putOrganization(organization))
+            self.apply(.putPlan(Plan(organization: id, id: "FREE", name: "")))
+            self.apply(
+                .putCompany(
+                    Company(organization: id, id: "c1", name: "", plan: "FREE", region: "MX")
+                )
+            )
+            self.apply(.putMember(TeamMember(organization: id, name: "ana", role: .releaseManager)))
+            let hash = SHA256.hex(Array(id.utf8))
+            let token = AccessToken(
+                id: "t1",
+                organization: id,
+                environment: "",
+                role: .viewer,
+                member: "ana",
+                sha256: hash,
+                expiresAt: nil
+            )
+            self.apply(.createToken(token))
+        }
+        for id in [Self.own, Self.staging, Self.foreign] {
+            self.apply(.putEnvironment(Environment(id: id, name: "")))
+            self.apply(.putSegment(id, SegmentDefinition(key: "beta")))
+            self.apply(
+                .createFlag(id, FlagDefinition(key: Self.key, enabled: true, status: .active))
+            )
+            self.apply(
+                .startRelease(
+                    id,
+                    Self.key,
+                    ReleasePlan(steps: [ReleaseStep(rollout: .all, holdMilliseconds: 60_000)])
+                )
+            )
+            self.apply(.emergencyRollback(id, Self.key))
+            self.alerts[id] = self.store.applied
+            var flag = FlagDefinition(key: Self.live, enabled: true, status: .active)
+            flag.rollout = .all
+            self.apply(.createFlag(id, flag))
+            self.propose(in: id)
+        }
+    }
+
+    /// Whether each query finds something, by the permission that it requires.
+    private var queries: [(name: String, right: AccessAction, finds: Query)] {
+        [
+            ("environment", .readFlags, { $0.hasEnvironment($1) }),
+            (
+                "environments", .readFlags,
+                { $0.environments(of: $1.organization).map(\.id).contains($1) }
+            ),
+            ("view", .readFlags, { $0.view(of: $1) != nil }),
+            ("flag", .readFlags, { $0.flag($1, Self.key) != nil }),
+            ("segment", .readFlags, { $0.segment($1, "beta") != nil }),
+            ("segments", .readFlags, { !$0.segments(in: $1).isEmpty }),
+            ("releases", .readReleases, { !$0.releases(in: $1).isEmpty }),
+            ("release plans", .readReleases, { !$0.releasePlans(in: $1).isEmpty }),
+            ("alerts", .readReleases, { !$0.alerts(in: $1, includeAcknowledged: true).isEmpty }),
+            ("alert", .readReleases, { $0.alert(self.alerts[$1] ?? .zero) != nil }),
+            ("change sets", .readReleases, { !$0.changeSets(in: $1).isEmpty }),
+            (
+                "sets of a flag", .readReleases,
+                { !$0.changeSets(changing: Self.live, in: $1).isEmpty }
+            ),
+            ("change set", .readReleases, { $0.changeSet(self.sets[$1] ?? .zero, in: $1) != nil }),
+            (
+                "preview", .readReleases,
+                { !$0.preview(of: self.sets[$1] ?? .zero, in: $1, parts: 0..<9).previews.isEmpty }
+            ),
+            (
+                "approvals needed", .readReleases,
+                { self.proposal(in: $1).map($0.approvalsNeeded) == 2 }
+            ),
+            ("settings", .readReleases, { self.proposal(in: $1).map($0.settings)?.count == 1 }),
+            (
+                "approvers", .readReleases,
+                { $0.approvers(in: [$1]) != nil && $0.hasEnvironment($1) }
+            ),
+            (
+                "objects of a set", .readReleases,
+                { !$0.objects(of: self.sets[$1] ?? .zero, in: $1).isEmpty }
+            ),
+            ("can approve", .release, { self.proposal(in: $1).map($0.canApprove) == true }),
+            ("reach", .readFlags, self.estimatesReach),
+            (
+                "reach change", .readFlags,
+                { $0.reachChange(of: Self.live, in: $1, until: $0) != nil }
+            ),
+            ("serving", .readFlags, { !$0.serving(of: [Self.live], in: $1).isEmpty }),
+            ("reached flags", .readFlags, Self.reachesFlags),
+            ("plans", .readTenancy, { !$0.plans(of: $1.organization).isEmpty }),
+            ("company", .readTenancy, { $0.company("c1", of: $1.organization) != nil }),
+            ("companies", .readTenancy, Self.visitsCompanies),
+            (
+                "flag names", .readFlags,
+                { !$0.names(in: $1, language: .english).suggestions(.flag, for: "CHECK").isEmpty }
+            ),
+            (
+                "company names", .readTenancy,
+                { !$0.names(in: $1, language: .english).suggestions(.company, for: "c").isEmpty }
+            ),
+            ("size", .readTenancy, { $0.size(of: $1.organization).companies > 0 }),
+            ("overview", .readTenancy, { $0.overview(of: $1.organization)?.companies == 1 }),
+            ("quotas", .readTenancy, { $0.organization($1.organization)?.quotas.flags == 100 }),
+            ("members", .readAccess, { !$0.members(of: $1.organization).isEmpty }),
+            ("member", .readAccess, { $0.member("ana", of: $1.organization) != nil }),
+            (
+                "accounts", .readAccess,
+                {
+                    $0.accounts(
+                        of: [TeamMember(organization: $1.organization, name: "ana", role: .viewer)]
+                    ).count == 1
+                }
+            ),
+            ("member count", .readAccess, { $0.size(of: $1.organization).members > 0 }),
+            ("tokens", .readAccess, { !$0.tokens(of: $1.organization).isEmpty }),
+        ]
+    }
+
+    @Test(
+        arguments: [
+            (
+                Role.organizationAdmin,
+                [AccessAction.readFlags, .readReleases, .readTenancy, .readAccess, .release]
+            ),
+            (.releaseManager, [.readFlags, .readReleases, .readTenancy, .release]),
+            (.developer, [.readFlags, .readReleases, .readTenancy]),
+            (.viewer, [.readFlags, .readReleases, .readTenancy]),
+            (.serverSDK, [.readFlags]),
+            (.clientSDK, []),
+        ] as [(Role, [AccessAction])]
+    )
+    func aRoleSeesOnlyItsOwnOrganization(role: Role, rights: [AccessAction]) {
+        let view = self.view(Authority(role: role, organization: "acme"))
+        self.expect(view, in: Self.own, has: rights)
+        self.expect(view, in: Self.foreign, has: [])
+        self.expect(view, in: Self.missing, has: [])
+        #expect(view.organizations.map(\.id) == ["acme"])
+        #expect(view.organization("globex") == nil)
+    }
+
+    @Test func thePlatformSeesAllOrganizations() {
+        let view = self.view(.platform)
+        self.expect(view, in: Self.own, has: AccessAction.allCases)
+        self.expect(view, in: Self.foreign, has: AccessAction.allCases)
+        self.expect(view, in: Self.missing, has: [])
+        #expect(view.organizations.map(\.id) == ["acme", "globex"])
+    }
+
+    @Test func aTokenOfOneEnvironmentSeesNoCompaniesAndNoOtherEnvironment() {
+        let view = self.view(
+            Authority(role: .organizationAdmin, organization: "acme", environment: "staging")
+        )
+        self.expect(view, in: Self.staging, has: [.readFlags, .readReleases, .release])
+        self.expect(view, in: Self.own, has: [])
+        #expect(view.organization("acme")?.name == "acme")
+    }
+
+    @Test func estimatesNameNoCompaniesThatTheCallerCannotRead() {
+        var later = self
+        later.apply(.emergencyRollback(Self.own, Self.live))
+        func change(_ environment: String) -> ReachChange? {
+            let authority = Authority(role: .viewer, organization: "acme", environment: environment)
+            return self.view(authority).reachChange(
+                of: Self.live,
+                in: Self.own,
+                until: later.view(authority)
+            )
+        }
+        #expect(change("")?.examples.map { $0.user.company } == ["c1"])
+        #expect(change("production")?.loss.companies == 1)
+        #expect(change("production")?.examples.isEmpty == true)
+    }
+
+    @Test func aPreviewShowsOnlyItsRangeOfParts() throws {
+        let id = try #require(self.sets[Self.own])
+        let kinds = [0..<1, 1..<2, 2..<3].map { range in
+            self.view(.platform).preview(of: id, in: Self.own, parts: range).previews.map(\.kind)
+        }
+        #expect(kinds == [["flag"], ["environment"], []])
+    }
+
+    @Test func aPlanChangesOnlyItsCopyAndKeepsTheLimits() throws {
+        let view = self.view(Authority(role: .developer, organization: "acme"))
+        let draft = FlagDefinition(key: FlagKey("new"), status: .draft)
+        func plan(in id: EnvironmentID) throws -> CallerView {
+            let changes = [WriteRequest(command: .createFlag(id, draft))]
+            let request = ChangeRequest(
+                organization: id.organization,
+                changes: changes,
+                terms: ChangeTerms()
+            )
+            return try view.plan(request).after
+        }
+        let after = try plan(in: Self.own)
+        #expect(after.flag(Self.own, draft.key) != nil && view.flag(Self.own, draft.key) == nil)
+        self.expect(after, in: Self.foreign, has: [])
+        for id in [Self.foreign, Self.missing] {
+            let error = #expect(throws: Status.self) { try plan(in: id) }
+            #expect(error?.code == .permissionDenied)
+        }
+    }
+
+    @Test func onlyPeopleOfAnOrganizationLearnWhomToAsk() {
+        let question = AccessQuestion(.release, Self.own)
+        #expect(
+            self.view(Authority(role: .viewer, organization: "acme")).members(who: question) == [
+                "ana"
+            ]
+        )
+        #expect(
+            self.view(Authority(role: .viewer, organization: "globex")).members(who: question) == []
+        )
+        #expect(
+            self.view(Authority(role: .serverSDK, organization: "acme")).members(who: question)
+                == []
+        )
+    }
+
+    @Test func tokensComeWithoutTheirHashes() throws {
+        let view = self.view(.platform)
+        let token = try #require(view.tokens(of: "acme").first)
+        #expect(token.sha256.isEmpty && view.isValid(token))
+        #expect(
+            !self.view(Authority(role: .organizationAdmin, organization: "globex")).isValid(token)
+        )
+    }
+
+    @Test func aDryRunChangesOnlyItsCopyAndKeepsTheLimits() throws {
+        let before = self.view(Authority(role: .developer, organization: "acme"))
+        var view = before
+        let draft = FlagDefinition(key: FlagKey("new"), status: .draft)
+        #expect(
+            try view.rehearse(WriteRequest(command: .createFlag(Self.own, draft))).previews.count
+                == 1
+        )
+        #expect(view.flag(Self.own, draft.key) != nil && before.flag(Self.own, draft.key) == nil)
+        self.expect(view, in: Self.foreign, has: [])
+        for id in [Self.foreign, Self.missing] {
+            let error = #expect(throws: Status.self) {
+                try view.rehearse(WriteRequest(command: .createFlag(id, draft)))
+            }
+            #expect(error?.code == .permissionDenied)
+        }
+    }
+
+    @Test func recordsRequireThePermissionInTheirEnvironment() throws {
+        let folder = FileManager.default.temporaryDirectory.appending(path: "bandera-\(UUID())")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let ledger = try Ledger.open(
+            path: folder.path + "/ledger.sqlite",
+            identity: LedgerIdentity(cluster: "dev", node: 1)
+        )
+        func opens(_ id: EnvironmentID, _ authority: Authority) -> Bool {
+            (try? EnvironmentRecords(ledger, of: id, for: self.view(authority))) != nil
+        }
+        for role in Role.allCases where role != .superAdmin {
+            let authority = Authority(role: role, organization: "acme")
+            #expect(opens(Self.own, authority) == role.isHuman)
+            #expect(!opens(Self.foreign, authority) && !opens(Self.missing, authority))
+        }
+        let limited = Authority(role: .viewer, organization: "acme", environment: "staging")
+        #expect(opens(Self.staging, limited) && !opens(Self.own, limited))
+        #expect(opens(Self.foreign, .platform))
+    }
+
+    @Test func aVisitorWithoutASessionSeesOnlyTheBrandingOfAHost() {
+        let anonymous = AnonymousView(of: self.store, on: self.node, now: Self.now)
+        let hosted = anonymous.organization(atHost: "acme.example.com")
+        #expect(hosted?.name == "acme" && hosted?.quotas == Quotas())
+        #expect(anonymous.organization(atHost: "other.example.com") == nil)
+        for session in [nil, "", SignInSecret().text] {
+            #expect(throws: Status.self) { try anonymous.view(session: session) }
+        }
+    }
+
+    private func expect(
+        _ view: CallerView,
+        in id: EnvironmentID,
+        has rights: [AccessAction],
+        sourceLocation: SourceLocation = #_sourceLocation
+    ) {
+        let found = self.queries.filter { $0.finds(view, id) }.map(\.name)
+        let expected = self.queries.filter { rights.contains($0.right) }.map(\.name)
+        #expect(found == expected, sourceLocation: sourceLocation)
+    }
+
+    private static func visitsCompanies(_ view: CallerView, _ id: EnvironmentID) -> Bool {
+        var count = 0
+        view.visitCompanies(of: id.organization) { _ in count += 1 }
+        return count > 0
+    }
+
+    private static func reachesFlags(_ view: CallerView, _ id: EnvironmentID) -> Bool {
+        let preview = WritePreview(
+            kind: "flag",
+            subject: Self.live.rawValue,
+            before: .null,
+            after: .null
+        )
+        return !view.flags(reachedBy: [preview], in: id).isEmpty
+    }
+
+    private func estimatesReach(_ view: CallerView, _ id: EnvironmentID) -> Bool {
+        guard let flag = self.store.flag(id, Self.live)?.flag else { return false }
+        return view.reach(of: flag, in: id).served.users > 0
+    }
+
+    private func proposal(in id: EnvironmentID) -> Proposal? {
+        self.store.proposals(in: id, includeFinished: false)?.first
+    }
+
+    /// Requires two approvals, and proposes to turn a flag off and to rename the environment.
+    private mutating func propose(in id: EnvironmentID) {
+        var environment = Environment(id: id, name: "")
+        environment.approvals = 2
+        self.apply(.putEnvironment(environment))
+        environment.name = "Renamed"
+        var patch = FlagPatch()
+        patch.enabled = false
+        var portion = ChangeSetPortion(organization: id.organization)
+        portion.parts = [
+            ChangePart(.updateFlag(id, Self.live, patch)), ChangePart(.putEnvironment(environment)),
+        ]
+        let submission = ChangeSubmission(
+            organization: id.organization,
+            portion: portion,
+            home: id.environment
+        )
+        self.apply(.tenancy(TenancyCommand(kind: .submitChanges(submission))), isProposal: true)
+        self.sets[id] = self.store.applied
+    }
+
+    private func view(_ authority: Authority) -> CallerView {
+        let caller = Caller(actor: "token/acme/test", authority: authority)
+        return CallerView(of: self.store, for: caller, on: self.node, now: Self.now)
+    }
+
+    private mutating func apply(_ command: Command, isProposal: Bool = false) {
+        let revision = Revision(self.store.applied.rawValue + 1)
+        let stamp = CommandStamp(
+            revision: revision,
+            time: Self.now,
+            actor: "operator/test",
+            isProposal: isProposal
+        )
+        #expect(self.store.apply(command, stamp: stamp).outcome == .done(revision))
+    }
+}
