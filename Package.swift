@@ -20,6 +20,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         system("CLibYAML", "yaml-0.1", [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
         system("CBanderaZlib", "zlib", [.apt(["zlib1g-dev"]), .brew(["zlib"])]),
         .target(name: "CBanderaMessages", dependencies: ["CBanderaProtobufC"]),
+        .target(name: "CServiceMessages", dependencies: ["CBanderaMessages"]),
         .target(name: "CGRPCMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CBanderaPatterns", dependencies: ["CBanderaPCRE2"]),
         .target(name: "CSQLiteFiles"),
@@ -43,6 +44,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("BanderaReleases", "Flags"),
         library("BanderaUsage", "BanderaChecksum Flags"),
         library("FlagStore", "BanderaReleases BanderaUsage Flags HashTreeCollections"),
+
         library("Experiments", "BanderaUsage FlagStore Flags Markup Statistics"),
         library("Drills", "BanderaValues Markup", embeds: "Page/page.css"),
         library("Spreadsheets", "Flags"),
@@ -50,14 +52,19 @@ let layers: KeyValuePairs<String, [Target]> = [
     "Protocol": [
         library("BanderaWire", "BanderaValues CBanderaMessages", safe: false),
         library(
+            "BanderaSDKProtocol",
+            "BanderaCompression BanderaWire CBanderaMessages Flags",
+            safe: false
+        ),
+        library(
             "BanderaClientProtocol",
-            "BanderaCompression BanderaReleases BanderaWire CBanderaMessages Flags",
+            "BanderaReleases BanderaSDKProtocol BanderaWire CServiceMessages Flags",
             safe: false
         ),
     ],
     "Consensus": [
         library("Raft"),
-        library("PeerProtocol", "BanderaWire CBanderaMessages Raft", safe: false),
+        library("PeerProtocol", "BanderaWire CServiceMessages Raft", safe: false),
         library("RaftStorage", "BanderaChecksum Raft", safe: false),
         library(
             "Replica",
@@ -71,13 +78,14 @@ let layers: KeyValuePairs<String, [Target]> = [
             "BanderaTransport",
             "BanderaCrypto BanderaPlatform BanderaTLS BanderaWire NIOCore NIOPosix"
         ),
+        library("Certificates", "BanderaCrypto BanderaTLS CBanderaOpenSSL", safe: false),
         library("WebClient", "CCurl", safe: false),
     ],
     "SDK": [
         library(
             "BanderaClient",
             """
-            BanderaClientProtocol BanderaCrypto BanderaPlatform BanderaTLS BanderaTransport
+            BanderaCrypto BanderaPlatform BanderaSDKProtocol BanderaTLS BanderaTransport
             BanderaUsage BanderaValues BanderaWire Flags Logging Metrics NIOCore NIOPosix
             ServiceLifecycle
             """
@@ -238,17 +246,24 @@ let layers: KeyValuePairs<String, [Target]> = [
     ],
     "Tools": [
         library(
+            "Administration",
+            """
+            BanderaClient BanderaClientProtocol BanderaTLS BanderaTransport BanderaWire Flags
+            NIOCore NIOPosix
+            """
+        ),
+        library(
             "LocalCluster",
             """
-            BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS Flags Logging NIOCore
-            NIOPosix
+            Administration BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS Certificates
+            Flags Logging NIOCore NIOPosix
             """
         ),
         library(
             "DrillRunner",
             """
-            BanderaClient BanderaClientProtocol BanderaTLS BanderaTransport BanderaWire Drills Flags
-            LocalCluster Logging NIOCore NIOPosix
+            Administration BanderaClient BanderaClientProtocol BanderaTLS BanderaTransport
+            BanderaWire Certificates Drills Flags LocalCluster Logging NIOCore NIOPosix
             """
         ),
         library(
@@ -270,12 +285,12 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "CLI",
             """
-            ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
-            BanderaReleases BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire
-            Changes Declarative DrillRunner Drills Experiments FlagStore Flags Gateway Importing
-            LocalCluster Logging MCP Markup Measurement NIOCore NIOPosix Node Notifications
-            Operations PeerProtocol Raft Relay Service ServiceLifecycle Spreadsheets TimeZones
-            UnixSignals
+            Administration ArgumentParser Backups BanderaChecksum BanderaClient
+            BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS BanderaTransport
+            BanderaUsage BanderaValues BanderaWire Certificates Changes Declarative DrillRunner
+            Drills Experiments FlagStore Flags Gateway Importing LocalCluster Logging MCP Markup
+            Measurement NIOCore NIOPosix Node Notifications Operations PeerProtocol Raft Relay
+            Service ServiceLifecycle Spreadsheets TimeZones UnixSignals
             """,
             embeds: "drills"
         ),
@@ -285,9 +300,9 @@ let layers: KeyValuePairs<String, [Target]> = [
         program(
             "bandera-bench",
             """
-            ArgumentParser BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS
-            BanderaTransport BanderaUsage BanderaWire CFanout CHandshakes CMallocCount DrillRunner
-            Flags Histogram LocalCluster NIOCore NIOPosix Raft
+            Administration ArgumentParser BanderaClient BanderaClientProtocol BanderaCrypto
+            BanderaTLS BanderaTransport BanderaUsage BanderaWire CFanout CHandshakes CMallocCount
+            DrillRunner Flags Histogram LocalCluster NIOCore NIOPosix Raft
             """
         ),
         program(
@@ -368,9 +383,9 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "BanderaClientTests",
             """
-            BanderaClient BanderaClientProtocol BanderaTLS BanderaTesting BanderaTransport
-            BanderaUsage BanderaWire Flags Logging NIOCore NIOPosix PropertyTestKit ServiceLifecycle
-            TransportTestKit
+            Administration BanderaClient BanderaClientProtocol BanderaTLS BanderaTesting
+            BanderaTransport BanderaUsage BanderaWire Flags Logging NIOCore NIOPosix PropertyTestKit
+            ServiceLifecycle TransportTestKit
             """
         ),
         tests("BanderaTestingTests", "BanderaClient BanderaTesting Flags"),
@@ -458,9 +473,10 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "NodeTests",
             """
-            BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases BanderaTLS
-            BanderaTransport BanderaWire ClusterTestKit FlagStore Flags Ledger LocalCluster Logging
-            NIOCore Node PeerProtocol Raft RaftStorage Replica SQLite Service VirtualCluster
+            Administration BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases
+            BanderaTLS BanderaTransport BanderaWire ClusterTestKit FlagStore Flags Ledger
+            LocalCluster Logging NIOCore Node PeerProtocol Raft RaftStorage Replica SQLite Service
+            VirtualCluster
             """
         )
     ],
@@ -485,9 +501,9 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "ClusterTests",
             """
-            BanderaClient BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaTransport BanderaWire Flags Linearizability LocalCluster NIOCore NIOPosix SQLite
-            TransportTestKit
+            Administration BanderaClient BanderaClientProtocol BanderaCrypto BanderaReleases
+            BanderaTLS BanderaTransport BanderaWire Flags Linearizability LocalCluster NIOCore
+            NIOPosix SQLite TransportTestKit
             """
         )
     ],

@@ -73,12 +73,13 @@ struct ArchitectureTests {
         func importers(_ module: String) -> [String] {
             self.graph.sources.filter { $0.layer != "C" && $0.imports.contains(module) }.map(\.name)
         }
-        #expect(importers("CBanderaOpenSSL") == ["BanderaCrypto", "BanderaTLS"])
+        #expect(importers("CBanderaOpenSSL") == ["BanderaCrypto", "BanderaTLS", "Certificates"])
         #expect(
             importers("CBanderaMessages") == [
-                "BanderaWire", "BanderaClientProtocol", "PeerProtocol",
+                "BanderaWire", "BanderaSDKProtocol",
             ]
         )
+        #expect(importers("CServiceMessages") == ["BanderaClientProtocol", "PeerProtocol"])
         #expect(importers("CGRPCMessages") == ["GRPCProtocol"])
         #expect(importers("CBanderaProtobufC") == [])
         #expect(importers("CMallocCount") == ["bandera-bench"])
@@ -88,6 +89,7 @@ struct ArchitectureTests {
     func theSDKIsAGuest() {
         let sdk = self.graph.sdk
         #expect(sdk.contains("BanderaWire"))
+        #expect(sdk.isDisjoint(with: ["BanderaClientProtocol", "BanderaReleases", "Certificates"]))
         for target in self.graph.sources where sdk.contains(target.name) {
             let isPrefixed = target.name.hasPrefix("Bandera") || target.name.hasPrefix("CBandera")
             #expect(isPrefixed || target.name == "Flags", "\(target.name) may collide")

@@ -40,7 +40,9 @@ struct SourceFile {
     let lines: [Substring]
 
     /// The targets that may hand on what they import (`@_exported`).
-    static let reexporting: Set<String> = ["BanderaClient", "BanderaPlatform", "Flags"]
+    static let reexporting: Set<String> = [
+        "BanderaClient", "BanderaClientProtocol", "BanderaPlatform", "Flags",
+    ]
     /// The files of the panel that run before the caller is known.
     static let panelEntrances = [
         "Core/PanelBackend.swift", "Core/PanelContext.swift", "Core/PanelSite.swift",

@@ -2,6 +2,7 @@
 
 import re
 import sys
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
 from contract import Choice, Enum, Field, File, Kind, Message
@@ -18,6 +19,7 @@ NUMBERS = {
     Kind.TYPE_INT64: "Int64",
     Kind.TYPE_SINT64: "Int64",
 }
+SDK_FILE = "bandera/client/v1/sdk.proto"
 FLAG_ID = "bandera.flags.v1.FlagId"
 VALUE_FIELD = "bandera.flags.v1.ValueField"
 # What numbers and texts stand for: how they are taken out of the Swift type and put into it.
@@ -86,6 +88,19 @@ class Contract:
         self.messages = {item.name: item for file in files.values() for item in file.messages}
         self.enums = {item.name: item for file in files.values() for item in file.enums}
         self.roots = set().union(*(file.roots for file in files.values()))
+        # The messages and enums that an application compiles.
+        self.sdk = self.reach(item.name for item in files[SDK_FILE].messages)
+
+    def reach(self, names: Iterable[str]) -> set[str]:
+        """Some messages, and all messages and enums within them."""
+        found: set[str] = set()
+        waiting = list(names)
+        while waiting:
+            name = waiting.pop()
+            if name not in found and name in self.messages:
+                waiting += [item.type_name for item in self.messages[name].fields if item.type_name]
+            found.add(name)
+        return found
 
     def module(self, message: Message) -> str:
         """Where the Swift type of a message is declared."""

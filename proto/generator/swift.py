@@ -22,6 +22,7 @@ import samples
 import tools
 import web
 from contract import File, Message, load
+from levels import Levels
 from properties import DEPRECATED, PACKAGE, SDK, TYPE, Contract
 from values import declaration, document, size
 from wire import Wire
@@ -68,10 +69,11 @@ def main() -> None:
     files = load(descriptors.read_bytes())
     contract = Contract(files)
     spoken = [file for path, file in files.items() if path.startswith(("bandera/client/", "bandera/flags/"))]
-    wire = Wire(contract)
+    sdk_folder = sources / "BanderaSDKProtocol" / "Generated"
     folder = sources / "BanderaClientProtocol" / "Generated"
-    (folder / "ListMax.swift").write_text(wire.limits())
+    (sdk_folder / "ListMax.swift").write_text(Wire(contract, for_sdk=True).limits())
     called = [method for file in spoken for method in file.methods]
+    (sdk_folder / "ClientMethod.swift").write_text(methods.names(called))
     (folder / "Methods.swift").write_text(methods.methods(contract, called))
     (folder / "Answers.swift").write_text(answers.answers(contract, called))
     (sources / "Methods.md").write_text(methods.page(contract, called))
@@ -84,9 +86,12 @@ def main() -> None:
     (sources / "Declarative" / "Generated" / "FileSchema.swift").write_text(fileschema.write(contract))
     for file in spoken:
         name = Path(file.path).stem.capitalize() + "+Messages.swift"
-        (folder / name).write_text(wire.file(file, partial(declaration, contract)))
+        for target in (sdk_folder, folder):
+            if text := Wire(contract, for_sdk=target == sdk_folder).file(file, partial(declaration, contract)):
+                (target / name).write_text(text)
     (sources / "Panel" / "Generated" / "FieldLabels.swift").write_text(labels.write(contract))
     (sources / "Flags" / "Generated" / "Commands.swift").write_text(commands.write(contract))
+    (sources / "Flags" / "Generated" / "Levels.swift").write_text(Levels(contract).write())
     for module, name, exposure in (
         ("Flags", "SDKValues", SDK),
         ("Flags", "DeprecatedValues", DEPRECATED),

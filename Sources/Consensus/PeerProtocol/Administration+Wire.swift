@@ -1,5 +1,5 @@
 internal import BanderaWire
-internal import CBanderaMessages
+internal import CServiceMessages
 internal import Raft
 
 private typealias RawRequest = Bandera__Peer__V1__AdministrationRequest

@@ -1,5 +1,5 @@
 internal import BanderaWire
-internal import CBanderaMessages
+internal import CServiceMessages
 internal import Raft
 
 typealias RawMessage = Bandera__Peer__V1__RaftMessage

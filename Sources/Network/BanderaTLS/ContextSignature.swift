@@ -10,18 +10,18 @@ package enum ContextSignature {
 
     /// A new private key in PEM.
     package static func makeKey() throws(TLSError) -> String {
-        let key = try CertificateBuilder.makePlaceholderKey()
+        let key = try PrivateKey.makeEd25519()
         guard let bio = BIO_new(BIO_s_secmem()) else { throw Self.failed("make a key") }
         defer { BIO_free(bio) }
         guard PEM_write_bio_PKCS8PrivateKey(bio, key.raw, nil, nil, 0, nil, nil) == 1 else {
             throw Self.failed("write a key")
         }
-        return CertificateBuilder.text(bio)
+        return String(memoryBIO: bio)
     }
 
     /// Writes a new private key to a file that only its owner can read.
     package static func writeKey(to path: String) throws(TLSError) {
-        try IssuedCertificate.write(try self.makeKey(), to: path, mode: 0o600)
+        try SecretFile.write(try self.makeKey(), to: path, mode: 0o600)
     }
 
     /// The public key of a private one, in 64 lower-case hexadecimal digits.

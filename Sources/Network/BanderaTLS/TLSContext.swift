@@ -65,7 +65,7 @@ package final class TLSContext: @unchecked Sendable {
             )
         }
         let authorities = try TrustedAuthorities.read(configuration.authority)
-        let placeholderKey = try CertificateBuilder.makePlaceholderKey()
+        let placeholderKey = try PrivateKey.makeEd25519()
         OpenSSLFailure.clear()
         let isServer = configuration.role == .server
         guard let handle = SSL_CTX_new(isServer ? TLS_server_method() : TLS_client_method()) else {

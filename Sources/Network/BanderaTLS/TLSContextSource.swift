@@ -1,4 +1,5 @@
 internal import BanderaPlatform
+internal import CBanderaOpenSSL
 internal import Synchronization
 
 /// Where new connections get their TLS context from.

@@ -1,4 +1,5 @@
 package import Doors
+package import Gateway
 package import Logging
 internal import Measurement
 package import NIOCore
@@ -69,6 +70,16 @@ package final class NodeCore: Sendable {
             preconditionFailure("a connection came on a foreign event loop")
         }
         return client.doors.value
+    }
+
+    /// The HTTP server of a client loop, for connections that no listener has accepted.
+    package func gateway(on eventLoop: any EventLoop) -> GatewayLoop {
+        let proxy = self.services.configuration.web?.reverseProxy(logger: self.services.logger)
+        return GatewayLoop(
+            eventLoop: eventLoop,
+            service: self.doors(on: eventLoop).web,
+            proxy: proxy ?? ReverseProxy()
+        )
     }
 
     /// Starts consensus and the background work of the features.

@@ -1,5 +1,5 @@
 package import BanderaWire
-internal import CBanderaMessages
+internal import CServiceMessages
 internal import Flags
 
 extension StateHashRequest: WireMessage {

@@ -7,15 +7,6 @@ package enum NodeRole: String, Hashable, Sendable, CaseIterable {
     case learner
 }
 
-/// Whether a node can be used, as far as the answering node knows.
-package enum NodeHealth: String, Hashable, Sendable, CaseIterable {
-    case unknown
-    case healthy
-    /// Reachable, but behind the leader.
-    case lagging
-    case unreachable
-}
-
 /// The result of a health check.
 package enum HealthLevel: String, Hashable, Sendable, CaseIterable {
     case ok, warning, critical, unknown

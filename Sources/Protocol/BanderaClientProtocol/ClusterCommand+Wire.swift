@@ -1,5 +1,5 @@
 internal import BanderaWire
-internal import CBanderaMessages
+internal import CServiceMessages
 internal import Flags
 
 extension ClusterCommand {

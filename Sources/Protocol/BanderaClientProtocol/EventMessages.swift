@@ -12,44 +12,6 @@ package enum EventKind {
     package static let metric = "metric"
 }
 
-extension RawEvent {
-    /// An event of a context.
-    package init(
-        _ name: String,
-        _ total: EventTotal,
-        at time: Timestamp,
-        of context: EvaluationContext
-    ) {
-        self.init(
-            id: "",
-            time: time,
-            name: name,
-            flag: "",
-            variation: "",
-            revision: .zero,
-            phase: .zero,
-            user: context.targetingKey,
-            company: context.company,
-            plan: context.plan,
-            role: context.role,
-            region: context.region,
-            count: 0,
-            value: 0
-        )
-        self.total = total
-    }
-
-    /// The count and the value, in the thousandths that are stored.
-    package var total: EventTotal {
-        get { EventTotal(count: self.count, sum: EventTotal(value: self.value)?.sum ?? 0) }
-        set {
-            (self.count, self.value) = (
-                newValue.count, Double(newValue.sum) / Double(EventTotal.scale)
-            )
-        }
-    }
-}
-
 extension EventGaps {
     /// No gaps.
     package static let none = EventGaps(silentNodes: [], lost: 0, undelivered: 0)

@@ -1,5 +1,5 @@
 internal import BanderaWire
-internal import CBanderaMessages
+internal import CServiceMessages
 internal import Flags
 
 extension UsageBatch: WireStruct {
@@ -90,29 +90,6 @@ extension EventMarks: WireStruct {
     }
 }
 
-extension Arena {
-    /// Builds rows and sketches; `nil` when there are none.
-    func usage(
-        _ rows: [UsageRow],
-        sketches: [UsageSketch] = []
-    ) -> UnsafeMutablePointer<RawUsageTable>? {
-        guard !rows.isEmpty || !sketches.isEmpty else { return nil }
-        var table = UsageTable()
-        for row in rows {
-            let head = UsageTable.Head(
-                organization: table.number(of: row.environment.organization),
-                environment: table.number(of: row.environment.environment),
-                flag: table.number(of: row.flag.rawValue),
-                variation: table.number(of: row.variation),
-                start: row.start.milliseconds
-            )
-            let cell = table.number(of: row.value) << 3 | row.dimension.raw.rawValue
-            table.add(head, UsageTable.Cell(cell, 0, 0, 0), row.counts)
-        }
-        return table.build(cellWidth: 1, sketches: sketches, ofOneEnvironment: false, in: self)
-    }
-}
-
 /// Reads rows and sketches; absent means none.
 func readUsage(
     _ message: UnsafeMutablePointer<RawUsageTable>?
@@ -143,4 +120,27 @@ func readUsage(
         )
     }
     return (rows, sketches)
+}
+
+extension Arena {
+    /// Builds rows and sketches; `nil` when there are none.
+    func usage(
+        _ rows: [UsageRow],
+        sketches: [UsageSketch] = []
+    ) -> UnsafeMutablePointer<RawUsageTable>? {
+        guard !rows.isEmpty || !sketches.isEmpty else { return nil }
+        var table = UsageTable()
+        for row in rows {
+            let head = UsageTable.Head(
+                organization: table.number(of: row.environment.organization),
+                environment: table.number(of: row.environment.environment),
+                flag: table.number(of: row.flag.rawValue),
+                variation: table.number(of: row.variation),
+                start: row.start.milliseconds
+            )
+            let cell = table.number(of: row.value) << 3 | row.dimension.raw.rawValue
+            table.add(head, UsageTable.Cell(cell, 0, 0, 0), row.counts)
+        }
+        return table.build(cellWidth: 1, sketches: sketches, ofOneEnvironment: false, in: self)
+    }
 }

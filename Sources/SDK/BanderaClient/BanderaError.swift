@@ -104,3 +104,23 @@ extension BanderaError {
     /// Whether no node answered, so that the same call can succeed later.
     package var isOutage: Bool { self.code == .unavailable || self.code == .timedOut }
 }
+
+extension BanderaError.Code {
+    /// What kind of failure a final status is.
+    package init(_ status: Status) {
+        if status.detail?.reason.uppercased() == "STALE" {
+            self = .stale
+            return
+        }
+        self =
+            switch status.code {
+            case .unauthenticated, .permissionDenied: .unauthorized
+            case .notFound: .notFound
+            case .alreadyExists: .alreadyExists
+            case .unavailable, .cancelled, .unknown: .unavailable
+            case .deadlineExceeded: .timedOut
+            case .unimplemented, .dataLoss, .internal: .protocolViolation
+            default: .refused
+            }
+    }
+}

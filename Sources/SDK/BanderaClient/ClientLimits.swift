@@ -61,8 +61,8 @@ package enum ClientLimits {
     /// Sessions that one write tries before it is given up.
     package static let sessionAttemptsMax = 4
     /// The bytes of a change set that lengthen its timeout by a millisecond, and the most that they add.
-    static let changeBytesPerMillisecond = 16
-    static let changeTimeMax = Duration.seconds(600)
+    package static let changeBytesPerMillisecond = 16
+    package static let changeTimeMax = Duration.seconds(600)
     /// Doublings of a back-off before it stays at its maximum.
     package static let backoffDoublingsMax = 16
     /// How often all nodes are compared again when one could not hold its recording long enough.
@@ -70,7 +70,7 @@ package enum ClientLimits {
     /// How long one node may take for each step of a comparison; meanwhile the others hold.
     package static let verificationTimeout = Duration.seconds(4)
     /// How long a followed watch looks for another node before it counts as interrupted.
-    static let resumeTimeout = Duration.seconds(2)
+    package static let resumeTimeout = Duration.seconds(2)
     /// Segments of one environment that a client keeps.
     package static let segmentsMax = 20_000
     /// Tables that evaluations are counted in: threads that evaluate at one time find a free one.

@@ -1,3 +1,4 @@
+package import Administration
 package import BanderaClient
 
 /// What a client needs to talk to a cluster.

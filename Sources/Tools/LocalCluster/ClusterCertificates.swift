@@ -1,5 +1,6 @@
 package import BanderaClient
 package import BanderaTLS
+package import Certificates
 internal import Glibc
 
 /// The certificate authority of a cluster and the files that it issued, in one folder.

@@ -1,3 +1,4 @@
+internal import Administration
 internal import BanderaClient
 package import BanderaClientProtocol
 package import Flags

@@ -1,4 +1,5 @@
-package import BanderaClient
+package import Administration
+internal import BanderaClient
 internal import FoundationEssentials
 internal import Glibc
 internal import Synchronization

@@ -1,6 +1,8 @@
+internal import Administration
 package import BanderaClient
 internal import BanderaCrypto
-package import BanderaTLS
+internal import BanderaTLS
+package import Certificates
 internal import Flags
 internal import FoundationEssentials
 internal import Glibc

@@ -20,7 +20,7 @@ package final class VirtualConnection {
     ) throws {
         self.server = EmbeddedChannel(loop: loop)
         self.client = EmbeddedChannel(loop: loop)
-        try GatewayLoop(eventLoop: loop, service: node.doors(on: loop).web).accept(
+        try node.gateway(on: loop).accept(
             self.server,
             tls: nil
         )

@@ -59,7 +59,7 @@ package struct CertificateDescription: Sendable, Equatable {
         defer { BIO_free(bio) }
         // RFC 2253 form with control characters escaped: safe to print.
         guard X509_NAME_print_ex(bio, name, 0, copenssl_name_rfc2253) >= 0 else { return "" }
-        return CertificateBuilder.text(bio)
+        return String(memoryBIO: bio)
     }
 
     private static func fingerprint(_ certificate: OpaquePointer) -> String {

@@ -2,9 +2,9 @@ internal import BanderaCrypto
 internal import CBanderaOpenSSL
 
 /// Reads PEM texts and files into OpenSSL's objects.
-enum PEMReader {
+package enum PEMReader {
     /// All certificates of a PEM text; at least one.
-    static func certificates(
+    package static func certificates(
         _ source: TLSConfiguration.PEM,
         what: String
     ) throws(TLSError) -> CertificateChain {
@@ -29,7 +29,10 @@ enum PEMReader {
     }
 
     /// The private key of a PEM text.
-    static func key(_ source: TLSConfiguration.PEM, what: String) throws(TLSError) -> PrivateKey {
+    package static func key(
+        _ source: TLSConfiguration.PEM,
+        what: String
+    ) throws(TLSError) -> PrivateKey {
         let bio = try Self.open(source, what: what)
         defer { BIO_free(bio) }
         guard let key = copenssl_read_private_key(bio) else {
@@ -44,7 +47,10 @@ enum PEMReader {
     }
 
     /// The text of a PEM file, or the text itself.
-    static func text(_ source: TLSConfiguration.PEM, what: String) throws(TLSError) -> String {
+    package static func text(
+        _ source: TLSConfiguration.PEM,
+        what: String
+    ) throws(TLSError) -> String {
         if case .text(let text) = source { return text }
         let bio = try Self.open(source, what: what)
         defer { BIO_free(bio) }
@@ -65,7 +71,7 @@ enum PEMReader {
     /// More than any sensible bundle of authorities.
     private static let certificatesMax = 64
 
-    static func open(
+    package static func open(
         _ source: TLSConfiguration.PEM,
         what: String
     ) throws(TLSError) -> OpaquePointer {

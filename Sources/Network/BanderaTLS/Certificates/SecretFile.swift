@@ -1,4 +1,5 @@
 internal import BanderaPlatform
+internal import CBanderaOpenSSL
 
 /// A file that only its owner should read: a private key, or a text with a token.
 package enum SecretFile {
@@ -23,5 +24,18 @@ package enum SecretFile {
     package static func isShared(_ path: String) -> Bool {
         var status = stat()
         return stat(path, &status) == 0 && status.st_mode & 0o044 != 0
+    }
+
+    /// Writes one file atomically and durably.
+    package static func write(_ text: String, to path: String, mode: UInt32) throws(TLSError) {
+        let bytes = Array(text.utf8)
+        let failure = copenssl_write_file(path, path + ".tmp", bytes, bytes.count, mode)
+        guard failure == 0 else {
+            throw TLSError(
+                .file,
+                "cannot write \(path); check that its folder exists, is writable and has space",
+                cause: copenssl_system_error(failure).map { String(cString: $0) }
+            )
+        }
     }
 }

@@ -25,7 +25,7 @@ package struct SerialNumber: Hashable, Sendable {
     }
 
     /// A new number of a certificate that is issued at `seconds` since 1970.
-    static func random(issuedAt seconds: Int64 = Int64(time(nil))) -> SerialNumber {
+    package static func random(issuedAt seconds: Int64 = Int64(time(nil))) -> SerialNumber {
         let moment = UInt64(clamping: seconds) & 0xFF_FFFF_FFFF
         return SerialNumber(
             high: 0,
@@ -78,7 +78,7 @@ package struct SerialNumber: Hashable, Sendable {
     }
 
     /// All bytes, most significant first.
-    var bytes: [UInt8] {
+    package var bytes: [UInt8] {
         [self.high, self.middle, self.low].flatMap { word in
             (0..<8).map { UInt8(truncatingIfNeeded: word >> (56 - 8 * $0)) }
         }

@@ -1,16 +1,17 @@
+internal import BanderaCrypto
 internal import CBanderaOpenSSL
 
 /// A private key of OpenSSL.
-struct PrivateKey: ~Copyable {
-    let raw: OpaquePointer
+package struct PrivateKey: ~Copyable {
+    package let raw: OpaquePointer
 
-    init(adopting raw: OpaquePointer) { self.raw = raw }
+    package init(adopting raw: OpaquePointer) { self.raw = raw }
 
     deinit { EVP_PKEY_free(self.raw) }
 }
 
 /// One or more certificates of OpenSSL, in the order of their file.
-struct CertificateChain: ~Copyable {
+package struct CertificateChain: ~Copyable {
     private var raw: [OpaquePointer] = []
 
     init() {}
@@ -22,7 +23,7 @@ struct CertificateChain: ~Copyable {
     var count: Int { self.raw.count }
 
     /// Borrowed: valid while the chain lives.
-    subscript(index: Int) -> OpaquePointer { self.raw[index] }
+    package subscript(index: Int) -> OpaquePointer { self.raw[index] }
 
     mutating func append(adopting certificate: OpaquePointer) { self.raw.append(certificate) }
 }
@@ -44,5 +45,32 @@ final class Credentials {
         self.key = key
         self.identity = identity
         self.description = description
+    }
+}
+
+extension PrivateKey {
+    /// A new key of the smallest kind.
+    static func makeEd25519() throws(TLSError) -> PrivateKey {
+        OpenSSLFailure.clear()
+        guard let key = copenssl_generate_ed25519() else {
+            throw TLSError(
+                .certificate,
+                "OpenSSL could not make a key",
+                cause: OpenSSLFailure.take().text
+            )
+        }
+        return PrivateKey(adopting: key)
+    }
+}
+
+extension String {
+    /// The text written to a memory BIO.
+    package init(memoryBIO bio: OpaquePointer) {
+        var start: UnsafeMutablePointer<CChar>?
+        let count = copenssl_bio_memory(bio, &start)
+        self = String(
+            decoding: UnsafeRawBufferPointer(start: start, count: Swift.max(count, 0)),
+            as: UTF8.self
+        )
     }
 }

@@ -3,394 +3,7 @@ internal import BanderaReleases
 package import BanderaWire
 package import Flags
 
-/// The methods of the client port.
-package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
-    /// List the organizations, starting with those that need attention most.
-    ///
-    /// For operators.
-    ///
-    /// ``RankOrganizationsRequest`` → ``RankOrganizationsResponse``.
-    case rankOrganizations = "bandera.v1.Platform/RankOrganizations"
-    /// Make one change, such as creating or updating a flag.
-    ///
-    /// Any node accepts it. Success means that a majority of the nodes has stored the change on
-    /// disk.
-    ///
-    /// ``WriteRequest`` → ``WriteResponse``.
-    case write = "bandera.v1.Flags/Write"
-    /// Get one flag, as it is now or at an earlier revision.
-    ///
-    /// ``GetFlagRequest`` → ``GetFlagResponse``.
-    case getFlag = "bandera.v1.Flags/Get"
-    /// List the flags of an environment, sorted by key.
-    ///
-    /// ``ListFlagsRequest`` → ``ListFlagsResponse``.
-    case listFlags = "bandera.v1.Flags/List"
-    /// List the changes of a flag, newest first.
-    ///
-    /// ``HistoryRequest`` → ``HistoryResponse``.
-    case history = "bandera.v1.Flags/History"
-    /// Evaluate one flag for a context.
-    ///
-    /// If the request names a region, a node of that region evaluates it when one is reachable.
-    ///
-    /// ``EvaluateRequest`` → ``EvaluateResponse``.
-    case evaluate = "bandera.v1.Flags/Evaluate"
-    /// Evaluate all flags of an environment for one context.
-    ///
-    /// ``EvaluateAllRequest`` → ``EvaluateAllResponse``.
-    case evaluateAll = "bandera.v1.Flags/EvaluateAll"
-    /// Streams a snapshot of an environment and then its changes, or continues from a revision.
-    ///
-    /// To confirm changes over gRPC, use `Watches.Watch` instead.
-    ///
-    /// ``WatchRequest`` → ``WatchMessage``.
-    case watch = "bandera.v1.Flags/Watch"
-    /// List the segments of an environment, sorted by key.
-    ///
-    /// ``SegmentsRequest`` → ``SegmentsResponse``.
-    case segments = "bandera.v1.Flags/Segments"
-    /// Get all flags and segments of an environment at one revision, for local evaluation.
-    ///
-    /// ``RulesRequest`` → ``RulesResponse``.
-    case rules = "bandera.v1.Flags/Rules"
-    /// List the flags that are probably no longer needed, sorted by key.
-    ///
-    /// ``StaleFlagsRequest`` → ``StaleFlagsResponse``.
-    case staleFlags = "bandera.v1.Flags/Stale"
-    /// List the flag keys that a code scan searches for, including those of archived flags.
-    ///
-    /// ``ScanKeysRequest`` → ``ScanKeysResponse``.
-    case scanKeys = "bandera.v1.Flags/ScanKeys"
-    /// List the scanned repositories with their latest commit.
-    ///
-    /// ``CodeScansRequest`` → ``CodeScansResponse``.
-    case codeScans = "bandera.v1.Flags/CodeScans"
-    /// List the files and lines that contain flag keys.
-    ///
-    /// ``CodeReferencesRequest`` → ``CodeReferencesResponse``.
-    case codeReferences = "bandera.v1.Flags/CodeReferences"
-    /// List stale flags with the value to keep in the code, or the reasons not to remove them
-    /// yet.
-    ///
-    /// ``RemovalListRequest`` → ``RemovalListResponse``.
-    case removalList = "bandera.v1.Flags/RemovalList"
-    /// List the rows of the audit log, with their hashes.
-    ///
-    /// ``AuditRequest`` → ``AuditResponse``.
-    case audit = "bandera.v1.Flags/Audit"
-    /// List denied calls, and reads by people, counted by the hour.
-    ///
-    /// ``CallCountsRequest`` → ``CallCountsResponse``.
-    case callCounts = "bandera.v1.Flags/CallCounts"
-    /// Verify the hash chain of the audit log on the node that answers.
-    ///
-    /// ``VerifyHistoryRequest`` → ``VerifyHistoryResponse``.
-    case verifyHistory = "bandera.v1.Flags/VerifyHistory"
-    /// Count the rows of history and usage that pruning would delete.
-    ///
-    /// For operators.
-    ///
-    /// ``OldRowsRequest`` → ``OldRowsResponse``.
-    case oldRows = "bandera.v1.Flags/OldRows"
-    /// Get the rows of usage that the next step of pruning deletes.
-    ///
-    /// For operators.
-    ///
-    /// ``OldUsageRequest`` → ``OldUsageResponse``.
-    case oldUsage = "bandera.v1.Flags/OldUsage"
-    /// Get the role and health of each node.
-    ///
-    /// ``StatusRequest`` → ``StatusResponse``.
-    case status = "bandera.v1.Cluster/Status"
-    /// Checks the leader, nodes, links, disks, clocks, certificates and backups, as the node
-    /// that answers sees them.
-    ///
-    /// The call succeeds even if a check fails: read `status`.
-    ///
-    /// ``ClusterHealthRequest`` → ``ClusterHealthResponse``.
-    case clusterHealth = "bandera.v1.Cluster/Health"
-    /// Get the disk use of the node that answers.
-    ///
-    /// For operators.
-    ///
-    /// ``DiskUseRequest`` → ``DiskUseResponse``.
-    case diskUse = "bandera.v1.Cluster/DiskUse"
-    /// List the nodes with their addresses and round-trip times, so that a client can choose
-    /// one.
-    ///
-    /// ``TopologyRequest`` → ``TopologyResponse``.
-    case topology = "bandera.v1.Cluster/Topology"
-    /// Add, promote, replace or remove a node, or transfer leadership.
-    ///
-    /// For operators. Any node accepts the request, and it is idempotent.
-    ///
-    /// ``AdministerRequest`` → ``AdministerResponse``.
-    case administer = "bandera.v1.Cluster/Administer"
-    /// Get a digest of the state of the node that answers, to compare nodes.
-    ///
-    /// For operators.
-    ///
-    /// ``StateHashRequest`` → ``StateHashResponse``.
-    case stateHash = "bandera.v1.Cluster/StateHash"
-    /// List the revoked certificates, oldest revocation first.
-    ///
-    /// For operators.
-    ///
-    /// ``RevocationsRequest`` → ``RevocationsResponse``.
-    case revocations = "bandera.v1.Cluster/Revocations"
-    /// Inject a temporary fault into the node that answers.
-    ///
-    /// For operators. The node refuses unless its configuration allows drills.
-    ///
-    /// ``InjectRequest`` → ``InjectResponse``.
-    case inject = "bandera.v1.Drills/Inject"
-    /// List organizations with their environments, plans, companies, members and tokens.
-    ///
-    /// ``TenancyRequest`` → ``TenancyResponse``.
-    case tenancy = "bandera.v1.Tenancy/List"
-    /// Get the identity and permissions of the caller.
-    ///
-    /// ``WhoAmIRequest`` → ``WhoAmIResponse``.
-    case whoAmI = "bandera.v1.Tenancy/WhoAmI"
-    /// Create a one-time link that signs the caller in to the panel.
-    ///
-    /// ``SignInLinkRequest`` → ``SignInLinkResponse``.
-    case signInLink = "bandera.v1.Tenancy/SignInLink"
-    /// List the gradual releases of an environment, newest first.
-    ///
-    /// ``ReleasesRequest`` → ``ReleasesResponse``.
-    case releases = "bandera.v1.Releases/List"
-    /// Wait until a release reaches a state.
-    ///
-    /// Over the JSON API, the status is 200 if it did, 409 if it no longer can, and 408 after
-    /// the timeout.
-    ///
-    /// ``ReleaseWaitRequest`` → ``ReleaseWaitResponse``.
-    case waitForRelease = "bandera.v1.Releases/Wait"
-    /// List experiments and guarded releases with their current results, newest first.
-    ///
-    /// ``ExperimentsRequest`` → ``ExperimentsResponse``.
-    case experiments = "bandera.v1.Releases/Experiments"
-    /// List the changes that wait for approval, newest first.
-    ///
-    /// ``ProposalsRequest`` → ``ProposalsResponse``.
-    case proposals = "bandera.v1.Releases/Proposals"
-    /// List alerts, such as emergency rollbacks, newest first.
-    ///
-    /// ``AlertsRequest`` → ``AlertsResponse``.
-    case alerts = "bandera.v1.Releases/Alerts"
-    /// Report the evaluations and events that an SDK counted.
-    ///
-    /// ``UsageReport`` → ``UsageReceipt``.
-    case reportUsage = "bandera.v1.Usage/Report"
-    /// Get the usage of flags by minute, hour or day.
-    ///
-    /// ``UsageQuery`` → ``UsageQueryResponse``.
-    case queryUsage = "bandera.v1.Usage/Query"
-    /// Get flag metrics: usage, errors, latency, adoption and feedback.
-    ///
-    /// ``MetricsRequest`` → ``MetricsResponse``.
-    case metrics = "bandera.v1.Usage/Metrics"
-    /// Get the totals of flags, releases, alerts and nodes, and the uptime.
-    ///
-    /// ``OverviewRequest`` → ``OverviewResponse``.
-    case overview = "bandera.v1.Usage/Overview"
-    /// Make a list of changes, all or none.
-    ///
-    /// ``ChangeRequest`` → ``ChangeResponse``.
-    case change = "bandera.v1.Changes/Change"
-    /// Copy flags to another environment, with the segments and prerequisites that they need.
-    ///
-    /// ``PromoteRequest`` → ``ChangeResponse``.
-    case promote = "bandera.v1.Changes/Promote"
-    /// Create a draft with the definition of another flag.
-    ///
-    /// ``CloneFlagRequest`` → ``ChangeResponse``.
-    case cloneFlag = "bandera.v1.Changes/CloneFlag"
-    /// Undo a change set or a single change.
-    ///
-    /// Later changes of other fields stay.
-    ///
-    /// ``UndoRequest`` → ``ChangeResponse``.
-    case undo = "bandera.v1.Changes/Undo"
-    /// Apply YAML or JSON files.
-    ///
-    /// Objects that already match are not changed.
-    ///
-    /// ``ApplyRequest`` → ``ChangeResponse``.
-    case apply = "bandera.v1.Changes/Apply"
-    /// Export the flags and segments of an environment, or a whole organization, as a file for
-    /// `Apply`.
-    ///
-    /// ``ExportRequest`` → ``ExportResponse``.
-    case exportFile = "bandera.v1.Changes/Export"
-    /// List the flags and segments that differ between two environments, sorted by kind and
-    /// key.
-    ///
-    /// ``CompareRequest`` → ``CompareResponse``.
-    case compareEnvironments = "bandera.v1.Changes/Compare"
-    /// List the proposed and scheduled change sets, newest first.
-    ///
-    /// ``ChangeSetsRequest`` → ``ChangeSetsResponse``.
-    case changeSets = "bandera.v1.Changes/List"
-    /// List the proposals of all environments that the caller can approve, oldest first.
-    ///
-    /// ``InboxRequest`` → ``InboxResponse``.
-    case inbox = "bandera.v1.Changes/Inbox"
-    /// Make a call in pieces, if its request or response is too large for one message.
-    ///
-    /// All pieces must go to the same node.
-    ///
-    /// ``TransferRequest`` → ``TransferResponse``.
-    case transfer = "bandera.v1.Changes/Transfer"
-    /// List the notification channels, the open incidents and the delivery log.
-    ///
-    /// For operators.
-    ///
-    /// ``NotificationsRequest`` → ``NotificationsResponse``.
-    case notifications = "bandera.v1.Notifications/List"
-    /// Send one test message from the node that answers.
-    ///
-    /// For operators.
-    ///
-    /// ``TestNotificationRequest`` → ``TestNotificationResponse``.
-    case testNotification = "bandera.v1.Notifications/Test"
-    /// List the notification channels of an organization with their latest deliveries, without
-    /// secrets.
-    ///
-    /// ``ChannelsRequest`` → ``ChannelsResponse``.
-    case channels = "bandera.v1.Channels/List"
-    /// Create or replace a notification channel.
-    ///
-    /// An omitted URL or secret keeps its value.
-    ///
-    /// ``PutChannelRequest`` → ``WriteResponse``.
-    case putChannel = "bandera.v1.Channels/Put"
-    /// Remove a notification channel with its pending messages and its log.
-    ///
-    /// ``RemoveChannelRequest`` → ``WriteResponse``.
-    case removeChannel = "bandera.v1.Channels/Remove"
-    /// Send a test message to a notification channel, once.
-    ///
-    /// ``TestChannelRequest`` → ``TestNotificationResponse``.
-    case testChannel = "bandera.v1.Channels/Test"
-    /// Start a backup that contains every write acknowledged before this call.
-    ///
-    /// For operators.
-    ///
-    /// ``StartBackupRequest`` → ``StartBackupResponse``.
-    case startBackup = "bandera.v1.Backups/Start"
-    /// Read a part of a backup from the node that made it.
-    ///
-    /// For operators. Other nodes answer UNAVAILABLE.
-    ///
-    /// ``ReadBackupRequest`` → ``ReadBackupResponse``.
-    case readBackup = "bandera.v1.Backups/Read"
-    /// List raw events, newest first, or follow them as they arrive.
-    ///
-    /// ``RawEventsRequest`` → ``RawEventsResponse``.
-    case rawEvents = "bandera.v1.Events/List"
-    /// Export raw events as CSV or JSON Lines, oldest first.
-    ///
-    /// ``ExportEventsRequest`` → ``ExportEventsResponse``.
-    case exportEvents = "bandera.v1.Events/Export"
-    /// Compute metrics from raw events, by variation and by plan, region, role or company.
-    ///
-    /// ``BreakdownRequest`` → ``BreakdownResponse``.
-    case breakdown = "bandera.v1.Events/Breakdown"
-    /// Get whether an environment keeps raw events, and for how long.
-    ///
-    /// ``EventSettingsRequest`` → ``EventSettingsResponse``.
-    case eventSettings = "bandera.v1.Events/GetSettings"
-    /// Set whether an environment keeps raw events, and for how long.
-    ///
-    /// ``PutEventSettingsRequest`` → ``WriteResponse``.
-    case putEventSettings = "bandera.v1.Events/PutSettings"
-    /// Erase the raw events of users in all environments of an organization.
-    ///
-    /// This cannot be undone.
-    ///
-    /// ``EraseEventsRequest`` → ``WriteResponse``.
-    case eraseEvents = "bandera.v1.Events/Erase"
-    /// List the saved metrics of an organization.
-    ///
-    /// ``SavedMetricsRequest`` → ``SavedMetricsResponse``.
-    case savedMetrics = "bandera.v1.Events/ListMetrics"
-    /// Save a metric, or replace the one with this name.
-    ///
-    /// Running experiments keep the earlier definition.
-    ///
-    /// ``SaveMetricRequest`` → ``WriteResponse``.
-    case saveMetric = "bandera.v1.Events/SaveMetric"
-    /// Remove a saved metric.
-    ///
-    /// ``RemoveMetricRequest`` → ``WriteResponse``.
-    case removeMetric = "bandera.v1.Events/RemoveMetric"
-    /// Read the raw events on the disk of this node.
-    ///
-    /// Only for nodes.
-    ///
-    /// ``LocalEventsRequest`` → ``LocalEventsResponse``.
-    case localEvents = "bandera.v1.Events/ReadLocal"
-    /// Create a one-time link with which a member sets up a passkey or a password.
-    ///
-    /// It replaces the member's earlier link. Using it replaces the member's passkeys and
-    /// password.
-    ///
-    /// ``InviteRequest`` → ``InviteResponse``.
-    case invite = "bandera.v1.Invitations/Invite"
-    /// Withdraw a member's unused invitation.
-    ///
-    /// ``WithdrawInvitationRequest`` → ``WithdrawInvitationResponse``.
-    case withdrawInvitation = "bandera.v1.Invitations/Withdraw"
-    /// List the invitation and the kinds of credentials of each member.
-    ///
-    /// ``AccountsRequest`` → ``AccountsResponse``.
-    case accounts = "bandera.v1.Invitations/Accounts"
-    /// List the running relays, with their regions and subscribers.
-    ///
-    /// ``RelaysRequest`` → ``RelaysResponse``.
-    case relays = "bandera.v1.Relays/List"
-    /// Announce a relay, and get the credentials that it must accept.
-    ///
-    /// Only for nodes and relays.
-    ///
-    /// ``RelaySyncRequest`` → ``RelaySyncResponse``.
-    case syncRelay = "bandera.v1.Relays/Sync"
-    /// Pass on the usage of a relay's client.
-    ///
-    /// Only for nodes and relays.
-    ///
-    /// ``RelayedUsage`` → ``UsageReceipt``.
-    case forwardUsage = "bandera.v1.Relays/Forward"
-    /// List the built-in release plans, and then the saved ones by name.
-    ///
-    /// ``ReleasePlansRequest`` → ``ReleasePlansResponse``.
-    case releasePlans = "bandera.v1.ReleasePlans/List"
-    /// Get the steps that a release plan has for one flag.
-    ///
-    /// Send `plan` to start the release.
-    ///
-    /// ``FitReleasePlanRequest`` → ``FitReleasePlanResponse``.
-    case fitReleasePlan = "bandera.v1.ReleasePlans/Fit"
-    /// Shows what each step of a release would do to a flag, and when it would start.
-    ///
-    /// It changes nothing.
-    ///
-    /// ``PreviewReleaseRequest`` → ``PreviewReleaseResponse``.
-    case previewRelease = "bandera.v1.ReleasePlans/Preview"
-    /// Save a release plan, or replace the one with this name.
-    ///
-    /// ``SaveReleasePlanRequest`` → ``WriteResponse``.
-    case saveReleasePlan = "bandera.v1.ReleasePlans/Save"
-    /// Remove a saved release plan.
-    ///
-    /// Releases that use it continue.
-    ///
-    /// ``RemoveReleasePlanRequest`` → ``WriteResponse``.
-    case removeReleasePlan = "bandera.v1.ReleasePlans/Remove"
-
+extension ClientMethod {
     /// What it is called with.
     package var request: any MethodRequest.Type {
         switch self {
@@ -491,84 +104,232 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
 
 /// A call of the client port with its request.
 package enum MethodCall: Hashable, Sendable {
+    /// List the organizations, starting with those that need attention most.
+    ///
+    /// For operators.
     case rankOrganizations(RankOrganizationsRequest)
+    /// Make one change, such as creating or updating a flag.
+    ///
+    /// Any node accepts it. Success means that a majority of the nodes has stored the change on
+    /// disk.
     case write(WriteRequest)
+    /// Get one flag, as it is now or at an earlier revision.
     case getFlag(GetFlagRequest)
+    /// List the flags of an environment, sorted by key.
     case listFlags(ListFlagsRequest)
+    /// List the changes of a flag, newest first.
     case history(HistoryRequest)
+    /// Evaluate one flag for a context.
+    ///
+    /// If the request names a region, a node of that region evaluates it when one is reachable.
     case evaluate(EvaluateRequest)
+    /// Evaluate all flags of an environment for one context.
     case evaluateAll(EvaluateAllRequest)
+    /// Streams a snapshot of an environment and then its changes, or continues from a revision.
+    ///
+    /// To confirm changes over gRPC, use `Watches.Watch` instead.
     case watch(WatchRequest)
+    /// List the segments of an environment, sorted by key.
     case segments(SegmentsRequest)
+    /// Get all flags and segments of an environment at one revision, for local evaluation.
     case rules(RulesRequest)
+    /// List the flags that are probably no longer needed, sorted by key.
     case staleFlags(StaleFlagsRequest)
+    /// List the flag keys that a code scan searches for, including those of archived flags.
     case scanKeys(ScanKeysRequest)
+    /// List the scanned repositories with their latest commit.
     case codeScans(CodeScansRequest)
+    /// List the files and lines that contain flag keys.
     case codeReferences(CodeReferencesRequest)
+    /// List stale flags with the value to keep in the code, or the reasons not to remove them
+    /// yet.
     case removalList(RemovalListRequest)
+    /// List the rows of the audit log, with their hashes.
     case audit(AuditRequest)
+    /// List denied calls, and reads by people, counted by the hour.
     case callCounts(CallCountsRequest)
+    /// Verify the hash chain of the audit log on the node that answers.
     case verifyHistory(VerifyHistoryRequest)
+    /// Count the rows of history and usage that pruning would delete.
+    ///
+    /// For operators.
     case oldRows(OldRowsRequest)
+    /// Get the rows of usage that the next step of pruning deletes.
+    ///
+    /// For operators.
     case oldUsage(OldUsageRequest)
+    /// Get the role and health of each node.
     case status(StatusRequest)
+    /// Checks the leader, nodes, links, disks, clocks, certificates and backups, as the node
+    /// that answers sees them.
+    ///
+    /// The call succeeds even if a check fails: read `status`.
     case clusterHealth(ClusterHealthRequest)
+    /// Get the disk use of the node that answers.
+    ///
+    /// For operators.
     case diskUse(DiskUseRequest)
+    /// List the nodes with their addresses and round-trip times, so that a client can choose
+    /// one.
     case topology(TopologyRequest)
+    /// Add, promote, replace or remove a node, or transfer leadership.
+    ///
+    /// For operators. Any node accepts the request, and it is idempotent.
     case administer(AdministerRequest)
+    /// Get a digest of the state of the node that answers, to compare nodes.
+    ///
+    /// For operators.
     case stateHash(StateHashRequest)
+    /// List the revoked certificates, oldest revocation first.
+    ///
+    /// For operators.
     case revocations(RevocationsRequest)
+    /// Inject a temporary fault into the node that answers.
+    ///
+    /// For operators. The node refuses unless its configuration allows drills.
     case inject(InjectRequest)
+    /// List organizations with their environments, plans, companies, members and tokens.
     case tenancy(TenancyRequest)
+    /// Get the identity and permissions of the caller.
     case whoAmI(WhoAmIRequest)
+    /// Create a one-time link that signs the caller in to the panel.
     case signInLink(SignInLinkRequest)
+    /// List the gradual releases of an environment, newest first.
     case releases(ReleasesRequest)
+    /// Wait until a release reaches a state.
+    ///
+    /// Over the JSON API, the status is 200 if it did, 409 if it no longer can, and 408 after
+    /// the timeout.
     case waitForRelease(ReleaseWaitRequest)
+    /// List experiments and guarded releases with their current results, newest first.
     case experiments(ExperimentsRequest)
+    /// List the changes that wait for approval, newest first.
     case proposals(ProposalsRequest)
+    /// List alerts, such as emergency rollbacks, newest first.
     case alerts(AlertsRequest)
+    /// Report the evaluations and events that an SDK counted.
     case reportUsage(UsageReport)
+    /// Get the usage of flags by minute, hour or day.
     case queryUsage(UsageQuery)
+    /// Get flag metrics: usage, errors, latency, adoption and feedback.
     case metrics(MetricsRequest)
+    /// Get the totals of flags, releases, alerts and nodes, and the uptime.
     case overview(OverviewRequest)
+    /// Make a list of changes, all or none.
     case change(ChangeRequest)
+    /// Copy flags to another environment, with the segments and prerequisites that they need.
     case promote(PromoteRequest)
+    /// Create a draft with the definition of another flag.
     case cloneFlag(CloneFlagRequest)
+    /// Undo a change set or a single change.
+    ///
+    /// Later changes of other fields stay.
     case undo(UndoRequest)
+    /// Apply YAML or JSON files.
+    ///
+    /// Objects that already match are not changed.
     case apply(ApplyRequest)
+    /// Export the flags and segments of an environment, or a whole organization, as a file for
+    /// `Apply`.
     case exportFile(ExportRequest)
+    /// List the flags and segments that differ between two environments, sorted by kind and
+    /// key.
     case compareEnvironments(CompareRequest)
+    /// List the proposed and scheduled change sets, newest first.
     case changeSets(ChangeSetsRequest)
+    /// List the proposals of all environments that the caller can approve, oldest first.
     case inbox(InboxRequest)
+    /// Make a call in pieces, if its request or response is too large for one message.
+    ///
+    /// All pieces must go to the same node.
     case transfer(TransferRequest)
+    /// List the notification channels, the open incidents and the delivery log.
+    ///
+    /// For operators.
     case notifications(NotificationsRequest)
+    /// Send one test message from the node that answers.
+    ///
+    /// For operators.
     case testNotification(TestNotificationRequest)
+    /// List the notification channels of an organization with their latest deliveries, without
+    /// secrets.
     case channels(ChannelsRequest)
+    /// Create or replace a notification channel.
+    ///
+    /// An omitted URL or secret keeps its value.
     case putChannel(PutChannelRequest)
+    /// Remove a notification channel with its pending messages and its log.
     case removeChannel(RemoveChannelRequest)
+    /// Send a test message to a notification channel, once.
     case testChannel(TestChannelRequest)
+    /// Start a backup that contains every write acknowledged before this call.
+    ///
+    /// For operators.
     case startBackup(StartBackupRequest)
+    /// Read a part of a backup from the node that made it.
+    ///
+    /// For operators. Other nodes answer UNAVAILABLE.
     case readBackup(ReadBackupRequest)
+    /// List raw events, newest first, or follow them as they arrive.
     case rawEvents(RawEventsRequest)
+    /// Export raw events as CSV or JSON Lines, oldest first.
     case exportEvents(ExportEventsRequest)
+    /// Compute metrics from raw events, by variation and by plan, region, role or company.
     case breakdown(BreakdownRequest)
+    /// Get whether an environment keeps raw events, and for how long.
     case eventSettings(EventSettingsRequest)
+    /// Set whether an environment keeps raw events, and for how long.
     case putEventSettings(PutEventSettingsRequest)
+    /// Erase the raw events of users in all environments of an organization.
+    ///
+    /// This cannot be undone.
     case eraseEvents(EraseEventsRequest)
+    /// List the saved metrics of an organization.
     case savedMetrics(SavedMetricsRequest)
+    /// Save a metric, or replace the one with this name.
+    ///
+    /// Running experiments keep the earlier definition.
     case saveMetric(SaveMetricRequest)
+    /// Remove a saved metric.
     case removeMetric(RemoveMetricRequest)
+    /// Read the raw events on the disk of this node.
+    ///
+    /// Only for nodes.
     case localEvents(LocalEventsRequest)
+    /// Create a one-time link with which a member sets up a passkey or a password.
+    ///
+    /// It replaces the member's earlier link. Using it replaces the member's passkeys and
+    /// password.
     case invite(InviteRequest)
+    /// Withdraw a member's unused invitation.
     case withdrawInvitation(WithdrawInvitationRequest)
+    /// List the invitation and the kinds of credentials of each member.
     case accounts(AccountsRequest)
+    /// List the running relays, with their regions and subscribers.
     case relays(RelaysRequest)
+    /// Announce a relay, and get the credentials that it must accept.
+    ///
+    /// Only for nodes and relays.
     case syncRelay(RelaySyncRequest)
+    /// Pass on the usage of a relay's client.
+    ///
+    /// Only for nodes and relays.
     case forwardUsage(RelayedUsage)
+    /// List the built-in release plans, and then the saved ones by name.
     case releasePlans(ReleasePlansRequest)
+    /// Get the steps that a release plan has for one flag.
+    ///
+    /// Send `plan` to start the release.
     case fitReleasePlan(FitReleasePlanRequest)
+    /// Shows what each step of a release would do to a flag, and when it would start.
+    ///
+    /// It changes nothing.
     case previewRelease(PreviewReleaseRequest)
+    /// Save a release plan, or replace the one with this name.
     case saveReleasePlan(SaveReleasePlanRequest)
+    /// Remove a saved release plan.
+    ///
+    /// Releases that use it continue.
     case removeReleasePlan(RemoveReleasePlanRequest)
 
     /// Reads the request of a method.

@@ -1,4 +1,4 @@
-package import BanderaClientProtocol
+package import BanderaSDKProtocol
 
 extension ConnectionPlan {
     /// A node told the topology to a client of `region`.
@@ -24,7 +24,7 @@ extension ConnectionPlan {
 
 extension Endpoint {
     /// The address that a node advertises; `nil` if it is not valid.
-    init?(_ node: TopologyNode) {
+    package init?(_ node: TopologyNode) {
         self.init(node.clientAddress, region: node.region)
         self.node = node.id
     }

@@ -51,7 +51,7 @@ package struct ConnectionTrouble: Sendable {
 
 extension BanderaError {
     /// Whether the same attempt would fail again.
-    var isFinal: Bool {
+    package var isFinal: Bool {
         switch self.code {
         case .unauthorized, .refused, .notFound, .invalidConfiguration, .invalidContext: true
         default: false

@@ -1,25 +1,27 @@
 internal import BanderaTLS
-internal import BanderaTransport
+package import BanderaTransport
 internal import BanderaWire
-internal import NIOCore
-internal import NIOPosix
+package import NIOCore
+package import NIOPosix
 internal import Synchronization
 
 /// Opens connections to nodes, with the credentials as they are then.
-struct Dialer: Sendable {
+package struct Dialer: Sendable {
     /// The application protocol of the client port.
     private static let applicationProtocol = "bandera/1"
 
     /// What a dial needs beside credentials.
-    struct Options: Sendable {
-        var cluster = ""
-        var region = ""
-        var timing = ClientTiming()
+    package struct Options: Sendable {
+        package var cluster = ""
+        package var region = ""
+        package var timing = ClientTiming()
         var proxy: HTTPProxy?
-        var resolver: (any Resolver & Sendable)?
+        package var resolver: (any Resolver & Sendable)?
         var tokenSource: TokenSource?
         /// Only applications do: a relay must not see the token of a person.
         var acceptsRelays = false
+
+        package init() {}
     }
 
     private let tls: RenewedCredentials
@@ -35,7 +37,7 @@ struct Dialer: Sendable {
     /// Reads the certificates; refuses what cannot be used, naming it.
     ///
     /// `report` is told when files that change later cannot be used.
-    init(
+    package init(
         credentials: ClientConfiguration.Credentials,
         options: Options,
         report: @escaping @Sendable (BanderaError) -> Void
@@ -97,7 +99,7 @@ struct Dialer: Sendable {
     /// Dials `endpoint`; the future fails with `TransportError`, or with `BanderaError` when there is no token.
     ///
     /// A connection that is only a look shows the last token again: there are many, and a vault may count them.
-    func dial(
+    package func dial(
         _ endpoint: Endpoint,
         on eventLoop: any EventLoop,
         isLook: Bool = false,
@@ -170,7 +172,7 @@ extension HTTPProxy {
 
 extension BanderaError {
     /// Why a dial failed.
-    init(dialing error: any Error) {
+    package init(dialing error: any Error) {
         if let error = error as? BanderaError {
             self = error
             return
@@ -181,13 +183,5 @@ extension BanderaError {
             default: .unavailable
             }
         self.init(code, "\(error)")
-    }
-}
-
-extension CallFailure {
-    /// What a failed dial means for a call.
-    init(dialing error: any Error) {
-        let failure = BanderaError(dialing: error)
-        self = failure.isFinal ? .rejected(failure.message) : .unreachable(failure.message)
     }
 }

@@ -1,4 +1,4 @@
-internal import NIOCore
+package import NIOCore
 
 extension EventLoopFuture where Value: Sendable {
     /// Waits for the value for at most `limit`, and no longer than until the task is cancelled.
@@ -6,7 +6,7 @@ extension EventLoopFuture where Value: Sendable {
     /// The future itself goes on: others may wait for it, too.
     ///
     /// - Throws: `late` when the time is up.
-    func get(within limit: TimeAmount, otherwise late: any Error) async throws -> Value {
+    package func get(within limit: TimeAmount, otherwise late: any Error) async throws -> Value {
         let promise = self.eventLoop.makePromise(of: Value.self)
         let timer = self.eventLoop.scheduleTask(in: limit) { promise.fail(late) }
         self.whenComplete { result in

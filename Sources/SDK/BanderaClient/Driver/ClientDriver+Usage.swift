@@ -1,4 +1,4 @@
-internal import BanderaClientProtocol
+internal import BanderaSDKProtocol
 internal import BanderaTransport
 internal import BanderaWire
 internal import Flags
@@ -132,7 +132,7 @@ extension ClientDriver {
         guard !self.isRefusalTold else { return }
         self.isRefusalTold = true
         let error = BanderaError(
-            CallPlan.code(of: status),
+            BanderaError.Code(status),
             "the cluster rejects usage reports, so they are discarded: \(status.message)"
         )
         self.tell(.failed(error))

@@ -1,4 +1,4 @@
-internal import BanderaClientProtocol
+internal import BanderaSDKProtocol
 internal import BanderaTransport
 internal import BanderaWire
 internal import Flags
@@ -133,7 +133,7 @@ extension ClientDriver {
 
     private func ended(_ status: Status, _ number: UInt64) {
         guard let watch = self.watch, watch.number == number else { return }
-        let code = CallPlan.code(of: status)
+        let code = BanderaError.Code(status)
         let asked = Int64(status.detail?.retryAfterMilliseconds ?? 0)
         self.closed(watch.address, watch.connection, retryAfter: asked)
         let message = status.message.isEmpty ? "\(status.code)" : status.message

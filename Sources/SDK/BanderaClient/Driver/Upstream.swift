@@ -1,4 +1,4 @@
-package import BanderaClientProtocol
+package import BanderaSDKProtocol
 internal import BanderaTransport
 package import BanderaWire
 package import Flags
@@ -70,10 +70,11 @@ package final class Upstream {
     package var isConnected: Bool { self.driver.watch != nil }
 
     /// Makes a call on the connection of the watch; fails at once without one.
-    package func call<Request: MethodRequest>(
-        _ request: Request,
+    package func call(
+        _ method: ClientMethod,
+        _ body: [UInt8],
         timeout: TimeAmount,
-        completion: @escaping (Result<Request.Answer, Status>) -> Void
+        completion: @escaping (Result<[UInt8], Status>) -> Void
     ) {
         guard let connection = self.driver.watch?.connection else {
             let message = "this relay cannot reach the cluster; try again, or ask a node"
@@ -82,15 +83,7 @@ package final class Upstream {
                 .failure(Status(code: .unavailable, message: message, detail: detail))
             )
         }
-        connection.unary(Request.method.rawValue, body: request.encode(), timeout: timeout) {
-            result in
-            completion(
-                result.flatMap { bytes in
-                    Result { () throws(WireError) in try Request.Answer.decode(bytes) }
-                        .mapError { Status(code: .internal, message: $0.message) }
-                }
-            )
-        }
+        connection.unary(method.rawValue, body: body, timeout: timeout) { completion($0) }
     }
 
     /// Sends an acknowledgement; `false` if the watch cannot take it now.

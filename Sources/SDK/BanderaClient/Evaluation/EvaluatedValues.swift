@@ -1,4 +1,4 @@
-package import BanderaClientProtocol
+package import BanderaSDKProtocol
 package import Flags
 
 /// What an environment's flags are for one context, as a node evaluated them: what a client SDK

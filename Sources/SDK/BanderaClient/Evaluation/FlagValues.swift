@@ -1,4 +1,4 @@
-internal import BanderaClientProtocol
+internal import BanderaSDKProtocol
 public import Flags
 
 /// The values of all client-side flags for one context at one revision.

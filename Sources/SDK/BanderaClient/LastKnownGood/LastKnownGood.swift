@@ -1,4 +1,4 @@
-internal import BanderaClientProtocol
+internal import BanderaSDKProtocol
 internal import BanderaWire
 internal import Flags
 

@@ -1,4 +1,4 @@
-package import BanderaClientProtocol
+package import BanderaSDKProtocol
 internal import Flags
 internal import Synchronization
 

@@ -1,4 +1,4 @@
-package import BanderaClientProtocol
+package import BanderaSDKProtocol
 internal import BanderaUsage
 package import Flags
 

@@ -1,4 +1,4 @@
-internal import BanderaClientProtocol
+internal import BanderaSDKProtocol
 internal import BanderaUsage
 package import Flags
 internal import Synchronization

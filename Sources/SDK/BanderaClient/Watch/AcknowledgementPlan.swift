@@ -1,4 +1,4 @@
-package import BanderaClientProtocol
+package import BanderaSDKProtocol
 internal import Flags
 
 /// Decides when to tell the node how far the client has got.

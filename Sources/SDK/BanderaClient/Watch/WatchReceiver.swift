@@ -1,4 +1,4 @@
-package import BanderaClientProtocol
+package import BanderaSDKProtocol
 package import Flags
 
 /// Turns what a watch delivers into a ruleset that is complete at its revision: no gap, no repeat.

@@ -1,3 +1,4 @@
+internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Changes

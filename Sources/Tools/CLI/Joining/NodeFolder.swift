@@ -1,4 +1,5 @@
 internal import BanderaTLS
+internal import Certificates
 internal import FoundationEssentials
 internal import Glibc
 internal import LocalCluster
@@ -149,7 +150,7 @@ struct NodeFolder: Sendable {
     }
 
     static func write(_ text: String, to path: String, mode: UInt32 = 0o644) throws {
-        try IssuedCertificate.write(text, to: path, mode: mode)
+        try SecretFile.write(text, to: path, mode: mode)
         _ = unsafe chmod(path, mode)
     }
 

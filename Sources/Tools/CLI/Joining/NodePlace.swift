@@ -1,6 +1,7 @@
 internal import BanderaClient
 internal import BanderaTLS
 internal import BanderaTransport
+internal import Certificates
 internal import LocalCluster
 internal import NIOCore
 

@@ -1,3 +1,4 @@
+internal import Administration
 internal import BanderaClient
 
 /// Repeats a query and shows its answers, until the user ends the program.

@@ -19,7 +19,7 @@ enum Comparison {
                 session.answer(result.document, in: format)
                 isDifferent = result.isDifferent
             }
-            if isDifferent { throw DifferencesFound() }
+            if isDifferent { throw SilentExit() }
         } catch let failure as CommandFailure where failure.status == .failed {
             throw CommandFailure(
                 .comparisonFailed,
@@ -30,6 +30,3 @@ enum Comparison {
         }
     }
 }
-
-/// Ends a comparison with status 1; the differences are already printed.
-struct DifferencesFound: Error {}

@@ -16,8 +16,8 @@ struct Ending: Equatable {
             self.complaint = failure.description + "\n"
             return
         }
-        if error is DifferencesFound {
-            self.status = .failed
+        if let exit = error as? SilentExit {
+            self.status = exit.status
             return
         }
         let message = Bandera.fullMessage(for: error)
@@ -48,4 +48,9 @@ struct Ending: Equatable {
 enum ProgramExit {
     /// Ends the process.
     static func exit(_ status: ExitStatus) -> Never { Glibc.exit(status.rawValue) }
+}
+
+/// Ends a command that has already printed why it fails, such as a comparison with differences.
+struct SilentExit: Error {
+    var status = ExitStatus.failed
 }

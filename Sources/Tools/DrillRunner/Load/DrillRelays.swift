@@ -1,5 +1,6 @@
 internal import BanderaClient
 internal import BanderaTLS
+internal import Certificates
 internal import Drills
 internal import Flags
 internal import FoundationEssentials

@@ -1,6 +1,8 @@
+internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
-package import BanderaTLS
+internal import BanderaTLS
+package import Certificates
 package import Drills
 internal import Flags
 internal import LocalCluster

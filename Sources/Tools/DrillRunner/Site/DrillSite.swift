@@ -1,3 +1,4 @@
+package import Administration
 package import BanderaClient
 package import BanderaClientProtocol
 package import Drills

@@ -1,6 +1,8 @@
+internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaTLS
+internal import Certificates
 internal import Drills
 internal import Flags
 internal import Glibc

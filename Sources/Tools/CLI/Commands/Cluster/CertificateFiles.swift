@@ -1,4 +1,5 @@
 internal import BanderaTLS
+internal import Certificates
 internal import Flags
 internal import Glibc
 

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BanderaTLS
+internal import Certificates
 
 /// The command `bandera certificates init`.
 struct CertificatesInitCommand: ParsableCommand {

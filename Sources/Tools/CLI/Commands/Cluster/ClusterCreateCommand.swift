@@ -1,7 +1,9 @@
+internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaTLS
+internal import Certificates
 internal import FoundationEssentials
 internal import LocalCluster
 

@@ -1,7 +1,7 @@
+internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
-internal import Glibc
 internal import Operations
 
 /// The command `bandera cluster health`.
@@ -43,14 +43,19 @@ struct ClusterHealthCommand: AsyncParsableCommand {
                     now: status.clusterTime ?? SystemClock.now
                 )
                 let exit: ExitStatus = health.status == .ok ? .success : .failed
-                Self.finish(health, of: status.nodes, in: format, status: exit)
+                try Self.finish(health, of: status.nodes, in: format, status: exit)
             }
         } catch let failure as CommandFailure {
             guard format == .nagios || format == .prometheus || failure.status == .unavailable
             else { throw failure }
             let level: HealthLevel = failure.status == .unavailable ? .critical : .unknown
             let check = HealthFinding(name: "connection", status: level, message: failure.what)
-            Self.finish(ClusterHealthResponse([check]), of: [], in: format, status: failure.status)
+            try Self.finish(
+                ClusterHealthResponse([check]),
+                of: [],
+                in: format,
+                status: failure.status
+            )
         }
     }
 
@@ -70,15 +75,17 @@ struct ClusterHealthCommand: AsyncParsableCommand {
         return format
     }
 
-    /// Prints the result, and ends the program if it must report a failure.
+    /// Prints the result, and ends the command if it must report a failure.
     private static func finish(
         _ health: ClusterHealthResponse,
         of nodes: [NodeStatus],
         in format: HealthFormat,
         status: ExitStatus
-    ) {
+    ) throws {
         StandardStreams.output(HealthRendering.text(health, of: nodes, in: format))
         guard status != .success, format != .prometheus else { return }
-        Glibc.exit(format == .nagios ? health.status.code : status.rawValue)
+        throw SilentExit(
+            status: format == .nagios ? ExitStatus(rawValue: health.status.code) ?? .failed : status
+        )
     }
 }

@@ -1,6 +1,8 @@
+internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaTLS
+internal import Certificates
 internal import DrillRunner
 internal import Drills
 internal import Flags

@@ -3027,7 +3027,7 @@ struct  Bandera__Flags__V1__UsageBatch
   size_t n_observations;
   Bandera__Flags__V1__Observations **observations;
   /*
-   * Whether the rows are from `client_sdk` tokens. This and the next fields are written from format level 3 on.
+   * Whether the rows are from `client_sdk` tokens.
    */
   protobuf_c_boolean is_public;
   size_t n_marks;

@@ -1,0 +1,101 @@
+package import Flags
+
+extension RawEvent {
+    /// The bytes of a name, a user or a field of a context; the rest is cut off.
+    static let textBytesMax = 1_024
+    /// The bytes of metadata as JSON, and its levels.
+    package static let metadataBytesMax = 4_096
+    static let metadataDepthMax = 8
+
+    /// The event with texts and a count that all stores can hold.
+    package var bounded: RawEvent {
+        var event = self
+        event.count = min(self.count, UInt64(UInt32.max))
+        (event.name, event.flag, event.variation) = (
+            self.name.storable, self.flag.storable, self.variation.storable
+        )
+        (event.user, event.company) = (self.user.storable, self.company.storable)
+        (event.plan, event.role, event.region) = (
+            self.plan.storable, self.role.storable, self.region.storable
+        )
+        return event
+    }
+
+    /// About the bytes that it takes without its metadata.
+    package var size: Int {
+        72 + self.name.utf8.count + self.flag.utf8.count + self.variation.utf8.count
+            + self.user.utf8.count
+            + self.company.utf8.count + self.plan.utf8.count + self.role.utf8.count
+            + self.region.utf8.count
+    }
+}
+
+extension String {
+    /// The text as all stores can hold it: bounded, and without the NUL that PostgreSQL refuses.
+    package var storable: String {
+        guard self.utf8.count > RawEvent.textBytesMax || self.utf8.contains(0) else { return self }
+        var (text, bytes) = (UnicodeScalarView(), 0)
+        for scalar in self.unicodeScalars.lazy.map({ $0 == "\0" ? "\u{FFFD}" : $0 }) {
+            bytes += scalar.utf8.count
+            guard bytes <= RawEvent.textBytesMax else { break }
+            text.append(scalar)
+        }
+        return String(text)
+    }
+}
+
+extension Value {
+    /// The JSON text, if it is an object within the limits of metadata.
+    package var metadataText: String? {
+        guard case .object = self, self.fits(depth: RawEvent.metadataDepthMax) else { return nil }
+        let text = self.json
+        return text.utf8.count <= RawEvent.metadataBytesMax ? text : nil
+    }
+
+    fileprivate func fits(depth: Int) -> Bool {
+        switch self {
+        case .object(let fields): depth > 0 && fields.allSatisfy { $0.value.fits(depth: depth - 1) }
+        case .array(let values): depth > 0 && values.allSatisfy { $0.fits(depth: depth - 1) }
+        case .number(let number): number.isFinite
+        case .null, .bool, .string: true
+        }
+    }
+}
+
+extension RawEvent {
+    /// An event of a context.
+    package init(
+        _ name: String,
+        _ total: EventTotal,
+        at time: Timestamp,
+        of context: EvaluationContext
+    ) {
+        self.init(
+            id: "",
+            time: time,
+            name: name,
+            flag: "",
+            variation: "",
+            revision: .zero,
+            phase: .zero,
+            user: context.targetingKey,
+            company: context.company,
+            plan: context.plan,
+            role: context.role,
+            region: context.region,
+            count: 0,
+            value: 0
+        )
+        self.total = total
+    }
+
+    /// The count and the value, in the thousandths that are stored.
+    package var total: EventTotal {
+        get { EventTotal(count: self.count, sum: EventTotal(value: self.value)?.sum ?? 0) }
+        set {
+            (self.count, self.value) = (
+                newValue.count, Double(newValue.sum) / Double(EventTotal.scale)
+            )
+        }
+    }
+}
