@@ -158,12 +158,6 @@ def write(contract: Contract) -> str:
         "}",
         "",
         *queries(kinds, "self.kind", "package"),
-        "/// The format level from which on nodes know it.",
-        "package var format: UInt32 {",
-        "switch self.kind {",
-        *(f"case .{one.name}: {one.options['since']}" for one in kinds),
-        "}",
-        "}",
         "}",
         "",
     ]

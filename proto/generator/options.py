@@ -45,6 +45,7 @@ class MessageOptions(TypedDict, total=False):
     patches: str
     own_json: bool
     checked: bool
+    own_level: bool
     exposure: int
 
 

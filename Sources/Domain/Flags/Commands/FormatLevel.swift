@@ -27,58 +27,9 @@ extension Command {
         Command.cluster(ClusterCommand(.raiseFormat(to: $0, epoch: 1)))
     }
 
-    /// The format level from which on nodes know the command.
+    /// The format level from which on nodes know the command, by the `(since)` options in `proto/`.
     ///
-    /// Those of an earlier release pass over it, so at a lower level it must do nothing at all.
-    package var format: UInt32 {
-        switch self {
-        case .cluster(let command):
-            switch command.kind {
-            // Judged when every member knows it, to get to the level itself.
-            case .raiseFormat: FormatLevel.first
-            case .notifications(.incident(let incident))
-            where !incident.drill.isEmpty || incident.peer != nil:
-                FormatLevel.events
-            case .revokeCertificates(.holder(let holder), _) where holder.hasPrefix("relay/"):
-                FormatLevel.events
-            case .correctTime, .notifications, .revokeCertificates, .signIn: FormatLevel.epochs
-            }
-        case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
-            max(definition.format, definition.targeting.format)
-        case .updateFlag(_, _, let patch): max(patch.fields.format, patch.values.targeting.format)
-        case .putSegment(_, let definition):
-            definition.rules.reduce(FormatLevel.first) { max($0, $1.format) }
-        case .putOrganization(let organization):
-            organization.timeZone.isEmpty && EmbeddedLogo(url: organization.branding.logo) == nil
-                ? FormatLevel.first : FormatLevel.epochs
-        case .putEnvironment(let environment):
-            if environment.hidesNewFlags != nil {
-                FormatLevel.events
-            } else {
-                environment.approvals == nil && environment.webOrigins == nil
-                    ? FormatLevel.first : FormatLevel.epochs
-            }
-        case .putMember(let member):
-            member.environmentRoles.isEmpty ? FormatLevel.first : FormatLevel.epochs
-        case .createToken(let token):
-            token.contextKey.isEmpty && token.scopes.isEmpty
-                ? FormatLevel.first : FormatLevel.epochs
-        case .recordUsage(let batch):
-            batch.isPublic || !batch.marks.isEmpty || !batch.uncounted.isEmpty
-                ? FormatLevel.events : FormatLevel.first
-        case .startRelease(_, _, let plan)
-        where plan.serversOnly || plan.guardrails.contains(where: \.needsEventsLevel):
-            FormatLevel.events
-        case .startRelease(_, _, let plan):
-            plan.guardrails.isEmpty ? FormatLevel.first : FormatLevel.epochs
-        case .tenancy(let command):
-            switch command.kind {
-            case .steer(let steering): steering.format
-            case .startExperiment(_, _, let plan) where plan.needsEventsLevel:
-                FormatLevel.events
-            default: command.format
-            }
-        default: FormatLevel.first
-        }
-    }
+    /// Those of an earlier release pass over it, so at a lower level it must do nothing at all. Operators of clauses
+    /// do not count: earlier releases refuse an unknown one instead of skipping the command, so validation does too.
+    package var format: UInt32 { self.formatLevel }
 }

@@ -58,13 +58,6 @@ extension ExperimentPlan {
         ([self.goal] + self.guardrails.map(\.metric)).compactMap { $0 } + self.secondaryGoals
     }
 
-    /// Whether only nodes from format level 3 on can run it.
-    var needsEventsLevel: Bool {
-        self.hasWindow || self.serversOnly || !self.secondaryGoals.isEmpty
-            || self.plannedUnits > ExperimentLimits.unitsMax
-            || self.guardrails.contains(where: \.needsEventsLevel)
-    }
-
     /// The events that the metrics need, each once.
     ///
     /// The first is `evaluation`.

@@ -87,8 +87,6 @@ extension Guardrail {
         return metric
     }
 
-    var needsEventsLevel: Bool { self.metric?.quantile != nil }
-
     /// The action to take when a guardrail is breached.
     public enum Action: String, Hashable, Sendable, CaseIterable {
         /// Turns the flag off, as an emergency rollback does.

@@ -1,8 +1,4 @@
 extension SteeringCommand {
-    /// The format level from which on nodes know all of its fields.
-    package var format: UInt32 {
-        self == self.known(at: FormatLevel.epochs) ? FormatLevel.epochs : FormatLevel.events
-    }
 
     /// The command without the fields that nodes at a format level do not know.
     package func known(at format: UInt32) -> SteeringCommand {

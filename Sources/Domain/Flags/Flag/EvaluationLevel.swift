@@ -33,13 +33,6 @@ extension Targeting {
             : self.rules.reduce(EvaluationLevel.first) { max($0, $1.clauses.level) }
     }
 
-    /// The format level of its fields: see `[Clause].format`.
-    var format: UInt32 {
-        self.hasHashing
-            ? FormatLevel.events
-            : self.rules.reduce(FormatLevel.first) { max($0, $1.clauses.format) }
-    }
-
     private var hasHashing: Bool {
         !self.hashing.isEmpty || !self.weightsHashing.isEmpty
             || self.rules.contains {
@@ -51,13 +44,6 @@ extension Targeting {
 extension [Clause] {
     fileprivate var level: UInt32 { self.reduce(EvaluationLevel.first) { Swift.max($0, $1.level) } }
 
-    /// The format level of their fields.
-    ///
-    /// Operators do not count. Earlier releases refuse an unknown one instead of skipping the command,
-    /// so validation must do the same.
-    var format: UInt32 {
-        self.contains(where: \.isLenient) ? FormatLevel.events : FormatLevel.first
-    }
 }
 
 extension FlagDefinition {

@@ -378,28 +378,4 @@ extension TenancyCommand {
         }
     }
 
-    /// The format level from which on nodes know it.
-    package var format: UInt32 {
-        switch self.kind {
-        case .deleteFlag: 2
-        case .removeEnvironment: 2
-        case .removeOrganization: 2
-        case .decideProposal: 2
-        case .erasePerson: 2
-        case .putCodeScan: 2
-        case .removeCodeScan: 2
-        case .pruneHistory: 2
-        case .pruneUsage: 2
-        case .startExperiment: 2
-        case .stopExperiment: 2
-        case .steer: 2
-        case .stageChanges: 3
-        case .submitChanges: 3
-        case .runChangeSet: 3
-        case .cancelChangeSet: 3
-        case .changeOverrides: 3
-        case .commentOnProposal: 3
-        case .changeResources: 3
-        }
-    }
 }
