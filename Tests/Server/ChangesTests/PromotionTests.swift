@@ -1,0 +1,111 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+struct PromotionTests {
+    private let promote = "flag promote pay --from staging --to production"
+
+    @Test func theTargetKeepsItsStateRolloutAndOverrides() throws {
+        let admin = try Acme.startWithStaging()
+        try admin.createFlag("pay", ["description": "new"], in: Acme.staging)
+        try admin.createFlag("pay", ["enabled": false, "rollout_percentage": 20])
+        try admin.run("flag override set pay off --for company=bigbank")
+        #expect(try admin.run(self.promote)["state"] == "applied")
+        var flag = try admin.run("flag get pay")
+        #expect(
+            flag.values(of: "description", "enabled", "rollout_percentage") == ["new", false, 20]
+        )
+        #expect(flag["overrides"].array.count == 1)
+        #expect(try admin.run(self.promote)["state"] == "unchanged")
+        try admin.run("\(self.promote) --include rollout,enabled")
+        flag = try admin.run("flag get pay")
+        #expect(flag.values(of: "enabled", "rollout_percentage") == [true, 100])
+    }
+
+    @Test func dependenciesArePromotedAndUndoneTogether() throws {
+        let admin = try Acme.startWithStaging()
+        try admin.run("segment put beta --include ana -e acme/staging")
+        try admin.createFlag("base", in: Acme.staging)
+        let fields: JSON = [
+            "rules": .rules(forSegment: "beta"),
+            "prerequisites": [["flag": "base", "variations": ["on"]]],
+        ]
+        try admin.createFlag("pay", fields, in: Acme.staging)
+        let promotion = try admin.run(self.promote)
+        #expect(promotion.actions == ["create beta", "create base", "create pay"])
+        let flag = try admin.run("flag get pay")
+        #expect(flag.values(of: "enabled", "status", "rollout_percentage") == [false, "draft", 0])
+        let undone = try admin.run("undo \(promotion["id"])")
+        #expect(undone.actions == ["archive pay", "archive base", "remove beta"])
+        #expect(try admin.refusal(self.promote).contains("unarchive it first"))
+        try admin.run("undo \(undone["id"])")
+        #expect(try admin.run("flag get pay")["archived"] == false)
+    }
+
+    @Test func aSegmentIsReplacedOnlyOnRequest() throws {
+        let admin = try Acme.startWithStaging()
+        try admin.run("segment put beta --include ana -e acme/staging")
+        try admin.run("segment put beta --include eva")
+        try admin.createFlag("pay", ["rules": .rules(forSegment: "beta")], in: Acme.staging)
+        #expect(try admin.outcome(self.promote).error.contains("segment beta differs"))
+        #expect(try admin.run("\(self.promote) --replace-segments").actions == ["update beta"])
+    }
+
+    @Test func aRunningReleaseKeepsItsRollout() throws {
+        let admin = try Acme.startWithPay()
+        try admin.createFlag("pay", ["description": "new"], in: Acme.staging)
+        try admin.run("release start pay --steps", "5%:1d, 100%")
+        try admin.run("\(self.promote) --include rollout")
+        #expect(try admin.run("flag get pay")["rollout_percentage"] == 5)
+    }
+
+    @Test func anInvalidPromotionChangesNothing() throws {
+        let admin = try Acme.startWithStaging()
+        try admin.send("PUT", "/api/v1/organizations/other", [:])
+        try admin.send("PUT", "/api/v1/environments/other/production", [:])
+        try admin.createFlag("pay", in: Acme.staging)
+        for (command, words) in [
+            "\(self.promote) --include enabld": "did you mean 'enabled'",
+            "flag promote pay missing --from staging --to production": "missing",
+            "flag promote pay --from other/production --to acme/production":
+                "different organizations",
+        ] {
+            #expect(try admin.refusal(command).contains(words), "\(command)")
+        }
+        #expect(try admin.run("flag list")["flags"] == [])
+    }
+
+    @Test func commandsCompareEnvironmentsAndCloneFlags() throws {
+        let admin = try Acme.startWithStaging()
+        let diff = "environment diff staging production"
+        try admin.run("flag create pay --all-environments --enabled --status active --rollout 30")
+        #expect(try admin.run(diff) == ["changes": []])
+        try admin.updateFlag("pay", ["description": "new"])
+        let different = try admin.outcome("\(diff) -o json")
+        #expect(different.status == 1)
+        let change = try JSON(parsing: different.output)["changes"][0]
+        #expect(change["differences"][0]["path"] == "description")
+        #expect(try admin.outcome("environment diff staging nowhere").status == 3)
+        let limited = try admin.createToken("ci", role: "developer", ["environment": "staging"])
+        #expect(try limited.outcome("\(diff) -e acme/staging").status == 4)
+        #expect(try admin.run("flag clone pay refund --all-environments").actions.count == 2)
+        let clone = try admin.run("flag get refund")
+        #expect(clone.values(of: "description", "status", "salt") == ["new", "draft", "refund"])
+    }
+
+    @Test func flagsAreComparedPromotedAndClonedOverHTTP() throws {
+        let admin = try Acme.startWithTwoFlags()
+        let staged: JSON = ["key": "a", "name": "New name", "enabled": true]
+        try admin.request("POST", "\(Acme.staging)/flags", staged).success()
+        let differences = "\(Acme.staging)/differences/production"
+        #expect(try admin.get(differences)["differences"].each("subject") == ["a", "b"])
+        let promotion: JSON = ["from": "staging", "to": "production", "flags": ["a"]]
+        try admin.request("POST", "\(Acme.path)/promotions", promotion).success()
+        let compared = try admin.get("\(differences)?flags=a")["differences"].single()
+        let paths = compared["differences"].each("path").array
+        #expect(paths.contains("enabled"))
+        #expect(!paths.contains("name"))
+        try admin.request("POST", "\(Acme.flags)/a/clone", ["new_key": "copy"]).success()
+        #expect(try admin.get("\(Acme.flags)/copy")["status"] == "draft")
+    }
+}
