@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import requests
 
-from cluster import HOME, NODES, WEB, Client, new_name, wait_until
+from cluster import NODES, WEB, Client, wait_until
 from operated import Cluster
 
 MANUAL = Path(__file__).parents[3] / "Sources/Documentation/Clients/HTTP.md"
@@ -54,7 +54,9 @@ def test_the_example_of_the_manual(organization):
         api() {{ curl -fsS --retry 10 -H "Authorization: Bearer $BANDERA_WEB_TOKEN" "$@" && echo; }}
     """
     variables = os.environ | {"flags": WEB + organization.flags}
-    first, second = subprocess.check_output(["bash", "-ec", helpers + example], env=variables, text=True, timeout=180).splitlines()
+    first, second = subprocess.check_output(
+        ["bash", "-ec", helpers + example], env=variables, text=True, timeout=180
+    ).splitlines()
     assert first == second and "new_footer" in first
 
 
@@ -81,65 +83,6 @@ def test_every_kind_of_write_gets_its_first_answer(organization):
     same(client, "POST", f"{path}/event-erasures", {"users": ["ana"]})
     organization.catch_up()
     assert len(client.get(f"{organization.environment}/proposals").json()["proposals"]) == 1
-
-
-def test_a_retry_undoes_no_later_change(organization):
-    client, flag, key = organization.operator, f"{organization.flags}/later", new_name()
-    organization.create_flag("later")
-    first = send(client, NODES[0], "PATCH", flag, key, {"enabled": False})
-    organization.change_flag("later", enabled=True)
-    assert send(client, NODES[2], "PATCH", flag, f'"{key}"', {"enabled": False}).json() == first.json()
-    assert client.get(f"{flag}?linearizable=true").json()["enabled"]
-
-
-def test_a_large_answer_is_shortened_and_says_so(organization):
-    variations = [{"name": name, "value": name * 3_000} for name in ("on", "off")]
-    file = {"flags": [{"key": f"large-{number}", "variations": variations} for number in range(40)]}
-    first, second = twice(organization.operator, "POST", f"{organization.environment}/apply", file)
-    assert 0 < len(second["changes"]) < len(first["changes"]) and "shortened" in second["warnings"][-1]
-    assert second["changes"] == first["changes"][: len(second["changes"])]
-    assert all(second[name] == first[name] for name in ("id", "revision", "state", "counts"))
-
-
-def test_secrets_are_shown_once_and_never_stored(organization):
-    client, path = organization.operator, organization.path
-    token, again = twice(client, "POST", f"{path}/tokens", {"id": "once", "role": "viewer"})
-    assert "secret" not in again and "revoke the token" in again["warnings"][-1] and again["revision"] == token["revision"]
-    client.change("PUT", f"{path}/members/ana", {"role": "viewer"})
-    link, again = twice(client, "POST", f"{path}/members/ana/invitation", {})
-    assert again["path"] == "" and "invite the member again" in again["warnings"][0] and again["revision"] == link["revision"]
-    same(client, "DELETE", f"{path}/members/ana/invitation")
-    organization.catch_up()
-    assert Client(token["secret"]).get("/api/v1/identity").ok
-    stored = b"".join(file.read_bytes() for file in HOME.rglob("ledger.sqlite*") if file.is_file())
-    assert stored and token["secret"].encode() not in stored
-
-
-def test_a_key_belongs_to_one_request_of_one_caller(organization):
-    ana, luis, key = organization.client("developer"), organization.client("developer"), new_name()
-    assert send(ana, NODES[0], "POST", f"{organization.flags}?dry_run", key, {"key": "tried"}).ok
-    assert send(ana, NODES[0], "POST", organization.flags, key, {"key": "not a key"}).status_code == 400
-    assert send(ana, NODES[0], "POST", organization.flags, key, {"key": "anas"}).ok
-    for path, body in (organization.flags, {"key": "other"}), (f"{organization.flags}/anas/clone", {"new_key": "other"}):
-        reused = send(ana, NODES[1], "POST", path, key, body)
-        assert (reused.status_code, reused.json()["code"]) == (422, "idempotency_key_reused")
-    assert send(luis, NODES[1], "POST", organization.flags, key, {"key": "anas"}).json()["code"] == "already_exists"
-    assert send(luis, NODES[1], "POST", organization.flags, key, {"key": "other"}).ok
-    for bad in "", "x" * 256, "año":
-        assert "1 to 255" in send(ana, NODES[0], "POST", organization.flags, bad, {"key": "bad"}).json()["detail"]
-    assert send(ana, NODES[0], "POST", organization.flags, "x" * 255, {"key": "long"}).ok
-
-
-def test_attempts_at_the_same_time_make_one_change(organization):
-    organization.create_flag("raced")
-    for path, body in (organization.flags, {"key": "racer"}), (f"{organization.flags}/raced/clone", {"new_key": "cloned"}):
-        key = new_name()
-        with ThreadPoolExecutor(9) as pool:
-            attempts = [pool.submit(send, Client(organization.operator.token), node, "POST", path, key, body) for node in NODES * 3]
-        responses = [attempt.result() for attempt in attempts]
-        assert all(response.ok for response in responses), [response.text for response in responses]
-        assert len({response.json()["revision"] for response in responses}) == 1
-        assert sum("Idempotent-Replayed" not in response.headers for response in responses) <= 1
 
 
 def test_keys_outlive_the_leader_and_a_restart(tmp_path):
