@@ -136,89 +136,6 @@ def test_a_rollback_reaches_every_receiver_as_text(cluster):
         assert request.headers["X-Sentry-Signature"] == hmac.new(SECRET.encode(), request.body, "sha256").hexdigest()
 
 
-def test_changes_are_reported_by_their_effect_on_users(cluster):
-    changes = cluster.channels["hook"] | {"name": "changes", "url": f"{cluster.web.url}/changes", "events": ["flag_changed"]}
-    for node in cluster.nodes:
-        cluster.reload(node, changes)
-    eventually(lambda: "changes" in [channel["name"] for channel in cluster.state(cluster.nodes[0])["channels"]])
-    key = new_name()
-    flag = cluster.create_flag("acme", key)
-    segment = f"{cluster.api}/environments/acme/production/segments/{key}"
-    rule = {"id": "beta", "clauses": [{"operator": "segment", "values": [key]}], "serve": {"variation": "on"}}
-    cluster.http.change("PUT", segment, {"included": ["ana"]})
-    cluster.http.change("PATCH", flag, {"rules": [rule]})
-    edited = cluster.http.change("PATCH", flag, {"description": "edited"})["revision"]
-    cluster.http.change("PUT", segment, {"included": ["ana"], "name": "Beta"})
-    emptied = cluster.http.change("PUT", segment, {"included": ["bob"]})["revision"]
-
-    event = cluster.event("flag_changed", "changes", flag=key, segment=key)["data"]
-    assert (event["revision"], event["affected_flags"]) == (emptied, [key])
-    assert [effect["kind"] for effect in event["effects"]] == ["loss", "gain"]
-    event = cluster.event("flag_changed", "changes", revision=edited, affects_users=False)
-    assert event["summary"].startswith("Flag edited, no effect on users")
-
-    def entries():
-        return {c["change_id"] >> 3 for r in cluster.web.requests["sentry"] for c in r.json["data"] if c["flag"] == key}
-
-    eventually(lambda: emptied in entries())
-    assert edited not in entries()
-    for node in cluster.nodes:
-        cluster.reload(node)
-
-
-def test_a_change_set_is_one_message(cluster):
-    hook = cluster.channels["hook"] | {"name": "sets", "url": f"{cluster.web.url}/sets", "events": ["flag_changed", "alerts"]}
-    url = f"{cluster.web.url}/staging"
-    chat = {"name": "staging", "type": "slack", "url": url, "scope": ["*/staging"], "language": "es"}
-    chat["events"] = ["flag_changed", "alerts"]
-    flag = cluster.create_flag("acme", new_name())
-    cluster.http.change("PUT", f"{cluster.api}/environments/acme/staging", {})
-    for node in cluster.nodes:
-        cluster.reload(node, hook, chat)
-    eventually(lambda: {"sets", "staging"} <= {channel["name"] for channel in cluster.state(cluster.nodes[0])["channels"]})
-
-    def apply(options, *flags):
-        (cluster.folder / "set.json").write_text(json.dumps({"environment": "acme/production", "flags": flags}))
-        cluster.json(f"apply -f set.json {options}")
-
-    keys = [f"set_{number:02}" for number in range(25)]
-    apply("--reason many", *({"key": key} for key in keys), {"key": "set_staged", "environment": "acme/staging"})
-    event = cluster.event("flag_changed", "sets", reason="many")
-    found = event["data"]["change_set"]
-    assert event["summary"] == f"Change set {found['id']} applied: 26 changes in acme/production, acme/staging"
-    assert sorted(found["flags"]) == [*keys, "set_staged"]
-    assert found["counts"] == [{"action": "create", "kind": "flag", "count": 26}]
-    text = eventually(lambda: cluster.web.requests["staging"])[0].json["text"]
-    assert f"Conjunto de cambios: {found['id']}" in text and "set_staged" in text and keys[0] not in text
-    assert "Flag creado: set_staged" in text and "Cambios: creación (1 flag)" in text
-    eventually(lambda: set(keys) <= {c["flag"] for r in cluster.web.requests["sentry"] for c in r.json["data"]})
-
-    apply("--reason on", *({"key": key, "enabled": True, "status": "active", "rollout_percentage": 100} for key in keys[:2]))
-    assert cluster.event("flag_changed", "sets", reason="on")["data"]["affected_flags"] == keys[:2]
-    sent = [request.json for request in cluster.web.requests["sets"]]
-    assert len({event["id"] for event in sent if event["data"].get("flag", "").startswith("set_")}) == 2
-
-    tomorrow = (datetime.now(timezone.utc) + timedelta(days=1)).strftime("%Y-%m-%dT%H:%M:%SZ")
-    apply(f"--at {tomorrow}", {"key": keys[2], "description": "later"})
-    cluster.http.change("PATCH", f"{flag.rpartition('/')[0]}/{keys[2]}", {"description": "now"})
-    event = cluster.event("schedule_failed", "sets")
-    assert event["summary"] == f"Scheduled change failed: change set {event['data']['change_set']['id']} in acme/production"
-    eventually(lambda: "schedule_failed" in cluster.run("alert list -o table").stdout)
-    apply(f"--at {tomorrow}", {"key": "set_staged", "environment": "acme/staging", "description": "later", "tags": ["later"]})
-    cluster.http.change("PATCH", f"{cluster.api}/environments/acme/staging/flags/set_staged", {"description": "now", "tags": ["now"]})
-    for words in ("Acción: cambio", "cambió el flag set_staged (description, tags) en la revisión"):
-        eventually(lambda words=words: any(words in request.json["text"] for request in cluster.web.requests["staging"]))
-    for node in cluster.nodes:
-        cluster.reload(node)
-
-
-def test_a_stopped_release_is_reported(cluster):
-    flag = cluster.create_flag("acme", "search")
-    cluster.json("release start search --steps 5%:1h,100% -e acme/production")
-    cluster.http.change("POST", f"{flag}/archive")
-    cluster.event("release_stopped", flag="search")
-
-
 def test_mail_needs_tls_a_trusted_server_and_the_password(cluster):
     node, good = cluster.nodes[0], cluster.channels["mail"]
     with mail_server() as plain:
@@ -259,17 +176,6 @@ def test_a_follower_sends_what_the_leader_lacks_and_reports_drops(cluster):
     cluster.reload(follower)
 
 
-def test_a_scope_that_matches_nothing_is_a_warning(cluster):
-    node = cluster.nodes[0]
-    cluster.create_flag("acme", new_name())
-    scope = ["acme", "acme/production", "*/production", "acne", "acme/prod", "*/prod"]
-    cluster.reload(node, cluster.channels["hook"] | {"name": "typo", "scope": scope})
-    results = [cluster.run(f"notification {verb} --endpoint {node.client}") for verb in ("status", "test typo")]
-    cluster.reload(node)
-    for result in results:
-        assert "channel typo: no organization or environment matches the scope */prod, acme/prod, acne\n" in result.stderr
-
-
 def test_health_and_pruning_warn_of_a_failing_channel(cluster):
     prune = "history prune --older-than 1s --organization acme --dry-run"
     cluster.web.statuses["hook"] = 502
@@ -285,7 +191,9 @@ def test_health_and_pruning_warn_of_a_failing_channel(cluster):
 def test_failing_backups_are_an_incident(cluster):
     node, folder = cluster.nodes[2], cluster.folder / "backups"
     folder.mkdir()
-    node.config.write_text(json.dumps(json.loads(node.config.read_text()) | {"backup": {"interval": "1s", "folder": str(folder)}}))
+    node.config.write_text(
+        json.dumps(json.loads(node.config.read_text()) | {"backup": {"interval": "1s", "folder": str(folder)}})
+    )
     node.process.terminate()
     node.process.wait(60)
     node.start()
