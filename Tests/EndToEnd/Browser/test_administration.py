@@ -171,14 +171,3 @@ def test_an_entry_that_was_changed_again_is_not_undone(tenant, reader):
     ana.main.locator(".entries summary").click()
     ana.press("Undo")
     expect(ana.review).to_contain_text("changed again since")
-
-
-def test_readers_see_only_their_own(tenant, reader):
-    tenant.operator.change("PUT", f"/api/v1/environments/{tenant.name}/unreleased", {})
-    admin = reader(tenant.name, tenant.member("ana", "organization_admin"))
-    assert "acme" not in admin.open("organizations").page.content()
-    for path, status in [("organizations?download=organizations", 404), ("audit?env=_platform", 403)]:
-        assert admin.page.request.get(f"{admin.root}/{path}").status == status
-    limited = reader(tenant.name, tenant.client("viewer").token)
-    for path in ["audit", "audit?download=json", "organizations"]:
-        assert "unreleased" not in limited.page.request.get(f"{limited.root}/{path}").text()

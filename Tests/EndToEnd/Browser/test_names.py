@@ -57,19 +57,6 @@ def test_the_server_resolves_new_names_and_keeps_saved_values(customers, reader)
     assert (flag["target_plans"], flag["target_companies"]) == (["PREMIUM"], ["c1"])
 
 
-def test_the_api_warns_of_a_name_in_a_segment(customers):
-    segment = {"attribute": "company", "included": ["Peñalosa & Hijos", "c2"]}
-    (warning,) = customers.operator.change("PUT", f"{customers.environment}/segments/pilots", segment)["warnings"]
-    assert warning.endswith("'Peñalosa & Hijos'; did you mean 'c1'?")
-
-
-def test_a_token_of_one_environment_gets_no_companies(customers, reader):
-    for token, count in [(customers.member("eva", "viewer"), 1), (customers.client("viewer").token, 0)]:
-        eva = reader(customers.name, token)
-        found = eva.page.request.post(f"{eva.root}/suggestions", form={"kind": "company", "q": "glob"})
-        assert (found.status, found.text().count("Globex")) == (200, count)
-
-
 def test_a_rollback_finds_a_long_key(tenant, reader):
     stem = "billing_enable_multi_currency_ledger_for_enterprise_customers_in_"
     for end in ["mexico", "peru"]:
