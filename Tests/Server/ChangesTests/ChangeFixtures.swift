@@ -110,20 +110,3 @@ extension JSON {
         return self[0]
     }
 }
-
-extension VirtualResponse {
-    /// The body of a response that must have the status 200.
-    @discardableResult
-    func success(sourceLocation: SourceLocation = #_sourceLocation) throws -> JSON {
-        try #require(self.status == 200, "\(self.text)", sourceLocation: sourceLocation)
-        return try self.json
-    }
-
-    /// The message of an error that must have this status.
-    @discardableResult
-    func problem(_ status: Int, sourceLocation: SourceLocation = #_sourceLocation) throws -> String
-    {
-        try #require(self.status == status, "\(self.text)", sourceLocation: sourceLocation)
-        return try #require(self.json.members["detail"], sourceLocation: sourceLocation).string
-    }
-}

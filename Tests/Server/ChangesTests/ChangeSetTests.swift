@@ -19,8 +19,7 @@ struct ChangeSetTests {
         for (path, body) in [
             (Acme.flags, #"{"key": "single", \#(variations)}"#), (Acme.changeSets, set),
         ] {
-            try admin.cluster.response(of: admin.open("POST", path, body: Array(body.utf8)))
-                .success()
+            try admin.begin("POST", path, text: body).response().success()
         }
         let part = try admin.get("\(Acme.flags)/part")
         let individual = ["key", "name", "salt", "created", "updated", "revision"]

@@ -113,10 +113,10 @@ struct IdempotencyTests {
             ("\(Acme.flags)/raced/clone", #"{"new_key": "cloned"}"#),
         ] {
             let headers = ["Idempotency-Key": path]
-            let connections = try repeatElement(cluster.nodeIDs, count: 3).joined().map {
-                try admin.at(node: $0).open("POST", path, body: Array(body.utf8), headers: headers)
+            let requests = try repeatElement(cluster.nodeIDs, count: 3).joined().map {
+                try admin.at(node: $0).begin("POST", path, text: body, headers: headers)
             }
-            let responses = try connections.map(cluster.response(of:))
+            let responses = try requests.map { try $0.response() }
             let revisions = try responses.map { try #require($0.success()["revision"].int) }
             #expect(Set(revisions).count == 1)
             let originals = responses.count { $0.headers("Idempotent-Replayed").isEmpty }

@@ -92,9 +92,8 @@ struct ProposalTests {
         #expect(!dryRun["effects"].array.isEmpty)
 
         try admin.cluster.waitUntilCurrent()
-        let body = Array(approval.description.utf8)
-        let connections = try [ben, eva].map { try $0.open("POST", decision, body: body) }
-        let statuses = try connections.map { try admin.cluster.response(of: $0).status }
+        let requests = try [ben, eva].map { try $0.begin("POST", decision, text: approval.string) }
+        let statuses = try requests.map { try $0.response().status }
         #expect(statuses.sorted() == [200, 409])
         #expect(try admin.enabledFlags() == ["a", "b", "c"])
         #expect(try ben.get(inbox)["proposals"] == [])

@@ -100,16 +100,7 @@ extension User {
         to environment: String = Acme.production,
         status: Int = 200
     ) throws -> JSON {
-        let connection = try self.cluster.open(
-            "POST",
-            "\(environment)/apply\(query)",
-            headers: ["authorization": "Bearer \(self.token)"],
-            body: Array(text.utf8)
-        )
-        let response = try self.cluster.response(of: connection)
-        guard response.status == status else {
-            throw UnexpectedResult("expected \(status), got \(response.status): \(response.text)")
-        }
-        return try response.json
+        try self.begin("POST", "\(environment)/apply\(query)", text: text, contentType: nil)
+            .response().json(status: status)
     }
 }

@@ -27,35 +27,59 @@ package struct User {
 
     // MARK: HTTP
 
-    /// Sends a request without waiting for its response.
+    /// Opens a stream. Its response is not checked against the OpenAPI document.
     package func open(
         _ method: String,
         _ path: String,
         body: [UInt8] = [],
+        contentType: String? = "application/json",
         headers: [String: String] = [:]
     ) throws -> VirtualConnection {
-        let usual = ["authorization": "Bearer \(self.token)", "content-type": "application/json"]
-        let all = usual.merging(headers.map { ($0.lowercased(), $1) }) { $1 }
+        var all = ["authorization": "Bearer \(self.token)"]
+        all["content-type"] = contentType
+        for (name, value) in headers { all[name.lowercased()] = value }
         return try self.cluster.open(method, path, headers: all, body: body, at: self.node)
     }
 
-    /// Sends a request, whatever its result.
+    /// Sends a request with any text, without waiting for its response.
+    package func begin(
+        _ method: String,
+        _ path: String,
+        text: String,
+        contentType: String? = "application/json",
+        headers: [String: String] = [:]
+    ) throws -> PendingRequest {
+        let connection = try self.open(
+            method,
+            path,
+            body: Array(text.utf8),
+            contentType: contentType,
+            headers: headers
+        )
+        return PendingRequest(
+            cluster: self.cluster,
+            connection: connection,
+            method: method,
+            path: path
+        )
+    }
+
+    /// Sends a request, whatever its status. The response must match the OpenAPI document.
     package func request(
         _ method: String,
         _ path: String,
         _ json: JSON? = nil,
         headers: [String: String] = [:]
     ) throws -> VirtualResponse {
-        let body = Array((json?.description ?? "").utf8)
-        return try self.cluster.response(of: self.open(method, path, body: body, headers: headers))
+        try self.begin(method, path, text: json?.description ?? "", headers: headers).response()
     }
 
-    /// Sends a request that must succeed, and returns its JSON.
+    /// Sends a request that must get the status 200, and returns its JSON.
     @discardableResult
     package func send(_ method: String, _ path: String, _ json: JSON? = nil) throws -> JSON {
         let response = try self.request(method, path, json)
-        guard response.status < 300 else {
-            throw UnexpectedResult("\(method) \(path): \(response.text)")
+        guard response.status == 200 else {
+            throw UnexpectedResult("\(method) \(path) (\(response.status)): \(response.text)")
         }
         return try response.json
     }
@@ -115,9 +139,4 @@ package struct User {
         }
         return outcome.error
     }
-}
-
-extension VirtualResponse {
-    /// The parsed body.
-    package var json: JSON { get throws { try JSON(parsing: self.text) } }
 }
