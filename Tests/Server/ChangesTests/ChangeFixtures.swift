@@ -37,19 +37,6 @@ extension User {
     /// A time in 30 days, without a time zone.
     var later: String { "\(self.futureDay) 09:00" }
 
-    /// The same user at another node.
-    func at(node: UInt64) -> User {
-        var user = self
-        user.node = node
-        return user
-    }
-
-    /// Updates a flag of production over HTTP.
-    @discardableResult
-    func updateFlag(_ key: String, _ fields: JSON) throws -> JSON {
-        try self.request("PATCH", "\(Acme.flags)/\(key)", fields).success()
-    }
-
     /// The keys of the enabled flags of production.
     func enabledFlags() throws -> [String] {
         let flags = try self.get("\(Acme.flags)?linearizable=true")["flags"].array
@@ -84,16 +71,6 @@ extension JSON {
     /// A part that enables a flag.
     static func enabling(_ key: JSON) -> JSON {
         .part("updateFlag", ["key": key, "enabled": true])
-    }
-
-    /// Rules that serve `on` to a segment.
-    static func rules(forSegment key: JSON) -> JSON {
-        [
-            [
-                "id": "r", "clauses": [["operator": "segment", "values": [key]]],
-                "serve": ["variation": "on"],
-            ]
-        ]
     }
 
     /// The action and the subject of each change in a response.

@@ -40,21 +40,8 @@ struct ChangeSetAuditTests {
     }
 
     @Test func thePanelHasOneRowForASet() throws {
-        let admin = try self.start()
-        let cluster = admin.cluster
-        let viewer = try admin.createToken("viewer", role: "viewer", ["environment": "production"])
-        let signIn = try cluster.open(
-            "POST",
-            "/panel/sign-in",
-            headers: ["content-type": "application/x-www-form-urlencoded"],
-            body: Array("token=\(viewer.token)".utf8)
-        )
-        let cookies = try cluster.response(of: signIn).headers("set-cookie")
-        let headers = ["cookie": cookies.map { $0.prefix { $0 != ";" } }.joined(separator: "; ")]
-        func load(_ path: String) throws -> String {
-            try cluster.response(of: cluster.open("GET", path, headers: headers)).text
-        }
-
+        let viewer = try self.start().limited(to: "viewer").visitor()
+        func load(_ path: String) throws -> String { try viewer.visit(path).text }
         let audit = "/panel/acme/production/audit"
         let page = try load(audit)
         #expect(page.ranges(of: "applied a file to").count == 2)

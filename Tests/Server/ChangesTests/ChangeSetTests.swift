@@ -35,8 +35,7 @@ struct ChangeSetTests {
 
     @Test func anErrorNamesThePartAndChangesNothing() throws {
         let admin = try Acme.startWithTwoFlags()
-        try admin.send("PUT", "/api/v1/organizations/other", [:])
-        try admin.send("PUT", "/api/v1/environments/other/production", [:])
+        try admin.createOrganization("other")
         let first = JSON.enabling("a")
         let cases: [(JSON, Int, String)] = [
             (["key": "missing"], 404, "change 2 of 2 (flag missing"),
@@ -66,8 +65,7 @@ struct ChangeSetTests {
         let developer = try admin.addMember("dev", role: "developer")
         #expect(try developer.submit([.enabling("a")]).problem(403).contains("release_manager"))
         let other = "/api/v1/organizations/other"
-        try admin.send("PUT", other, [:])
-        try admin.send("PUT", "/api/v1/environments/other/production", [:])
+        try admin.createOrganization("other")
         let token: JSON = ["id": "ci", "role": "release_manager", "environment": "production"]
         var outsider = admin
         outsider.token = try admin.send("POST", "\(other)/tokens", token)["secret"].string

@@ -61,8 +61,7 @@ struct PromotionTests {
 
     @Test func anInvalidPromotionChangesNothing() throws {
         let admin = try Acme.startWithStaging()
-        try admin.send("PUT", "/api/v1/organizations/other", [:])
-        try admin.send("PUT", "/api/v1/environments/other/production", [:])
+        try admin.createOrganization("other")
         try admin.createFlag("pay", in: Acme.staging)
         for (command, words) in [
             "\(self.promote) --include enabld": "did you mean 'enabled'",
@@ -83,7 +82,7 @@ struct PromotionTests {
         try admin.updateFlag("pay", ["description": "new"])
         let different = try admin.outcome("\(diff) -o json")
         #expect(different.status == 1)
-        let change = try JSON(parsing: different.output)["changes"][0]
+        let change = try different.json["changes"][0]
         #expect(change["differences"][0]["path"] == "description")
         #expect(try admin.outcome("environment diff staging nowhere").status == 3)
         let limited = try admin.createToken("ci", role: "developer", ["environment": "staging"])

@@ -73,7 +73,7 @@ struct ProposalTests {
         )
         let parts = [.enabling("a"), .enabling("b"), release]
         try admin.createFlag("c", ["rollout_percentage": 0])
-        try admin.send("PUT", Acme.production, ["approvals": 1])
+        try admin.requireApproval()
         #expect(try ana.submit(parts).problem(409).contains("approval"))
         let id = try ana.submit(parts, query: "proposal=true").success()["id"]
         #expect(try ana.submit(parts, query: "proposal=true").success()["id"] == id)

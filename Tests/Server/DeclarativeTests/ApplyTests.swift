@@ -5,7 +5,7 @@ struct ApplyTests {
     @Test func aFileIsOneChangeSetWithARevisionForEachObject() throws {
         let admin = try Acme.start()
         let flags: JSON = [
-            ["key": "a", "status": "paused"], ["key": "b", "rules": inSegment("s")],
+            ["key": "a", "status": "paused"], ["key": "b", "rules": .rules(forSegment: "s")],
             ["key": "c", "status": "paused"],
         ]
         let document: JSON = ["segments": [["key": "s"]], "flags": flags]
@@ -26,11 +26,11 @@ struct ApplyTests {
     @Test(arguments: ["", "--dry-run"])
     func aRejectedChangeLeavesAllOrganizationsUnchanged(options: String) throws {
         let admin = try Acme.start()
-        try admin.createOtherOrganization()
+        try admin.createOrganization("other")
         for place: JSON in ["acme/production", "other/production"] {
             let document = file(
                 ["key": "good"],
-                ["key": "bad", "rules": inSegment("ghost"), "environment": place]
+                ["key": "bad", "rules": .rules(forSegment: "ghost"), "environment": place]
             )
             #expect(try admin.apply(document, options, status: 1).error.contains("ghost"))
             #expect(try admin.lacksFlag("good"))
@@ -95,7 +95,7 @@ struct ApplyTests {
         try holder.apply(edited)
         #expect(try admin.run("flag get new")["client_side"] == false)
 
-        try admin.send("PATCH", "\(Acme.flags)/pay", ["enabled": false])
+        try admin.updateFlag("pay", ["enabled": false])
         #expect(try holder.apply(edited, status: 1).error.contains("others changed 1 object"))
         let comment = try holder.diff(edited, "--markdown", status: 1).output
         #expect(comment.contains("! apply will fail"))
@@ -111,7 +111,7 @@ struct ApplyTests {
 
     @Test func aMarkdownDiffKeepsTextInItsBlockAndNamesAMissingSegment() throws {
         let document = file([
-            "key": "a", "description": "x\n```\n# @all <img>", "rules": inSegment("ghost"),
+            "key": "a", "description": "x\n```\n# @all <img>", "rules": .rules(forSegment: "ghost"),
         ])
         let output = try Acme.start().diff(document, "--markdown", status: 1).output
         let lines = output.dropLast().split(separator: "\n", omittingEmptySubsequences: false)

@@ -15,7 +15,7 @@ struct ExportTests {
             return try JSON(parsing: text.replacing("/staging", with: "/production"))
         }
         try admin.apply(renamed())
-        try admin.holder(of: "release_manager").run("flag disable pay")
+        try admin.limited(to: "release_manager").run("flag disable pay")
         let refusal = try admin.apply(renamed(), status: 1).error
         #expect(refusal.contains("flag promote KEY --from acme/staging --to acme/production"))
 
@@ -36,7 +36,7 @@ struct ExportTests {
         let admin = try Acme.start()
         let flags: JSON = [
             ["key": "a", "prerequisites": [["flag": "base", "variations": ["on"]]]],
-            ["key": "base", "rules": inSegment("s")], ["key": "other"],
+            ["key": "base", "rules": .rules(forSegment: "s")], ["key": "other"],
         ]
         try admin.apply(["segments": [["key": "s"], ["key": "unused"]], "flags": flags])
         let exported = try admin.run("export --flag a")

@@ -28,7 +28,7 @@ struct FileAPITests {
 
     @Test func aFileIsProposedOrScheduled() throws {
         let admin = try Acme.start()
-        let manager = try admin.holder(of: "release_manager")
+        let manager = try admin.limited(to: "release_manager")
         let time = admin.cluster.inTwoDays.replacing("T", with: "+").replacing(":", with: "%3A")
         #expect(try manager.post("flags: [{key: later}]", "?at=\(time)")["state"] == "scheduled")
         #expect(try manager.post(self.text, "?proposal=true")["state"] == "proposed")
@@ -37,12 +37,11 @@ struct FileAPITests {
 
     @Test func thePermissionsAreThoseOfTheCaller() throws {
         let admin = try Acme.start()
-        try admin.createOtherOrganization()
-        let other = "/api/v1/environments/other/production"
-        let viewer = try admin.holder(of: "viewer")
+        let other = try admin.createOrganization("other")
+        let viewer = try admin.limited(to: "viewer")
         try viewer.post(self.text, status: 403)
         #expect(try viewer.post(self.text, "?compare=true")["changes"].array.count == 3)
-        try admin.holder(of: "client_sdk").post(self.text, "?compare=true", status: 403)
+        try admin.limited(to: "client_sdk").post(self.text, "?compare=true", status: 403)
         try viewer.post(self.text, "?compare=true", to: other, status: 403)
         try viewer.post("plans: [{id: PRO}]", "?compare=true", status: 403)
         let staging = "environment: acme/production\nflags: [{key: a, environment: acme/staging}]"
@@ -51,15 +50,15 @@ struct FileAPITests {
         #expect(refusal["detail"].string.contains("one organization"))
         #expect(try viewer.request("GET", "\(self.export)?all=true").status == 403)
         #expect(try viewer.request("GET", "\(other)/export").status == 403)
-        #expect(try admin.holder(of: "server_sdk").get(self.export).members["exported"] == nil)
+        #expect(try admin.limited(to: "server_sdk").get(self.export).members["exported"] == nil)
     }
 
     @Test func laterChangesOfOthersAreKept() throws {
         let admin = try Acme.start()
-        let manager = try admin.holder(of: "release_manager")
+        let manager = try admin.limited(to: "release_manager")
         try admin.createFlag("pay")
         let exported = try manager.get(self.export)
-        try admin.send("PATCH", "\(Acme.flags)/pay", ["enabled": false])
+        try admin.updateFlag("pay", ["enabled": false])
         let refusal = try manager.post(exported.description, status: 409)
         #expect(refusal["code"] == "file_conflict")
         #expect(refusal["detail"].string.contains(": enabled"))

@@ -12,16 +12,6 @@ func live(_ key: JSON, _ fields: JSON = [:]) -> JSON {
     return flag.merging(fields)
 }
 
-/// The rules of a flag that is on for a segment.
-func inSegment(_ key: JSON) -> JSON {
-    [
-        [
-            "id": "r", "clauses": [["operator": "segment", "values": [key]]],
-            "serve": ["variation": "on"],
-        ]
-    ]
-}
-
 extension VirtualCluster {
     /// A time in UTC, such as `2040-01-01T09:00`.
     var inTwoDays: String {

@@ -19,7 +19,7 @@ struct ProposalTests {
     @Test func aProposalWarnsOfAnEarlierScheduleThatWouldFail() throws {
         let admin = try Acme.start()
         try admin.apply(["segments": [["key": "s"]], "flags": [["key": "pay"]]])
-        try admin.apply(file(["key": "pay", "rules": inSegment("s")]), "--at 1d")
+        try admin.apply(file(["key": "pay", "rules": .rules(forSegment: "s")]), "--at 1d")
         try admin.apply(["segments": []], "--prune")
         let launch = try admin.run("flag activate pay --at 2d --propose")["id"]
         #expect(try admin.output("proposal show \(launch) -o table").contains("but would fail now"))

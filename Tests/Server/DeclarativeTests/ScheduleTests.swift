@@ -85,7 +85,7 @@ struct ScheduleTests {
         try admin.run("flag enable a --at 2d")
         try admin.run("segment put s --at 2d")
         #expect(try admin.apply(file(off), "--at 3d").json["state"] == "scheduled")
-        let targeted = file(off.merging(["rules": inSegment("s")]))
+        let targeted = file(off.merging(["rules": .rules(forSegment: "s")]))
         try admin.apply(targeted, "--at 1d", status: 1)
         #expect(try admin.apply(targeted, "--at 4d").json["state"] == "scheduled")
     }

@@ -36,11 +36,9 @@ struct ReportedChangeTests {
         let cluster = admin.cluster
         let flag = "\(Acme.flags)/search"
         let segment = "\(Acme.production)/segments/beta"
-        let clause: JSON = ["operator": "segment", "values": ["beta"]]
-        let rule: JSON = ["id": "beta", "clauses": [clause], "serve": ["variation": "on"]]
         try admin.send("POST", Acme.flags, ["key": "search", "enabled": true, "status": "active"])
         try admin.send("PUT", segment, ["included": ["ana"]])
-        try admin.send("PATCH", flag, ["rules": [rule]])
+        try admin.send("PATCH", flag, ["rules": .rules(forSegment: "beta")])
         let edited = try admin.send("PATCH", flag, ["description": "edited"])["revision"]
         try admin.send("PUT", segment, ["included": ["ana"], "name": "Beta"])
         let replaced = try admin.send("PUT", segment, ["included": ["bob"]])["revision"]
@@ -117,7 +115,7 @@ struct ReportedChangeTests {
         let tomorrow = "--at \(cluster.now.advanced(by: 86_400_000).rfc3339)"
         try self.apply([["key": "search"], staged], "", as: admin)
         try self.apply([["key": "search", "description": "later"]], tomorrow, as: admin)
-        try admin.send("PATCH", "\(Acme.flags)/search", ["description": "now"])
+        try admin.updateFlag("search", ["description": "now"])
         let event = try cluster.event("schedule_failed", to: self.hook)
         let id = event["data"]["change_set"]["id"].string
         #expect(event["summary"] == "Scheduled change failed: change set \(id) in acme/production")

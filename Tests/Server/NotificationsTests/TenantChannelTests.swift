@@ -45,10 +45,8 @@ struct TenantChannelTests {
 
     @Test func aChannelGetsOnlyItsOwnEventsWhileItIsEnabled() throws {
         let admin = try Acme.start()
-        let other = "/api/v1/environments/globex/production"
-        for path in [Acme.staging, "/api/v1/organizations/globex", other] {
-            try admin.send("PUT", path, [:])
-        }
+        let other = try admin.createOrganization("globex")
+        try admin.send("PUT", Acme.staging, [:])
         try admin.rollBack("earlier")
         try admin.saveHook(["environments": ["production"]])
         try admin.rollBack("foreign", in: other)

@@ -12,7 +12,9 @@ package struct APIDocument: Sendable {
         }
     }
 
-    /// The document that nodes serve. It comes from a separate cluster, so no test sees the request.
+    /// The document that nodes serve.
+    ///
+    /// It comes from a separate cluster, so no test sees the request.
     static let served = Result {
         let cluster = try VirtualCluster()
         let connection = try cluster.open("GET", "\(Self.root)/openapi.json")
@@ -40,7 +42,9 @@ package struct APIDocument: Sendable {
         self.schemas = APISchemas(document["components"]["schemas"])
     }
 
-    /// Throws unless the document declares the status, headers and body. Ignores paths outside the API.
+    /// Throws unless the document declares the status, headers and body.
+    ///
+    /// Ignores paths outside the API.
     package func check(_ response: VirtualResponse, to method: String, _ target: String) throws {
         let path = target.prefix { $0 != "?" }.dropFirst(Self.root.count)
         guard target.hasPrefix("\(Self.root)/"), !["/", "/openapi.json"].contains(path),
@@ -85,7 +89,9 @@ package struct APIDocument: Sendable {
         path.split(separator: "/", omittingEmptySubsequences: false)
     }
 
-    /// Whether the document must declare a header. The others are for browsers, caches and proxies.
+    /// Whether the document must declare a header.
+    ///
+    /// The others are for browsers, caches and proxies.
     private static func isAPIHeader(_ name: String) -> Bool {
         let names = ["etag", "link", "location", "retry-after", "www-authenticate", "x-request-id"]
         return names.contains(name) || name.hasPrefix("bandera-") || name.hasPrefix("idempot")
@@ -93,7 +99,9 @@ package struct APIDocument: Sendable {
 }
 
 extension VirtualResponse {
-    /// The names of all headers, in lowercase. The response only offers lookups by name.
+    /// The names of all headers, in lowercase.
+    ///
+    /// The response only offers lookups by name.
     fileprivate func headerNames() throws -> [String] {
         let fields = Mirror(reflecting: self).descendant("fields", "headers")
         guard let fields = fields as? [(String, String)] else {

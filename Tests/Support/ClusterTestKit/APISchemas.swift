@@ -14,7 +14,9 @@ struct APISchemas {
         }
     }
 
-    /// The violations of a schema. Throws if it has an unknown keyword, format or reference.
+    /// The violations of a schema.
+    ///
+    /// Throws if it has an unknown keyword, format or reference.
     func problems(of json: JSON, _ schema: JSON, at path: String = "body") throws -> [String] {
         guard case .object(let keywords) = schema.value else {
             throw UnexpectedResult("the schema of \(path) is missing")
@@ -75,7 +77,9 @@ extension JSON {
         }
     }
 
-    /// Whether the value has the syntax of RFC 3339. `Timestamp` alone also accepts a date.
+    /// Whether the value has the syntax of RFC 3339.
+    ///
+    /// `Timestamp` alone also accepts a date.
     private var isDateTime: Bool {
         let shape = String(self.string.map { $0.isNumber ? "0" : $0 })
         return shape.hasPrefix("0000-00-00T00:00:00")

@@ -14,7 +14,7 @@ package enum Acme {
     /// Creates the organization with the environment production, and returns the cluster's operator.
     package static func start(on cluster: VirtualCluster? = nil) throws -> User {
         let admin = User(cluster: try cluster ?? VirtualCluster())
-        for path in [Self.path, Self.production] { try admin.send("PUT", path, [:]) }
+        try admin.createOrganization("acme")
         return admin
     }
 }
@@ -51,12 +51,45 @@ extension User {
         return try self.send("POST", "\(environment)/flags", flag.merging(fields))
     }
 
+    /// Reads a flag of production.
+    package func flag(_ key: String) throws -> JSON { try self.get("\(Acme.flags)/\(key)") }
+
+    package func lacksFlag(_ key: String) throws -> Bool {
+        try self.request("GET", "\(Acme.flags)/\(key)").status == 404
+    }
+
+    /// Updates a flag of production.
+    @discardableResult
+    package func updateFlag(_ key: String, _ fields: JSON) throws -> JSON {
+        try self.send("PATCH", "\(Acme.flags)/\(key)", fields)
+    }
+
+    /// Requires one approval for changes in production.
+    package func requireApproval() throws {
+        try self.send("PUT", Acme.production, ["approvals": 1])
+    }
+
+    /// Creates an organization with the environment production, and returns the environment's path.
+    @discardableResult
+    package func createOrganization(_ name: String) throws -> String {
+        let production = "/api/v1/environments/\(name)/production"
+        for path in ["/api/v1/organizations/\(name)", production] {
+            try self.send("PUT", path, [:])
+        }
+        return production
+    }
+
     /// Creates a token of acme, and returns its holder.
     package func createToken(_ id: String, role: String, _ fields: JSON = [:]) throws -> User {
         var holder = self
         let token = fields.merging(["id": "\(id)", "role": "\(role)"])
         holder.token = try self.send("POST", "\(Acme.path)/tokens", token)["secret"].string
         return holder
+    }
+
+    /// Creates a token that is limited to production, and returns its holder.
+    package func limited(to role: String) throws -> User {
+        try self.createToken(role, role: role, ["environment": "production"])
     }
 
     /// Adds a member to acme, with a token of the same name.
@@ -67,5 +100,17 @@ extension User {
     ) throws -> User {
         try self.send("PUT", "\(Acme.path)/members/\(name)", ["role": "\(role)"])
         return try self.createToken(name, role: role, token.merging(["member": "\(name)"]))
+    }
+}
+
+extension JSON {
+    /// Rules that serve `on` to a segment.
+    package static func rules(forSegment key: JSON) -> JSON {
+        [
+            [
+                "id": "r", "clauses": [["operator": "segment", "values": [key]]],
+                "serve": ["variation": "on"],
+            ]
+        ]
     }
 }

@@ -16,6 +16,9 @@ package struct User {
         package let status: Int32
         package let output: String
         package let error: String
+
+        /// The parsed output.
+        package var json: JSON { get throws { try JSON(parsing: self.output) } }
     }
 
     package let cluster: VirtualCluster
@@ -25,9 +28,18 @@ package struct User {
     /// The variables of commands.
     package var variables = ["BANDERA_ENVIRONMENT": "acme/production"]
 
+    /// The same user at another node.
+    package func at(node: UInt64) -> User {
+        var user = self
+        user.node = node
+        return user
+    }
+
     // MARK: HTTP
 
-    /// Opens a stream. Its response is not checked against the OpenAPI document.
+    /// Opens a stream.
+    ///
+    /// Its response is not checked against the OpenAPI document.
     package func open(
         _ method: String,
         _ path: String,
@@ -64,7 +76,9 @@ package struct User {
         )
     }
 
-    /// Sends a request, whatever its status. The response must match the OpenAPI document.
+    /// Sends a request, whatever its status.
+    ///
+    /// The response must match the OpenAPI document.
     package func request(
         _ method: String,
         _ path: String,
@@ -114,6 +128,27 @@ package struct User {
         let arguments = words.split(separator: " ").map(String.init) + more
         let status = try self.cluster.run { await sandbox.run(arguments) }
         return Outcome(status: status, output: sandbox.output, error: sandbox.error)
+    }
+
+    /// Runs a command that must exit with `status`.
+    ///
+    /// Its output is JSON by default.
+    @discardableResult
+    package func command(
+        _ words: String,
+        _ more: [String] = [],
+        input: String = "",
+        status: Int32 = 0
+    ) throws -> Outcome {
+        var user = self
+        user.variables["BANDERA_OUTPUT"] = "json"
+        let outcome = try user.outcome(words, more, input: input)
+        guard outcome.status == status else {
+            throw UnexpectedResult(
+                "bandera \(words) exited with \(outcome.status): \(outcome.error)"
+            )
+        }
+        return outcome
     }
 
     /// Runs a command that must succeed, and returns its JSON.

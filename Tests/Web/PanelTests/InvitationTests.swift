@@ -73,7 +73,7 @@ struct InvitationTests {
     @Test func aMemberWhoCannotSignInIsNoApprover() throws {
         let admin = try Acme.start()
         try admin.createFlag("a")
-        try admin.send("PUT", Acme.production, ["approvals": 1])
+        try admin.requireApproval()
         func isWarned() throws -> Bool {
             let change: JSON = [
                 "operation": "updateFlag", "environment": "acme/production", "key": "a",
@@ -98,7 +98,7 @@ struct InvitationTests {
         #expect(try luis.accept(admin.invite("luis")).status == 303)
         try inviter.signIn(token: admin.token)
         for key in ["a", "b", "c"] { try admin.createFlag(key) }
-        try admin.send("PUT", Acme.production, ["approvals": 1])
+        try admin.requireApproval()
         for (key, author, approver) in [
             ("a", inviter, ana), ("b", luis, inviter), ("c", ana, luis),
         ] {

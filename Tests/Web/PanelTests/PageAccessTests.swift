@@ -6,8 +6,7 @@ struct PageAccessTests {
     /// Also creates the organization globex with the flag `theme`.
     private func start() throws -> User {
         let admin = try Acme.start()
-        let other = "/api/v1/environments/globex/production"
-        for path in ["/api/v1/organizations/globex", other] { try admin.send("PUT", path, [:]) }
+        let other = try admin.createOrganization("globex")
         try admin.createFlag("theme", in: other)
         return admin
     }

@@ -41,7 +41,7 @@ struct SessionTests {
     @Test func aSessionOutlivesARestartAndEndsOnAllNodes() throws {
         let cluster = try VirtualCluster(nodes: 3)
         let admin = try Acme.start(on: cluster)
-        let visitor = try admin.visitor()
+        let visitor = try admin.visitorByLink()
         let session = try #require(visitor.cookies[Visitor.sessionCookie])
         try cluster.kill(3)
         try cluster.start(3)
@@ -56,7 +56,7 @@ struct SessionTests {
     @Test func aLinkHasTheIdentityOfItsToken() throws {
         let viewer = try Acme.start().limited(to: "viewer")
         let visitor = Visitor(viewer.cluster)
-        let code = try viewer.run("panel")["link"].string.code
+        let code = try viewer.linkCode()
         #expect(try visitor.step("link", ["code": code]).status == 303)
         let session = try #require(visitor.cookies[Visitor.sessionCookie])
         #expect(try viewer.cluster.identity(of: session) == "token/acme/viewer")

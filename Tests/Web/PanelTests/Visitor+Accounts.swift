@@ -5,6 +5,16 @@ import Testing
 import VirtualCluster
 
 extension User {
+    /// The code of a new one-time link.
+    func linkCode() throws -> String { try self.run("panel")["link"].string.code }
+
+    /// Signs in with a one-time link.
+    func visitorByLink(at node: UInt64 = 1) throws -> Visitor {
+        let visitor = Visitor(self.cluster, at: node)
+        try #require(try visitor.step("link", ["code": self.linkCode()]).status == 303)
+        return visitor
+    }
+
     /// Adds a release manager, and returns the code of a new invitation.
     @discardableResult
     func invite(_ name: String) throws -> String {
@@ -34,4 +44,9 @@ extension Visitor {
         ]
         return try self.step("setup/password", form)
     }
+}
+
+extension String {
+    /// The code at the end of a link.
+    var code: String { String(self.split(separator: "code=").last ?? "") }
 }

@@ -9,7 +9,7 @@ struct RepeatedImportTests {
             "there": 10, "here": 10, "both": 10, "gone": 10, "archived": 10,
         ])
         try admin.importFile("unleash", first)
-        try admin.send("PATCH", "\(Acme.flags)/there", ["tags": ["critical"]])
+        try admin.updateFlag("there", ["tags": ["critical"]])
         for key in ["here", "both"] {
             try admin.send("PATCH", "\(Acme.flags)/\(key)", ["rollout_percentage": 50])
         }
@@ -35,7 +35,7 @@ struct RepeatedImportTests {
     @Test func aSwitchArrivesDespiteEditedRulesAndARollbackStays() throws {
         let admin = try Acme.start()
         try admin.importFile("launchdarkly", Sample.launchDarkly(["a": [:], "b": [:]]))
-        try admin.send("PATCH", "\(Acme.flags)/a", ["rollout_percentage": 50])
+        try admin.updateFlag("a", ["rollout_percentage": 50])
         try admin.run("flag emergency-rollback b --reason errors")
         let later = Sample.launchDarkly(["a": ["on": false], "b": [:]])
         try admin.importFile("launchdarkly", later)

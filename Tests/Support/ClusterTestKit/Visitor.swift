@@ -1,27 +1,24 @@
-import BanderaClientProtocol
-import ClusterTestKit
-import Testing
-import VirtualCluster
+package import VirtualCluster
 
 /// A browser without scripts: it keeps cookies, posts forms and follows redirects.
-final class Visitor {
-    typealias Form = [String: String]
+package final class Visitor {
+    package typealias Form = [String: String]
 
     /// The overview of acme/production.
-    static let home = "/panel/acme/production"
-    static let sessionCookie = "bandera_session"
+    package static let home = "/panel/acme/production"
+    package static let sessionCookie = "bandera_session"
     private static let redirectsMax = 10
 
-    let cluster: VirtualCluster
-    var cookies: [String: String] = [:]
-    var headers: [String: String]
+    package let cluster: VirtualCluster
+    package var cookies: [String: String] = [:]
+    package var headers: [String: String]
     /// The path and query of the last request.
-    private(set) var location = ""
+    package private(set) var location = ""
     /// Each node has its own port.
-    let origin: String
+    package let origin: String
     private let node: UInt64
 
-    init(_ cluster: VirtualCluster, at node: UInt64 = 1, session: String? = nil) {
+    package init(_ cluster: VirtualCluster, at node: UInt64 = 1, session: String? = nil) {
         let host = "localhost:\(8_079 + node)"
         self.cluster = cluster
         self.node = node
@@ -31,7 +28,7 @@ final class Visitor {
     }
 
     /// Sends a request without waiting: a POST with a form, otherwise a GET.
-    func open(_ path: String, _ form: Form? = nil) throws -> VirtualConnection {
+    package func open(_ path: String, _ form: Form? = nil) throws -> VirtualConnection {
         var headers = self.headers
         if !self.cookies.isEmpty {
             headers["cookie"] = self.cookies.map { "\($0)=\($1)" }.joined(separator: "; ")
@@ -50,7 +47,7 @@ final class Visitor {
     }
 
     /// Waits for a response, and stores its cookies.
-    func response(of connection: VirtualConnection) throws -> VirtualResponse {
+    package func response(of connection: VirtualConnection) throws -> VirtualResponse {
         let response = try self.cluster.response(of: connection)
         for cookie in response.headers("set-cookie") {
             let name = String(cookie.prefix { $0 != "=" })
@@ -62,13 +59,13 @@ final class Visitor {
 
     /// Sends one request, and follows no redirect.
     @discardableResult
-    func send(_ path: String, _ form: Form? = nil) throws -> VirtualResponse {
+    package func send(_ path: String, _ form: Form? = nil) throws -> VirtualResponse {
         try self.response(of: self.open(path, form))
     }
 
     /// Sends a request, and follows its redirects.
     @discardableResult
-    func visit(_ path: String, _ form: Form? = nil) throws -> VirtualResponse {
+    package func visit(_ path: String, _ form: Form? = nil) throws -> VirtualResponse {
         var response = try self.send(path, form)
         for _ in 0..<Self.redirectsMax {
             guard let next = response.headers("location").first else { return response }
@@ -78,12 +75,12 @@ final class Visitor {
     }
 
     /// Opens a page of acme/production.
-    func page(_ path: String) throws -> VirtualResponse {
+    package func page(_ path: String) throws -> VirtualResponse {
         try self.visit(path.isEmpty ? Self.home : "\(Self.home)/\(path)")
     }
 
     /// Posts a form of acme/production, and confirms its review.
-    func act(_ action: String, _ form: Form) throws -> VirtualResponse {
+    package func act(_ action: String, _ form: Form) throws -> VirtualResponse {
         let path = "\(Self.home)/do/\(action)"
         let review = try self.visit(path, form)
         let hidden = review.text.matches(of: /type="hidden" name="(_\w+)" value="(.*?)"/).map {
@@ -93,38 +90,30 @@ final class Visitor {
     }
 
     @discardableResult
-    func signIn(token: String) throws -> VirtualResponse {
+    package func signIn(token: String) throws -> VirtualResponse {
         try self.visit("/panel/sign-in", ["token": token])
     }
 
     /// Posts a step of signing in, and follows no redirect.
-    func step(_ name: String, _ form: Form = [:]) throws -> VirtualResponse {
+    package func step(_ name: String, _ form: Form = [:]) throws -> VirtualResponse {
         try self.send("/panel/sign-in/\(name)", form)
     }
 }
 
 extension User {
-    /// The code of a new one-time link.
-    func linkCode() throws -> String { try self.call(SignInLinkRequest()).path.code }
-
-    /// Signs in with a one-time link.
-    func visitor(at node: UInt64 = 1) throws -> Visitor {
-        let visitor = Visitor(self.cluster, at: node)
-        try #require(try visitor.step("link", ["code": self.linkCode()]).status == 303)
+    /// Signs in to the panel with the token.
+    package func visitor() throws -> Visitor {
+        let visitor = Visitor(self.cluster, at: self.node ?? 1)
+        let response = try visitor.send("/panel/sign-in", ["token": self.token])
+        guard response.status == 303, visitor.cookies[Visitor.sessionCookie] != nil else {
+            throw UnexpectedResult("signing in failed with status \(response.status)")
+        }
         return visitor
-    }
-
-    /// Creates a token that is limited to production, and returns its holder.
-    func limited(to role: String) throws -> User {
-        try self.createToken(role, role: role, ["environment": "production"])
     }
 }
 
 extension String {
-    /// The code at the end of a link.
-    var code: String { String(self.split(separator: "code=").last ?? "") }
-
-    var percentEncoded: String {
+    fileprivate var percentEncoded: String {
         self.utf8.map { byte in
             let letter = Character(Unicode.Scalar(byte))
             if letter.isASCII, letter.isLetter || letter.isNumber { return String(letter) }
