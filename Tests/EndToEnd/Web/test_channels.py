@@ -9,7 +9,7 @@ from standardwebhooks import Webhook
 
 from cluster import new_name, wait_until
 from operated import Cluster
-from receivers import web_server
+from receivers import mail_server, web_server
 
 SECRET = base64.b64encode(secrets.token_bytes(32)).decode()
 
@@ -40,6 +40,13 @@ class TenantCluster(Cluster):
         body = {"kind": "webhook", "url": f"{self.web.url}/{organization}-{name}", "secret": SECRET} | fields
         self.http.change("PUT", self.path(organization, name), body)
         return self.web.requests[f"{organization}-{name}"]
+
+    def revision(self, node, organization, **query):
+        return (
+            self.http.get(f"http://{node.web}/api/v1/organizations/{organization}/channels", params=query)
+            .json()
+            .get("revision", 0)
+        )
 
     def log(self, organization, name):
         channels = self.http.get(self.path(organization)).json()["channels"]
@@ -95,3 +102,28 @@ def test_a_channel_gets_its_events_while_another_is_stuck(cluster):
     assert flags(received) == [key]
     Webhook(SECRET).verify(received[0].body, received[0].headers)
     cluster.http.change("DELETE", cluster.path(other, "stuck"))
+
+
+def test_real_receivers_accept_mail_and_a_generated_secret(cluster):
+    owner = cluster.organization()
+
+    def channel(command):
+        # Any node can answer a command.
+        revision = max(cluster.revision(node, owner) for node in cluster.nodes)
+        for node in cluster.nodes:
+            cluster.revision(node, owner, at_least=revision)
+        return cluster.json(f"notification channel {command} --organization {owner}")
+
+    with mail_server() as mail:
+        server = {"url": mail.url, "from": "flags@example.com", "allow_plaintext": True}
+        cluster.configure(allow=[cluster.web.server_address[0]], mail=server)
+        channel("put mail --kind email --to ana@example.com,luis@example.com --language es")
+        assert channel("test mail")["delivery"]["result"] == "delivered"
+        assert "Mensaje de prueba" in mail[0]["Subject"] and "luis@example.com" in mail[0]["To"]
+    channel("remove mail")
+
+    secret = channel(f"put hook --kind webhook --url {cluster.web.url}/{owner}")["secret"]
+    assert "secret" not in channel("put hook --events flag_changed")
+    channel("test hook")
+    request = cluster.web.requests[owner][0]
+    Webhook(secret).verify(request.body, request.headers)

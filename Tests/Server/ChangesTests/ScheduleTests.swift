@@ -73,7 +73,8 @@ struct ScheduleTests {
         )
         #expect(again.values(of: "id", "at") == first.values(of: "id", "at"))
         #expect(again["repeated"] == true)
-        #expect(try admin.run("flag rollout pay 50 --at 3d")["id"] != first["id"])
+        let other = try #require(admin.run("flag rollout pay 50 --at 3d")["id"].int)
+        #expect(try #require(first["id"].int) != other)
         for (time, words) in [
             "0s": "has passed", "2x": "not a duration", "731d": "days ahead",
             "99999999999d": "days ahead",

@@ -61,7 +61,7 @@ struct ReportedChangeTests {
         var revisions: [Int?] = []
         try cluster.wait(for: "the entry in Sentry") {
             let entries = try self.sentryEntries(of: cluster).filter { $0["flag"] == "search" }
-            revisions = entries.compactMap { $0["change_id"].int }.map { $0 >> 3 }
+            revisions = try entries.map { try #require($0["change_id"].int) >> 3 }
             return revisions.contains(replaced.int)
         }
         #expect(!revisions.contains(edited.int))

@@ -83,9 +83,9 @@ struct TenantChannelTests {
         cluster.answer(503)
         for key in ["second", "third"] { try admin.rollBack(key) }
         try admin.waitForLog { $0[0]["error"] == "HTTP 503" }
-        let sender = try admin.log()[0]["node"]
-        try cluster.changeLeader()
-        try admin.waitForLog { $0[0]["node"] != sender }
+        let sender = try #require(admin.log()[0]["node"].int)
+        try admin.run("cluster transfer")
+        try admin.waitForLog { ![nil, sender].contains($0[0]["node"].int) }
         let attempts = try admin.sentFlags().count
         cluster.answer(200)
         try admin.waitForLog { $0.each("result") == ["delivered", "delivered", "delivered"] }

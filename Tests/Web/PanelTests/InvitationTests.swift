@@ -50,12 +50,12 @@ struct InvitationTests {
                 ["member": "eva"]
             )
             let code = try creator.send("POST", self.path)["path"].string.code
-            let visitor = Visitor(admin.cluster)
-            #expect(try visitor.invitation(code).status == 200)
-            let change = try visitor.step("setup/change", ["code": code])
+            var stranger: Visitor { Visitor(admin.cluster) }
+            #expect(try stranger.invitation(code).status == 200)
+            let change = try stranger.step("setup/change", ["code": code])
             #expect([303, 404].contains(change.status))
             for (method, path, body) in changes { try admin.send(method, path, body) }
-            return try visitor.invitation(code).text.contains("was withdrawn")
+            return try stranger.invitation(code).text.contains("was withdrawn")
         }
         #expect(try !ends(token: "a"))
         #expect(try ends(token: "b", after: ("DELETE", "\(Acme.path)/tokens/b", nil)))
