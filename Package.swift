@@ -21,7 +21,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         system("CBanderaZlib", "zlib", [.apt(["zlib1g-dev"]), .brew(["zlib"])]),
         .target(name: "CBanderaMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CServiceMessages", dependencies: ["CBanderaMessages"]),
-        .target(name: "CGRPCMessages", dependencies: ["CBanderaProtobufC"]),
+        .target(name: "CGRPCMessages", dependencies: ["CBanderaMessages"]),
         .target(name: "CBanderaPatterns", dependencies: ["CBanderaPCRE2"]),
         .target(name: "CSQLiteFiles"),
         .target(name: "CSendRing", linkerSettings: [.linkedLibrary("uring")]),
@@ -45,6 +45,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("BanderaUsage", "BanderaChecksum Flags"),
         library("FlagStore", "BanderaReleases BanderaUsage Flags HashTreeCollections"),
 
+        library("Advice", "BanderaReleases FlagStore Flags"),
         library("Experiments", "BanderaUsage FlagStore Flags Markup Statistics"),
         library("Drills", "BanderaValues Markup", embeds: "Page/page.css"),
         library("Spreadsheets", "Flags"),
@@ -122,8 +123,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Service",
             """
-            BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaTLS BanderaWire FlagStore
-            Flags Ledger Logging PeerProtocol Raft Replica TimeZones
+            Advice BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
+            BanderaWire FlagStore Flags Ledger Logging PeerProtocol Raft Replica TimeZones
             """
         ),
         library(
@@ -133,23 +134,23 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Measurement",
             """
-            BanderaClientProtocol BanderaUsage BanderaWire Events Experiments FlagStore Flags Ledger
-            Logging PeerProtocol Raft Replica Service Spreadsheets WebClient
+            Advice BanderaClientProtocol BanderaUsage BanderaWire Events Experiments FlagStore Flags
+            Ledger Logging PeerProtocol Raft Replica Service Spreadsheets WebClient
             """
         ),
         library(
             "Changes",
             """
-            Accounts BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaWire Declarative Experiments FlagStore Flags Importing Ledger Measurement Service
-            Spreadsheets TimeZones
+            Accounts Advice BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases
+            BanderaTLS BanderaWire Declarative Experiments FlagStore Flags Importing Ledger
+            Measurement Service Spreadsheets TimeZones
             """
         ),
         library(
             "Notifications",
             """
-            BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaWire FlagStore Flags Ledger
-            Logging PeerProtocol Raft Replica Service WebClient
+            Advice BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaWire FlagStore Flags
+            Ledger Logging PeerProtocol Raft Replica Service WebClient
             """
         ),
         library(
@@ -168,15 +169,15 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Insights",
             """
-            BanderaChecksum BanderaClientProtocol BanderaReleases BanderaUsage BanderaWire FlagStore
-            Flags Ledger PeerProtocol Raft Service
+            Advice BanderaChecksum BanderaClientProtocol BanderaReleases BanderaUsage BanderaWire
+            FlagStore Flags Ledger PeerProtocol Raft Service
             """
         ),
         library(
             "Views",
             """
-            Accounts BanderaClientProtocol BanderaCrypto BanderaReleases BanderaUsage BanderaWire
-            Changes Experiments FlagStore Flags Ledger Measurement Service
+            Accounts Advice BanderaClientProtocol BanderaCrypto BanderaReleases BanderaUsage
+            BanderaWire Changes Experiments FlagStore Flags Ledger Measurement Service
             """
         ),
         library(
@@ -217,7 +218,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Panel",
             """
-            Accounts BanderaClientProtocol BanderaCompression BanderaCrypto BanderaReleases
+            Accounts Advice BanderaClientProtocol BanderaCompression BanderaCrypto BanderaReleases
             BanderaUsage BanderaValues BanderaWire Changes Declarative Drills Experiments FlagStore
             Flags Gateway Importing Insights Ledger Markup Measurement Notifications OpenID Service
             Spreadsheets TimeZones Views WebAssets
@@ -285,7 +286,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "CLI",
             """
-            Administration ArgumentParser Backups BanderaChecksum BanderaClient
+            Administration Advice ArgumentParser Backups BanderaChecksum BanderaClient
             BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS BanderaTransport
             BanderaUsage BanderaValues BanderaWire Certificates Changes Declarative DrillRunner
             Drills Experiments FlagStore Flags Gateway Importing LocalCluster Logging MCP Markup
@@ -348,7 +349,10 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests("BanderaUsageTests", "BanderaUsage Flags"),
         tests("DrillsTests", "BanderaValues Drills Markup"),
         tests("ExperimentsTests", "Experiments FlagStore Flags Markup Raft"),
-        tests("FlagStoreTests", "BanderaReleases BanderaUsage FlagStore Flags PropertyTestKit"),
+        tests(
+            "FlagStoreTests",
+            "Advice BanderaReleases BanderaUsage FlagStore Flags PropertyTestKit"
+        ),
         tests("FlagsTests", "Flags PropertyTestKit RepositoryTestKit"),
         tests("SpreadsheetsTests", "Flags PropertyTestKit Spreadsheets"),
     ],
@@ -373,10 +377,13 @@ let testFolders: KeyValuePairs<String, [Target]> = [
     ],
     "Network": [
         tests("BanderaCryptoTests", "BanderaCrypto"),
-        tests("BanderaTLSTests", "BanderaTLS NIOCore NIOEmbedded NIOPosix"),
+        tests("BanderaTLSTests", "BanderaTLS Certificates NIOCore NIOEmbedded NIOPosix"),
         tests(
             "BanderaTransportTests",
-            "BanderaTLS BanderaTransport BanderaWire NIOCore NIOEmbedded NIOPosix TransportTestKit"
+            """
+            BanderaTLS BanderaTransport BanderaWire Certificates NIOCore NIOEmbedded NIOPosix
+            TransportTestKit
+            """
         ),
     ],
     "SDK": [
@@ -384,8 +391,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "BanderaClientTests",
             """
             Administration BanderaClient BanderaClientProtocol BanderaTLS BanderaTesting
-            BanderaTransport BanderaUsage BanderaWire Flags Logging NIOCore NIOPosix PropertyTestKit
-            ServiceLifecycle TransportTestKit
+            BanderaTransport BanderaUsage BanderaWire Certificates Flags Logging NIOCore NIOPosix
+            PropertyTestKit ServiceLifecycle TransportTestKit
             """
         ),
         tests("BanderaTestingTests", "BanderaClient BanderaTesting Flags"),
@@ -393,6 +400,16 @@ let testFolders: KeyValuePairs<String, [Target]> = [
     "Server": [
         tests("AccountsTests", "Accounts FlagStore Flags Service"),
         tests("BackupsTests", "Backups BanderaChecksum BanderaValues"),
+        tests(
+            "DeclarativeTests",
+            "CLI ClusterTestKit Declarative Flags LocalCluster VirtualCluster"
+        ),
+        tests(
+            "ImportingTests",
+            """
+            BanderaClientProtocol ClusterTestKit Flags Importing PropertyTestKit RepositoryTestKit
+            """
+        ),
         tests(
             "EventsTests",
             "BanderaClientProtocol Events Experiments FlagStore Flags PropertyTestKit"
@@ -406,13 +423,16 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         ),
         tests(
             "NotificationsTests",
-            "BanderaClientProtocol FlagStore Flags Notifications Service WebClient"
+            """
+            BanderaClientProtocol BanderaCrypto ClusterTestKit FlagStore Flags Notifications Service
+            VirtualCluster WebClient
+            """
         ),
         tests(
             "ChangesTests",
             """
-            BanderaClientProtocol BanderaTLS BanderaWire Changes ClusterTestKit FlagStore Flags
-            LocalCluster VirtualCluster
+            BanderaClientProtocol BanderaTLS BanderaValues BanderaWire Changes ClusterTestKit
+            FlagStore Flags LocalCluster VirtualCluster
             """
         ),
         tests(
@@ -465,7 +485,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "PanelTests",
             """
             BanderaClientProtocol BanderaCompression BanderaCrypto BanderaValues BanderaWire
-            FlagStore Flags Gateway Markup OpenID Panel Service TimeZones WebAssets WebClient WireTestKit
+            CBanderaOpenSSL ClusterTestKit FlagStore Flags Gateway Markup OpenID Panel Service
+            TimeZones VirtualCluster WebAssets WebClient WireTestKit
             """
         ),
     ],
@@ -484,9 +505,10 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "CLITests",
             """
-            ArgumentParser BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases
-            BanderaTLS BanderaValues BanderaWire CLI Changes Declarative Drills FlagStore Flags
-            LocalCluster Operations PropertyTestKit RepositoryTestKit Service TimeZones
+            Administration ArgumentParser BanderaChecksum BanderaClient BanderaClientProtocol
+            BanderaReleases BanderaTLS BanderaValues BanderaWire CLI Changes Declarative Drills
+            FlagStore Flags LocalCluster Operations PropertyTestKit RepositoryTestKit Service
+            TimeZones
             """
         ),
         tests("LinearizabilityTests", "Linearizability RepositoryTestKit"),
@@ -502,8 +524,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "ClusterTests",
             """
             Administration BanderaClient BanderaClientProtocol BanderaCrypto BanderaReleases
-            BanderaTLS BanderaTransport BanderaWire Flags Linearizability LocalCluster NIOCore
-            NIOPosix SQLite TransportTestKit
+            BanderaTLS BanderaTransport BanderaWire Certificates Flags Linearizability LocalCluster
+            NIOCore NIOPosix SQLite TransportTestKit
             """
         )
     ],

@@ -97,6 +97,25 @@ struct ArchitectureTests {
         }
     }
 
+    @Test("The state machine compares format levels only in Legacy, and where it sets the level")
+    func formatRulesAreInOnePlace() throws {
+        let files = try #require(self.graph.target("FlagStore")).files()
+            .filter { !$0.path.contains("/Legacy/") && $0.text.contains("FormatLevel.") }
+        let names = files.compactMap { $0.path.split(separator: "/").last }
+        #expect(
+            names.sorted() == [
+                "ClusterState.swift", "FlagStore+Cluster.swift", "FlagStore+Recovery.swift",
+            ]
+        )
+    }
+
+    @Test("Consensus does not depend on advice, which may differ between releases")
+    func adviceIsNotReplicated() {
+        for target in ["Replica", "Ledger"] {
+            #expect(!self.graph.reach(of: target).contains("Advice"))
+        }
+    }
+
     @Test("The client loop names no door")
     func theClientLoopNamesNoDoor() throws {
         let doors = self.graph.sources.filter { $0.layer == "Web" && $0.name != "Doors" }.map(

@@ -24,6 +24,7 @@ HEADER = """
 #define CGRPCMESSAGES_H
 
 #include <stddef.h>
+#include "CBanderaMessages.h"
 {includes}
 
 /* A file of the contract. Blanks separate the names in its lists. */

@@ -97,7 +97,7 @@ extension Replica {
             self.replies.append(Reply(call: call, result: .administered(at: revision)))
         case .refused(let code, let reason, let english, let spanish):
             self.administrations[call] = nil
-            let detail = ErrorDetail(reason: reason)
+            let detail = ErrorDetail(reason: ErrorReason(rawValue: reason))
             let message =
                 spanish.isEmpty ? .untranslated(english) : Phrase(en: english, es: spanish)
             let status = Status(code: code, message: message, detail: detail)
@@ -143,6 +143,6 @@ extension Status {
     static let administrationUnknown = Status(
         code: .unknown,
         message: .changeOutcomeUnknown,
-        detail: ErrorDetail(reason: "OUTCOME_UNKNOWN")
+        detail: ErrorDetail(reason: .outcomeUnknown)
     )
 }

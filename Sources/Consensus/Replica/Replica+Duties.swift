@@ -20,8 +20,6 @@ struct Duties: Sendable {
 }
 
 extension Replica {
-    /// The actor that the history names for the leader's own commands.
-    package static let systemActor = "system"
 
     /// Proposes what is due, if this node leads and its last proposals have been judged.
     ///
@@ -65,7 +63,7 @@ extension Replica {
             incarnation: self.configuration.incarnation,
             proposal: Duties.proposal,
             time: time.milliseconds,
-            actor: Self.systemActor,
+            actor: ActorID.system.name,
             authority: .platform,
             request: WriteRequest(command: command).encode(using: self.arena)
         ).encode(using: self.arena)

@@ -243,7 +243,7 @@ extension Status {
         Status(
             code: .unavailable,
             message: "\(reason); nothing was written; try another node",
-            detail: ErrorDetail(reason: "NODE_HALTED")
+            detail: ErrorDetail(reason: .nodeHalted)
         )
     }
 }

@@ -21,23 +21,23 @@ struct AdministrationJob: Sendable {
 /// A change of the cluster is not made, for this reason.
 struct AdministrationRefusal: Error {
     let code: StatusCode
-    let reason: String
+    let reason: ErrorReason
     let phrase: Phrase
 
-    init(_ code: StatusCode, _ reason: String, _ phrase: Phrase) {
+    init(_ code: StatusCode, _ reason: ErrorReason, _ phrase: Phrase) {
         self.code = code
         self.reason = reason
         self.phrase = phrase
     }
 
-    init(_ code: StatusCode, _ reason: String, _ english: String) {
+    init(_ code: StatusCode, _ reason: ErrorReason, _ english: String) {
         self.init(code, reason, Phrase.untranslated(english))
     }
 
     var outcome: AdministrationAnswer.Outcome {
         .refused(
             code: self.code,
-            reason: self.reason,
+            reason: self.reason.rawValue,
             message: self.phrase.english,
             spanish: self.phrase[.spanish] ?? ""
         )
@@ -55,7 +55,7 @@ extension Replica {
         guard self.job == nil else {
             let refusal = AdministrationRefusal(
                 .aborted,
-                "CHANGE_IN_PROGRESS",
+                .changeInProgress,
                 "another change of the cluster is being made; wait for it and try again"
             )
             self.answer(request, from: origin, refusal.outcome, now: now)
@@ -162,7 +162,7 @@ extension Replica {
             guard self.raft.transferTarget == nil else { return nil }
             return AdministrationRefusal(
                 .aborted,
-                "TRANSFER_FAILED",
+                .transferFailed,
                 .transferFailed(target.rawValue)
             ).outcome
         }

@@ -50,14 +50,14 @@ extension Replica {
             guard old != new else {
                 throw AdministrationRefusal(
                     .invalidArgument,
-                    "SAME_NODE",
+                    .sameNode,
                     "a node cannot replace itself; add the new one under an id of its own"
                 )
             }
             guard !voters.contains(new) else {
                 throw AdministrationRefusal(
                     .failedPrecondition,
-                    "NOT_A_LEARNER",
+                    .notALearner,
                     "node \(new.rawValue) is not a learner: only a learner can take a node's place; to "
                         + "take node \(old.rawValue) out without a successor, remove it"
                 )
@@ -85,7 +85,7 @@ extension Replica {
         guard id != 0, !member.name.isEmpty, member.fitsProtocol else {
             throw AdministrationRefusal(
                 .invalidArgument,
-                "INVALID_MEMBER",
+                .invalidMember,
                 "a node needs an id above 0, a name, and texts of at most "
                     + "\(PeerProtocolLimits.memberNameBytesMax) bytes"
             )
@@ -93,7 +93,7 @@ extension Replica {
         guard !self.cluster.directory.isRetired(member.id) else {
             throw AdministrationRefusal(
                 .failedPrecondition,
-                "NODE_RETIRED",
+                .nodeRetired,
                 "node \(id) was removed from this cluster, and ids are never used again; add the "
                     + "machine under a new id, with an empty data folder"
             )
@@ -101,7 +101,7 @@ extension Replica {
         guard !configuration.contains(member.id) else {
             throw AdministrationRefusal(
                 .alreadyExists,
-                "NODE_EXISTS",
+                .nodeExists,
                 "node \(id) belongs to the cluster already, with another name or address; it "
                     + "changes those itself when it is restarted with its new configuration"
             )
@@ -109,7 +109,7 @@ extension Replica {
         if let (other, what) = self.cluster.directory.conflict(of: member) {
             throw AdministrationRefusal(
                 .alreadyExists,
-                "DUPLICATE",
+                .duplicate,
                 "node \(other.id.rawValue) has the same \(what); choose another, or remove that "
                     + "node first"
             )
@@ -124,19 +124,19 @@ extension Replica {
         if self.cluster.directory.isRetired(node) {
             throw AdministrationRefusal(
                 .failedPrecondition,
-                "NODE_RETIRED",
+                .nodeRetired,
                 "node \(node.rawValue) was removed from this cluster; add the machine under a new "
                     + "id"
             )
         }
-        throw AdministrationRefusal(.notFound, "UNKNOWN_NODE", .unknownNode(node.rawValue))
+        throw AdministrationRefusal(.notFound, .unknownNode, .unknownNode(node.rawValue))
     }
 
     private func checkFormat(of node: NodeID) throws(AdministrationRefusal) {
         guard self.isOlderBuild(node) else { return }
         throw AdministrationRefusal(
             .failedPrecondition,
-            "OLDER_BUILD",
+            .olderBuild,
             "node \(node.rawValue) runs an older release that cannot read the cluster's log; install "
                 + "the release that the other nodes run"
         )
@@ -146,7 +146,7 @@ extension Replica {
         guard self.cluster.directory.retired.count < PeerProtocolLimits.retiredMax else {
             throw AdministrationRefusal(
                 .resourceExhausted,
-                "TOO_MANY_RETIRED",
+                .tooManyRetired,
                 "the cluster remembers \(PeerProtocolLimits.retiredMax) removed nodes, and no more"
             )
         }
@@ -157,7 +157,7 @@ extension Replica {
         guard !voters.isEmpty else {
             throw AdministrationRefusal(
                 .failedPrecondition,
-                "LAST_VOTER",
+                .lastVoter,
                 "it is the last voter: nobody would be left to decide; add and promote another "
                     + "node first"
             )
@@ -169,7 +169,7 @@ extension Replica {
                 let names = silent.map { "\($0.rawValue)" }.joined(separator: ", ")
                 throw AdministrationRefusal(
                     .failedPrecondition,
-                    "QUORUM_AT_RISK",
+                    .quorumAtRisk,
                     "of \(quorum.voters.count) voters \(quorum.size) must answer, but nodes "
                         + "\(names) do not; start them again, or remove them first"
                 )
@@ -184,17 +184,17 @@ extension Replica {
         guard configuration.quorum.incoming.voters.contains(target) else {
             throw AdministrationRefusal(
                 .failedPrecondition,
-                "NOT_A_VOTER",
+                .notAVoter,
                 .notAVoter(target.rawValue)
             )
         }
         guard self.isHealthy(target, now: now), let lag = self.lag(of: target) else {
-            throw AdministrationRefusal(.unavailable, "NODE_SILENT", .nodeSilent(target.rawValue))
+            throw AdministrationRefusal(.unavailable, .nodeSilent, .nodeSilent(target.rawValue))
         }
         guard !self.isDiskFull(of: target) else {
             throw AdministrationRefusal(
                 .failedPrecondition,
-                "DISK_FULL",
+                .diskFull,
                 .nodeDiskFull(target.rawValue)
             )
         }
@@ -204,14 +204,14 @@ extension Replica {
             let peer = link.first == target ? link.second : link.first
             throw AdministrationRefusal(
                 .failedPrecondition,
-                "LINK_BROKEN",
+                .linkBroken,
                 .linkBroken(target.rawValue, peer.rawValue)
             )
         }
         guard lag <= ReplicaLimits.transferLagEntriesMax else {
             throw AdministrationRefusal(
                 .failedPrecondition,
-                "NODE_BEHIND",
+                .nodeBehind,
                 .nodeLagging(target.rawValue, lag, ReplicaLimits.transferLagEntriesMax)
             )
         }
@@ -242,32 +242,32 @@ extension AdministrationRefusal {
         switch refusal {
         case .joint, .notJoint, .pending, .leaderNotReady, .transferring: return nil
         case .noVoters:
-            self.init(.failedPrecondition, "LAST_VOTER", "nobody would be left to decide")
+            self.init(.failedPrecondition, .lastVoter, "nobody would be left to decide")
         case .severalVoters:
-            self.init(.internal, "SEVERAL_VOTERS", "several voters cannot change at once")
+            self.init(.internal, .severalVoters, "several voters cannot change at once")
         case .tooManyMembers:
             self.init(
                 .resourceExhausted,
-                "TOO_MANY_MEMBERS",
+                .tooManyMembers,
                 "a cluster has at most \(RaftLimits.membersMax) members; remove one first"
             )
         case .contextTooLarge:
             self.init(
                 .resourceExhausted,
-                "DIRECTORY_TOO_LARGE",
+                .directoryTooLarge,
                 "the names and addresses of all members are too long together"
             )
         case .notLearner(let node):
             self.init(
                 .failedPrecondition,
-                "NOT_A_LEARNER",
+                .notALearner,
                 "node \(node.rawValue) must be a learner first: `bandera cluster add` it, and wait "
                     + "until it has caught up"
             )
         case .notCaughtUp(let node, let match, let last):
             self.init(
                 .failedPrecondition,
-                "NOT_CAUGHT_UP",
+                .notCaughtUp,
                 "node \(node.rawValue) has \(match.rawValue) of \(last.rawValue) entries; wait "
                     + "until it has caught up, and try again"
             )

@@ -332,7 +332,7 @@ extension Status {
             code: .resourceExhausted,
             message: .slowDown(what),
             detail: ErrorDetail(
-                reason: "OVERLOADED",
+                reason: .overloaded,
                 retryAfterMilliseconds: ReplicaLimits.overloadedRetryMilliseconds
             )
         )
@@ -343,7 +343,7 @@ extension Status {
         Status(
             code: .failedPrecondition,
             message: .clockAhead(node, milliseconds / 1_000, leader),
-            detail: ErrorDetail(reason: "CLOCK_AHEAD")
+            detail: ErrorDetail(reason: .clockAhead)
         )
     }
 
@@ -352,25 +352,25 @@ extension Status {
         Status(
             code: .invalidArgument,
             message: .writeTooLarge(bytes, PeerProtocolLimits.payloadBytesMax),
-            detail: ErrorDetail(reason: "TOO_LARGE")
+            detail: ErrorDetail(reason: .tooLarge)
         )
     }
 
     static let noLeader = Status(
         code: .unavailable,
         message: .noLeader,
-        detail: ErrorDetail(reason: "NO_LEADER")
+        detail: ErrorDetail(reason: .noLeader)
     )
 
     static let noWay = Status(
         code: .unavailable,
         message: .cannotForward,
-        detail: ErrorDetail(reason: "NOT_LEADER")
+        detail: ErrorDetail(reason: .notLeader)
     )
 
     static let outcomeUnknown = Status(
         code: .unknown,
         message: .writeOutcomeUnknown,
-        detail: ErrorDetail(reason: "OUTCOME_UNKNOWN")
+        detail: ErrorDetail(reason: .outcomeUnknown)
     )
 }

@@ -65,6 +65,6 @@ extension Status {
     static let unreadable = Status(
         code: .unavailable,
         message: .readUnconfirmed,
-        detail: ErrorDetail(reason: "NO_LEADER")
+        detail: ErrorDetail(reason: .noLeader)
     )
 }

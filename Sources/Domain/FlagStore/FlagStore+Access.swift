@@ -27,7 +27,7 @@ extension FlagStore {
         case .putOrganization(var new):
             let old = self.tenants[organization]?.organization
             // Release 591e845 lets an organization choose its host.
-            if self.cluster.format == FormatLevel.first {
+            if !self.rules.reservesHosts {
                 new.branding.host = old?.branding.host ?? ""
             }
             try authority.demand(new.accessAction(replacing: old), in: organization)

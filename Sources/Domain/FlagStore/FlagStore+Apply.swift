@@ -108,88 +108,13 @@ extension FlagStore {
     /// At the first format level with what they could do when the command was taken in, as nodes of release
     /// 591e845 see it.
     private func current(_ stamp: CommandStamp, _ authority: Authority) -> CommandStamp {
-        guard self.cluster.format > FormatLevel.first else { return stamp }
+        guard self.rules.usesCurrentRights else { return stamp }
         var current = stamp
         current.authority = authority
-        if let token = stamp.token, stamp.actor.hasPrefix("member/") { current.memberToken = token }
+        if let token = stamp.token, ActorID.isMember(stamp.actor) { current.memberToken = token }
         return current
     }
 
-    /// Does the command, or throws before anything has changed.
-    mutating func effects(
-        of command: Command,
-        _ stamp: CommandStamp
-    ) throws(Refusal) -> [Effect] {
-        switch command {
-        case .openSession:
-            preconditionFailure("a session is opened before commands are judged")
-        case .putOrganization(let organization): try self.put(organization, stamp)
-        case .putEnvironment(let environment): try self.put(environment, stamp)
-        case .putPlan(let plan): try self.put(plan, stamp)
-        case .putCompany(let company): try self.put(company, stamp)
-        case .removePlan(let organization, let id):
-            try self.removePlan(id, of: organization, stamp)
-        case .removeCompany(let organization, let id):
-            try self.removeCompany(id, of: organization, stamp)
-        case .putMember(let member): try self.put(member, stamp)
-        case .removeMember(let organization, let name):
-            try self.removeMember(name, of: organization, stamp)
-        case .createToken(let token): try self.create(token, stamp)
-        case .revokeToken(let organization, let id):
-            try self.revokeToken(id, of: organization, stamp)
-        case .acknowledgeAlert(let organization, let id):
-            try self.acknowledge(id, of: organization, stamp)
-        case .recordUsage(let batch):
-            try self.admit(batch) + self.record(batch) + self.record(batch.observations)
-        case .putSegment(let environment, let definition):
-            try self.put(definition, in: environment, stamp)
-        case .removeSegment(let environment, let key):
-            try self.removeSegment(key, in: environment, stamp)
-        case .cluster(let command): try self.change(command, stamp)
-        case .tenancy(let command): try self.change(command, stamp)
-        default: try self.flagEffects(of: command, stamp)
-        }
-    }
-
-    /// The same for commands that are about one flag.
-    private mutating func flagEffects(
-        of command: Command,
-        _ stamp: CommandStamp
-    ) throws(Refusal) -> [Effect] {
-        switch command {
-        case .createFlag(let environment, let definition):
-            try self.create(definition, in: environment, stamp)
-        case .updateFlag(let environment, let key, let patch):
-            try self.update(key, in: environment, with: patch, stamp)
-        case .archiveFlag(let environment, let key):
-            try self.archive(key, in: environment, stamp)
-        case .restoreFlag(let environment, let key, let definition, let from):
-            try self.restore(key, in: environment, to: definition, from: from, stamp)
-        case .setOverride(let environment, let key, let override):
-            try self.changeOverrides(of: key, in: environment, setting: [override], stamp)
-        case .removeOverride(let environment, let key, let level, let subject):
-            try self.changeOverrides(
-                of: key,
-                in: environment,
-                removing: [Override(level: level, subject: subject, variation: "")],
-                stamp
-            )
-        case .emergencyRollback(let environment, let key):
-            try self.rollBack(key, in: environment, stamp)
-        case .startRelease(let environment, let key, let plan):
-            try self.startRelease(plan, of: key, in: environment, stamp)
-        case .controlRelease(let environment, let key, let action, let step):
-            try self.control(key, in: environment, action, step: step, stamp)
-        case .recordSchedule(let environment, let key, let edge, let date):
-            try self.recordSchedule(edge, date, of: key, in: environment, stamp)
-        case .advanceRelease(let environment, let key, let release, let step):
-            try self.advance(release, of: key, in: environment, step: step, stamp)
-        case .openSession, .putOrganization, .putEnvironment, .putPlan, .putCompany, .putMember,
-            .removePlan, .removeCompany, .removeMember, .createToken, .revokeToken,
-            .acknowledgeAlert, .recordUsage, .putSegment, .removeSegment, .cluster, .tenancy:
-            preconditionFailure("a command about no flag was taken for one")
-        }
-    }
 }
 
 extension FlagStore {

@@ -30,7 +30,7 @@ extension FlagStore {
 
     /// Whether a waiting change may answer a repeated request: not if its credentials were revoked.
     func canStandIn(_ author: Author) -> Bool {
-        self.cluster.format < FormatLevel.fourth || self.authority(of: author) != nil
+        !self.rules.checksProposalAuthors || self.authority(of: author) != nil
     }
 
     /// The stamp with which a set runs later.
@@ -55,7 +55,7 @@ extension FlagStore {
         let author = Author(of: proposal)
         // Nodes of earlier releases use the platform's rights, and all nodes must get the same result.
         let authority =
-            self.cluster.format >= FormatLevel.fourth ? self.authority(of: author) : .platform
+            self.rules.checksProposalAuthors ? self.authority(of: author) : .platform
         guard let authority,
             self.authority(of: author.actor).permits(.release, in: proposal.environment)
         else { throw Refusal(code: .illegalTransition, message: .proposerLostRight(author.actor)) }
@@ -67,13 +67,15 @@ extension FlagStore {
     /// A person's token may expire meanwhile, but its limits hold, and revoking it stops the change.
     private func authority(of author: Author) -> Authority? {
         var authority: Authority? = self.authority(of: author.actor)
-        if author.actor.hasPrefix("member/"), !author.token.isEmpty,
+        if ActorID.isMember(author.actor), !author.token.isEmpty,
             !SignIn.ownCredentials.contains(author.token)
         {
             authority = self.tokens[author.organization, author.token].flatMap { token in
                 // The ID of a forgotten token can be given to another member.
-                let isOwn = author.actor == "member/\(token.organization)/\(token.member)"
-                guard isOwn || self.cluster.format < FormatLevel.fourth else { return nil }
+                let isOwn =
+                    author.actor
+                    == ActorID.member(organization: token.organization, name: token.member).name
+                guard isOwn || !self.rules.checksProposalAuthors else { return nil }
                 return self.authority(of: token, now: author.time)
             }
         }
@@ -97,7 +99,7 @@ extension FlagStore {
             reason: reason
         )
         own.reserved = stamp.reserved
-        if author.actor.hasPrefix("member/") { own.memberToken = author.token }
+        if ActorID.isMember(author.actor) { own.memberToken = author.token }
         return own
     }
 }

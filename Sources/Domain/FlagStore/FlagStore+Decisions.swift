@@ -180,16 +180,17 @@ extension FlagStore {
 
     /// What an actor may do now, whichever credentials it has.
     func authority(of actor: String) -> Authority {
-        let parts = actor.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
-        guard parts.count == 3 else { return .platform }
-        let nobody = Authority(role: .clientSDK, organization: parts[1])
-        switch parts[0] {
-        case "member":
-            return self.tenants[parts[1]]?.members[parts[2]]?.authority ?? nobody
-        case "token":
-            guard let token = self.tokens[parts[1], parts[2]] else { return nobody }
+        let id = ActorID(actor)
+        let nobody = Authority(role: .clientSDK, organization: id.organization)
+        switch id {
+        case .member(let organization, let name):
+            return self.tenants[organization]?.members[name]?.authority ?? nobody
+        case .token(let organization, let id):
+            guard let token = self.tokens[organization, id] else { return nobody }
             return self.authority(of: token, now: self.time) ?? nobody
-        default: return nobody
+        case .operator, .node, .system: return .platform
+        case .sdk: return nobody
+        case .relay, .unknown: return self.rules.deniesUnknownActors ? nobody : .platform
         }
     }
 }

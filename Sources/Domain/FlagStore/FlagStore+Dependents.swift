@@ -25,7 +25,10 @@ extension FlagStore {
     }
 
     /// The flags among `changed`, and those that depend on any of it, sorted.
-    func flags(reachedFrom changed: [SegmentUser], in environment: EnvironmentID) -> [FlagKey] {
+    package func flags(
+        reachedFrom changed: [SegmentUser],
+        in environment: EnvironmentID
+    ) -> [FlagKey] {
         guard let state = self.states[environment] else { return [] }
         var reached: Set<SegmentUser> = []
         var open = changed
@@ -48,7 +51,7 @@ extension FlagStore {
 
     /// Whether a flag that is no draft asks for a segment, directly or through other segments: then
     /// the segment decides what users get.
-    func isServed(segment key: String, in environment: EnvironmentID) -> Bool {
+    package func isServed(segment key: String, in environment: EnvironmentID) -> Bool {
         self.hasUser(ofSegment: key, in: environment) { _, status in
             status != nil && status != .draft
         }

@@ -16,7 +16,8 @@ extension FlagStore {
         settlesPhase: Bool = true,
         _ changed: (Flag) throws(Refusal) -> (Flag, HistoryAction)?
     ) throws(Refusal) -> HistoryRow? {
-        let (time, format) = (self.time, self.cluster.format)
+        let time = self.time
+        let rules = self.rules
         let experiment = self.runningExperiment(of: key, in: environment)
         // Within one access: each further look at the flag would hash its names again.
         let row = try self.states[environment]?
@@ -28,7 +29,7 @@ extension FlagStore {
                         since: before,
                         action,
                         at: stamp.revision,
-                        format: format
+                        rules: rules
                     )
                 }
                 return (flag, action)

@@ -3,7 +3,7 @@ internal import Flags
 
 extension FlagStore {
     /// Whether restoring a revision undoes the completion of a flag; earlier releases refuse that.
-    package var undoesCompletion: Bool { self.cluster.format >= FormatLevel.events }
+    package var undoesCompletion: Bool { self.rules.undoesCompletion }
 
     /// The evaluation level whose operators flags and segments can use.
     var evaluationLevel: UInt32 { EvaluationLevel.newest(atFormat: self.cluster.format) }
@@ -68,7 +68,7 @@ extension FlagStore {
         let mayRelease = stamp.authority.permits(.release, in: environment)
         let reason = patch.reason.isEmpty ? stamp.reason : patch.reason
         let namesOthers = patch.prerequisites != nil || patch.rules != nil
-        let keepsForced = self.cluster.format > FormatLevel.first
+        let keepsForced = self.rules.protectsForcedValues
         let undoesCompletion = self.undoesCompletion
         let level = self.evaluationLevel
         let row = try self.change(
@@ -155,13 +155,13 @@ extension FlagStore {
         guard revision < stamp.revision else {
             throw Refusal(code: .invalid, message: .futureRevision(revision, key))
         }
-        let mayBeArchived = self.cluster.format >= FormatLevel.epochs
+        let mayBeArchived = self.rules.restoresArchivedFlags
         if mayBeArchived, self.flag(environment, key)?.flag.isArchived == true {
             try self.checkFlagQuota(of: environment.organization)
         }
         let time = self.time
         let equality = self.equality
-        let keepsForced = self.cluster.format > FormatLevel.first
+        let keepsForced = self.rules.protectsForcedValues
         let undoesCompletion = self.undoesCompletion
         let reason = stamp.reason.isEmpty ? "restored from revision \(revision)" : stamp.reason
         let row = try self.change(

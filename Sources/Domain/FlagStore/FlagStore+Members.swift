@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 extension FlagStore {
     mutating func put(_ member: TeamMember, _ stamp: CommandStamp) throws(Refusal) -> [Effect] {
@@ -51,7 +51,7 @@ extension FlagStore {
             stamp
         )
         let ended = self.endSignIns(of: organization) {
-            $0.actor == "member/\(organization)/\(name)"
+            $0.actor == ActorID.member(organization: organization, name: name).name
         }
         let removed = self.removeResources(of: organization) { $0.member == name }
         return [.memberRemoved(organization, name)] + ended + removed
@@ -61,7 +61,7 @@ extension FlagStore {
 
 extension TeamMember {
     /// What a member may do, whichever token is used.
-    var authority: Authority {
+    package var authority: Authority {
         Authority(
             role: self.role,
             organization: self.organization,

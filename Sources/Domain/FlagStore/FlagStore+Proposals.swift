@@ -42,7 +42,7 @@ extension FlagStore {
         let approvals: Phrase = count == 1 ? .oneApproval : .approvalCount(count)
         // Sessions store refusals, so nodes of earlier releases must get the same words.
         let phrase: Phrase =
-            self.cluster.format >= FormatLevel.events ? .changeMustBeProposed : .changeNeedsApproval
+            self.rules.hasLevel3Refusals ? .changeMustBeProposed : .changeNeedsApproval
         return Refusal(code: .illegalTransition, message: phrase(environment, approvals))
     }
 
@@ -132,7 +132,7 @@ extension FlagStore {
 
     /// The ID of an open proposal by the same author with the same change; earlier releases open another.
     private func openProposal(equalTo new: Proposal) -> Revision? {
-        guard self.cluster.format >= FormatLevel.events else { return nil }
+        guard self.rules.reusesEqualProposals else { return nil }
         return self.tenants[new.environment.organization]?.proposals.values.filter { old in
             old.subject == new.subject && old.kind == new.kind && old.action == new.action
                 && old.environment == new.environment && old.proposedBy == new.proposedBy

@@ -253,3 +253,32 @@ extension Flag {
             || self.targeting.rules.contains { $0.clauses.contains { $0.attribute == "plan" } }
     }
 }
+
+/// The plans, companies and members of an organization, by their IDs.
+package struct TenantDirectory {
+    package let plans: PersistentDictionary<String, Plan>
+    package let companies: PersistentDictionary<String, Company>
+    package let members: PersistentDictionary<String, TeamMember>
+}
+
+extension FlagStore {
+    /// Looks up and samples an organization's objects without sorting them.
+    package func directory(of organization: String) -> TenantDirectory? {
+        self.tenants[organization].map {
+            TenantDirectory(plans: $0.plans, companies: $0.companies, members: $0.members)
+        }
+    }
+
+    /// The fields that each waiting change set claims; `nil` if none waits.
+    package func claims(of organization: String) -> PersistentDictionary<Revision, Claims>? {
+        self.changeSets.claims[organization]
+    }
+
+    /// A proposal as it is stored, even if its object has changed since.
+    package func storedProposal(_ id: Revision, of organization: String) -> Proposal? {
+        self.tenants[organization]?.proposals[id]
+    }
+
+    /// Whether any experiment or guarded release lacks its final result.
+    package var hasOpenExperiments: Bool { !self.openExperimentHomes.isEmpty }
+}

@@ -21,7 +21,7 @@ extension FlagStore {
         note: String
     ) -> Applied {
         let owner = stamp.authority.organization
-        let hasKey = !key.isEmpty && self.cluster.format >= FormatLevel.events
+        let hasKey = !key.isEmpty && self.rules.keepsReceipts
         if hasKey, self.resource(Receipt.kind, key, of: owner) != nil {
             // The node that took the write finds the receipt, and answers with that instead.
             self.skip(to: stamp.revision)

@@ -1,6 +1,6 @@
 package import BanderaReleases
 internal import BanderaUsage
-internal import Flags
+package import Flags
 
 extension FlagStore: Identities {
     /// How many evaluations of a flag were ever reported.
@@ -32,22 +32,29 @@ extension FlagStore: Identities {
     ///
     /// Operators count only for tokens that they created themselves: the first one of each organization is theirs.
     package func makers(of hand: Hand) -> Set<String> {
-        let parts = hand.actor.split(separator: "/", omittingEmptySubsequences: false).map(
-            String.init
-        )
-        guard self.cluster.format >= FormatLevel.epochs, parts.count == 3 else { return [] }
-        let id = parts[0] == "token" ? parts[2] : hand.token
-        guard !id.isEmpty, let token = self.tokens[parts[1], id], !token.createdBy.isEmpty else {
+        guard self.rules.followsTokenCreators else { return [] }
+        let actor = ActorID(hand.actor)
+        let id: String
+        switch actor {
+        case .token(_, let own): id = own
+        case .member, .sdk: id = hand.token
+        default: return []
+        }
+        guard !id.isEmpty, let token = self.tokens[actor.organization, id], !token.createdBy.isEmpty
+        else {
             return []
         }
         var makers: Set<String> = [self.person(behind: token.createdBy)]
         var open = Array(makers)
-        let tokens = self.tokens.all(of: parts[1])
+        let tokens = self.tokens.all(of: actor.organization)
         // Ends: nobody is followed twice.
         while let member = open.popLast() {
-            for token in tokens where "member/\(parts[1])/\(token.member)" == member {
+            for token in tokens
+            where ActorID.member(organization: actor.organization, name: token.member).name
+                == member
+            {
                 let maker = self.person(behind: token.createdBy)
-                if maker.hasPrefix("member/"), makers.insert(maker).inserted { open.append(maker) }
+                if ActorID.isMember(maker), makers.insert(maker).inserted { open.append(maker) }
             }
         }
         makers.remove(hand.actor)
@@ -56,12 +63,11 @@ extension FlagStore: Identities {
 
     /// The token that an actor of this name uses.
     private func token(named actor: String) -> AccessToken? {
-        let parts = actor.split(separator: "/", omittingEmptySubsequences: false)
-        guard parts.count == 3, parts[0] == "token" else { return nil }
-        return self.tokens[String(parts[1]), String(parts[2])]
+        guard case .token(let organization, let id) = ActorID(actor) else { return nil }
+        return self.tokens[organization, id]
     }
 
-    func release(_ id: Revision, of organization: String) -> Release? {
+    package func release(_ id: Revision, of organization: String) -> Release? {
         self.tenants[organization]?.releases[id]?.release
     }
 
@@ -74,7 +80,7 @@ extension FlagStore: Identities {
             let id = flag.release, let release = self.release(id, of: environment.organization)
         else {
             // Nodes of earlier releases must store the same text.
-            if self.cluster.format >= FormatLevel.events,
+            if self.rules.hasLevel3Refusals,
                 let last = self.releases(in: environment, flag: key)?.first,
                 last.state == .rolledBack
             {

@@ -34,7 +34,7 @@ extension FlagStore {
             )
             experiment?.releaseSteps = UInt32(plan.steps.count)
         }
-        let (time, phase) = (self.time, experiment?.currentPhase(at: self.cluster.format))
+        let (time, phase) = (self.time, experiment?.currentPhase(under: self.rules))
         let comparesBytes = self.equality.comparesBytes
         let row = try self.change(key, in: environment, stamp, reason: stamp.reason) {
             (previous) throws(Refusal) in
@@ -163,7 +163,7 @@ extension FlagStore {
     ///
     /// Release 591e845 lets the release go on.
     private func hasEnded(_ flag: Flag) -> Bool {
-        self.cluster.format > FormatLevel.first && flag.hasEnded(at: self.time)
+        self.rules.releasesFollowDates && flag.hasEnded(at: self.time)
     }
 
     /// Lets a release wait for the start date of its flag.
@@ -171,7 +171,7 @@ extension FlagStore {
     /// Release 591e845 lets it run to its end before: all nodes do so while one of its nodes judges
     /// the same commands.
     func letStart(_ release: inout Release) {
-        guard self.cluster.format > FormatLevel.first else { return }
+        guard self.rules.releasesFollowDates else { return }
         let flag = self.flag(release.environment, release.flag)?.flag
         release.waitForStart(flag?.start, now: self.time)
     }

@@ -3,52 +3,9 @@ internal import Flags
 
 /// What is forgotten for good.
 extension FlagStore {
-    mutating func change(
-        _ command: TenancyCommand,
-        _ stamp: CommandStamp
-    ) throws(Refusal) -> [Effect] {
-        switch command.kind {
-        case .deleteFlag(let environment, let key):
-            try self.delete(key, in: environment, stamp)
-        case .removeEnvironment(let id): try self.removeEnvironment(id, stamp)
-        case .removeOrganization(let id): try self.removeOrganization(id, stamp)
-        case .erasePerson(let organization, let name): try self.erase(name, of: organization, stamp)
-        case .pruneHistory(let organization, let revision):
-            try self.prune(.history(through: revision), of: organization, stamp)
-        case .pruneUsage(let organization, let time, let sha256):
-            try self.prune(.usage(before: time, sha256: sha256), of: organization, stamp)
-        case .decideProposal(let environment, let id, let isApproved):
-            try self.decide(id, in: environment, isApproved: isApproved, stamp)
-        case .startExperiment(let environment, let key, let plan):
-            try self.startExperiment(plan, of: key, in: environment, stamp)
-        case .stopExperiment(let environment, let key, let winner):
-            try self.stopExperiment(of: key, in: environment, winner: winner, stamp)
-        case .steer(let command): try self.steer(command, stamp)
-        case .putCodeScan(let scan): try self.put(scan, stamp)
-        case .removeCodeScan(let environment, let repository):
-            try self.removeCodeScan(of: repository, in: environment, stamp)
-        case .changeOverrides(let environment, let key, let removed, let set):
-            try self.changeOverrides(
-                of: key,
-                in: environment,
-                removing: removed,
-                setting: set,
-                stamp
-            )
-        case .changeResources(let change): try self.change(change, stamp)
-        case .stageChanges(let portion): try self.stage(portion, stamp)
-        case .submitChanges: preconditionFailure("a change set asks for its approvals itself")
-        case .runChangeSet(let organization, let id):
-            try self.runChangeSet(id, of: organization, stamp)
-        case .cancelChangeSet(let organization, let id):
-            try self.cancelChangeSet(id, of: organization, stamp)
-        case .commentOnProposal(let environment, let id, let message):
-            try self.comment(message, on: id, in: environment, stamp)
-        }
-    }
 
     /// Forgets an archived flag, so that its key and its place can be used again.
-    private mutating func delete(
+    mutating func delete(
         _ key: FlagKey,
         in environment: EnvironmentID,
         _ stamp: CommandStamp
@@ -102,7 +59,7 @@ extension FlagStore {
         }
     }
 
-    private mutating func removeEnvironment(
+    mutating func removeEnvironment(
         _ id: EnvironmentID,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
@@ -192,7 +149,7 @@ extension FlagStore {
     }
 
     /// The platform's history says that there was such an organization; its own goes with it.
-    private mutating func removeOrganization(
+    mutating func removeOrganization(
         _ id: String,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {

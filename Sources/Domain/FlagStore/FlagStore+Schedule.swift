@@ -76,7 +76,7 @@ extension FlagStore {
             return (flag, edge == .start ? .scheduleStart : .scheduleEnd)
         }
         guard let row else { return [] }
-        guard row.action == .scheduleEnd, self.cluster.format > FormatLevel.first else {
+        guard row.action == .scheduleEnd, self.rules.releasesFollowDates else {
             return [.flag(row)]
         }
         return [.flag(row)] + self.followRelease(of: row, ending: .paused, stamp)

@@ -15,9 +15,8 @@ extension FlagStore {
 
     /// The permissions of the member whom the history calls `actor`; `nil` if there is no such member.
     package func authority(ofMember actor: String) -> Authority? {
-        let parts = actor.split(separator: "/").map(String.init)
-        guard parts.count == 3, parts[0] == "member" else { return nil }
-        return self.member(parts[2], of: parts[1])?.authority
+        guard case .member(let organization, let name) = ActorID(actor) else { return nil }
+        return self.member(name, of: organization)?.authority
     }
 
     mutating func change(_ change: SignInChange, _ stamp: CommandStamp) throws(Refusal) -> [Effect]
@@ -44,7 +43,7 @@ extension FlagStore {
         guard new.organization.isEmpty || self.organization(new.organization) != nil else {
             throw .noOrganization(new.organization)
         }
-        guard !new.actor.hasPrefix("member/") || self.authority(ofMember: new.actor) != nil else {
+        guard !ActorID.isMember(new.actor) || self.authority(ofMember: new.actor) != nil else {
             throw .missing(.verbatim(new.actor), in: new.organization)
         }
         guard !new.sha256.isEmpty, new.sha256.utf8.allSatisfy({ $0 < 0x80 }),

@@ -38,7 +38,7 @@ extension FlagStore {
     ) -> [Change]? {
         guard let state = self.states[id] else { return nil }
         // An environment that was created at level 3 has no record until its first removal.
-        guard self.cluster.format >= FormatLevel.events || state.lastRemoval > .zero,
+        guard self.rules.recordsRemovals || state.lastRemoval > .zero,
             max(state.lastRemoval, state.environment.revision) <= revision
         else { return nil }
         var changes: [Change] = []
@@ -66,7 +66,7 @@ extension FlagStore {
 
     /// Records a removal, from format level 3 on.
     mutating func noteRemoval(in id: EnvironmentID, at revision: Revision) -> [Effect] {
-        guard self.cluster.format >= FormatLevel.events else { return [] }
+        guard self.rules.recordsRemovals else { return [] }
         self.states[id]?.lastRemoval = revision
         return [.lastRemoval(LastRemoval(in: id, at: revision))]
     }

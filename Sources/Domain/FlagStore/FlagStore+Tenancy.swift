@@ -13,7 +13,7 @@ extension FlagStore {
         try Self.checkBase(stamp, .organization(id), changedAt: before?.revision)
         var after = organization
         // Release 591e845 stores a placeholder like any other URL.
-        if self.cluster.format >= FormatLevel.epochs { try after.resolveLogo(from: before) }
+        if self.rules.resolvesLogoPlaceholders { try after.resolveLogo(from: before) }
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
         if before == nil, self.tenants.count >= FlagsLimits.organizationsMax {

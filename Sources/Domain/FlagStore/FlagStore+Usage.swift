@@ -46,7 +46,7 @@ extension FlagStore {
         }
         if !batch.denied.isEmpty { effects.append(.denied(batch.denied, at: self.time)) }
         // Records have no place for them before.
-        if !batch.reads.isEmpty, self.cluster.format >= FormatLevel.epochs {
+        if !batch.reads.isEmpty, self.rules.recordsReads {
             effects.append(.reads(batch.reads, at: self.time))
         }
         if batch.dropped > 0 {

@@ -9,7 +9,7 @@ extension FlagStoreContents {
         digest.feed(self.applied)
         digest.feed(self.time)
         // Nodes of release 591e845 are compared with by what they know.
-        let isFirst = self.cluster.format == FormatLevel.first
+        let isFirst = !FormatRules(self.cluster.format).digestsClusterState
         if !isFirst { digest.feed(self.cluster.document) }
         digest.feed(documents: self.organizations)
         digest.feed(documents: self.environments)

@@ -43,7 +43,7 @@ package struct NotificationState: Hashable, Sendable {
             known[$0]
                 ?? NotificationChannel(
                     name: $0,
-                    cursor: revision.rawValue << 3,
+                    cursor: HistoryRowID(firstOf: revision).rawValue,
                     delivered: 0,
                     dropped: 0
                 )

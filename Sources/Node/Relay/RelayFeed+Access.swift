@@ -174,7 +174,7 @@ extension Status {
             code: .unavailable,
             message: "this relay does not serve \(environment): \(why); ask a node",
             detail: ErrorDetail(
-                reason: "NOT_RELAYED",
+                reason: .notRelayed,
                 retryAfterMilliseconds: NodeLimits.behindRetryMilliseconds
             )
         )

@@ -61,7 +61,7 @@ extension RelayLoop {
         Status(
             code: .unavailable,
             message: "this relay does not serve that environment; ask a node",
-            detail: ErrorDetail(reason: "NOT_RELAYED")
+            detail: ErrorDetail(reason: .notRelayed)
         )
     }
 
@@ -162,6 +162,6 @@ extension Status {
     static let notOnRelay = Status(
         code: .unimplemented,
         message: "a relay only serves the current flags and takes usage; ask a node",
-        detail: ErrorDetail(reason: "NOT_RELAYED")
+        detail: ErrorDetail(reason: .notRelayed)
     )
 }

@@ -192,7 +192,7 @@ final class RelayLoop: Dispatcher {
             }
             throw self.isStale
                 ? .relayLacksToken
-                : error.detail?.reason == "TOKEN_REFUSED" ? .tokenNotRelayed : error
+                : error.detail?.reason == .tokenRefused ? .tokenNotRelayed : error
         }
     }
 
@@ -330,7 +330,7 @@ extension Status {
         message:
             "this relay does not know the token, and cannot ask the cluster about it now; ask a node",
         detail: ErrorDetail(
-            reason: "NOT_RELAYED",
+            reason: .notRelayed,
             retryAfterMilliseconds: NodeLimits.behindRetryMilliseconds
         )
     )
@@ -339,6 +339,6 @@ extension Status {
         code: .unauthenticated,
         message:
             "a relay accepts only valid server_sdk and client_sdk tokens of the environments that it serves",
-        detail: ErrorDetail(reason: "TOKEN_REFUSED")
+        detail: ErrorDetail(reason: .tokenRefused)
     )
 }

@@ -58,7 +58,7 @@ final class RelayUsage {
                 code: .resourceExhausted,
                 message:
                     "a relay passes on reports of less than 1 MiB; send fewer events at a time",
-                detail: ErrorDetail(reason: "BODY_TOO_LARGE")
+                detail: ErrorDetail(reason: .bodyTooLarge)
             )
         }
         guard self.reportsInFlight < RelayTiming.reportsInFlightMax else { throw .tooManyEvents }
@@ -119,7 +119,7 @@ final class RelayUsage {
                 self.metrics.forwarded += total
                 self.flush()
             case .failure(let status)
-            where ["OVERLOADED", "NO_UPSTREAM"].contains(status.detail?.reason):
+            where [.overloaded, .noUpstream].contains(status.detail?.reason):
                 for served in usage.evaluations {
                     let key = Key(
                         context: served.context,

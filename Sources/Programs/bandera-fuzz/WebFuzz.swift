@@ -32,7 +32,8 @@ enum WebFuzz {
     }
 
     /// One request for each kind of address.
-    static let samples = [
+    static let samples = Self.requests.map { Array($0.utf8) }
+    private static let requests: [String] = [
         "GET /api/v1/environments/acme/production/flags?after=a&include_archived\n",
         "PATCH /api/v1/environments/acme/production/flags/a?reason=b+c&dry_run\n"
             + #"{"rollout_percentage": 5, "start_date": null}"#,
@@ -43,5 +44,5 @@ enum WebFuzz {
         "GET /api/v1/environments/acme/production/events?from=12-ab\n",
         "POST /ofrep/v1/evaluate/flags/a%20b\n" + #"{"context": {"targetingKey": "u"}}"#,
         "GET /published/a~b~c/values?context=%7B%22plan%22%3A%22A%22%7D\n",
-    ].map { Array($0.utf8) }
+    ]
 }

@@ -23,7 +23,8 @@ package struct End: Hashable, Sendable {
         let fieldBytes = 11
         var bytes = 5 * fieldBytes + self.status.message.utf8.count + self.body.count
         if let detail = self.status.detail {
-            bytes += 4 * fieldBytes + detail.reason.utf8.count + detail.leaderAddress.utf8.count
+            bytes +=
+                4 * fieldBytes + detail.reason.rawValue.utf8.count + detail.leaderAddress.utf8.count
             for field in detail.metadata {
                 bytes += 3 * fieldBytes + field.key.utf8.count + field.value.utf8.count
             }
@@ -83,7 +84,7 @@ extension StatusCode {
 
 extension ErrorDetail {
     fileprivate func fill(_ message: inout Bandera__Wire__V1__ErrorDetail, in arena: Arena) {
-        message.reason = arena.bytes(self.reason)
+        message.reason = arena.bytes(self.reason.rawValue)
         message.retry_after_ms = self.retryAfterMilliseconds
         message.leader_id = self.leaderID
         message.leader_address = arena.bytes(self.leaderAddress)
@@ -93,7 +94,7 @@ extension ErrorDetail {
 
     fileprivate init(_ message: Bandera__Wire__V1__ErrorDetail) throws(WireError) {
         self.init(
-            reason: try message.reason.string(),
+            reason: ErrorReason(rawValue: try message.reason.string()),
             retryAfterMilliseconds: message.retry_after_ms,
             leaderID: message.leader_id,
             leaderAddress: try message.leader_address.string(),

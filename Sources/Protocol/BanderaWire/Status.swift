@@ -23,8 +23,7 @@ package enum StatusCode: UInt32, Hashable, Sendable, CaseIterable {
 
 /// The details of an error that programs act on.
 package struct ErrorDetail: Hashable, Sendable {
-    /// A stable word in upper case, for example `NOT_LEADER`; may be empty.
-    package var reason: String
+    package var reason: ErrorReason
     /// When to try again at the earliest; 0 means that nothing is said.
     package var retryAfterMilliseconds: UInt32
     /// The id of the node that is believed to lead, 0 when unknown.
@@ -35,7 +34,7 @@ package struct ErrorDetail: Hashable, Sendable {
     package var metadata: [MetadataField]
 
     package init(
-        reason: String,
+        reason: ErrorReason,
         retryAfterMilliseconds: UInt32 = 0,
         leaderID: UInt64 = 0,
         leaderAddress: String = "",

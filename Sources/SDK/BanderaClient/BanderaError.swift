@@ -75,8 +75,8 @@ public struct BanderaError: Error, Sendable {
     public let code: Code
     /// A human-readable message that describes the failure and the affected object.
     public let message: String
-    /// The reason code of a node's refusal, such as `NOT_CAUGHT_UP`; empty if there is none.
-    package var reason = ""
+    /// The reason code of a node's refusal.
+    package var reason = ErrorReason.unspecified
     /// The answer of the node that refused the call; `nil` if no node did.
     package var status: Status?
 
@@ -108,7 +108,7 @@ extension BanderaError {
 extension BanderaError.Code {
     /// What kind of failure a final status is.
     package init(_ status: Status) {
-        if status.detail?.reason.uppercased() == "STALE" {
+        if status.detail?.reason == .stale {
             self = .stale
             return
         }

@@ -30,21 +30,20 @@ package struct Account: Sendable {
 
     /// An empty account; `nil` for actors that are no person, such as an organization's own tokens.
     init?(actor: String) {
-        let parts = actor.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
-        if parts.count == 3, parts[0] == "member", !parts[1].isEmpty {
-            self.organization = parts[1]
-            self.stored = Resource(kind: Self.kind, name: parts[2], member: parts[2])
-        } else if actor.hasPrefix("operator/") || actor.hasPrefix("token//") {
+        switch ActorID(actor) {
+        case .member(let organization, let name) where !organization.isEmpty:
+            self.organization = organization
+            self.stored = Resource(kind: Self.kind, name: name, member: name)
+        case .operator, .token("", _):
             self.organization = ""
             self.stored = Resource(kind: Self.kind, name: actor)
-        } else {
-            return nil
+        default: return nil
         }
         self.actor = actor
     }
 
     /// The name with which the person signs in.
-    package var name: String { String(self.actor.split(separator: "/").last ?? "") }
+    package var name: String { ActorID(self.actor).shortName }
     package var passkeys: [AccountCredential] { self.credentials.filter { $0.kind == .passkey } }
     package var password: AccountCredential? { self.credentials.first { $0.kind == .password } }
 

@@ -110,7 +110,7 @@ extension ServiceContext {
             throw Status(
                 code: .permissionDenied,
                 message: .memberOutranksInviter(name),
-                detail: ErrorDetail(reason: "permission_denied")
+                detail: ErrorDetail(reason: .permissionDenied)
             )
         }
         return account

@@ -19,10 +19,10 @@ struct Inviter: Sendable {
     init(_ context: ServiceContext) {
         let (store, caller) = (context.store, context.caller)
         let organization = caller.authority.organization
-        let name = caller.isMember ? String(caller.actor.split(separator: "/").last ?? "") : ""
+        let name = caller.isMember ? ActorID(caller.actor).shortName : ""
         self.member = store.member(name, of: organization)?.revision ?? .zero
         self.tokenHash = caller.token.flatMap { store.token($0, of: organization) }?.sha256 ?? ""
-        self.holder = caller.actor.hasPrefix("operator/") ? caller.actor : ""
+        self.holder = if case .operator = ActorID(caller.actor) { caller.actor } else { "" }
         self.serial = context.certificate?.serial.description ?? ""
         self.invitedAt = store.applied
     }

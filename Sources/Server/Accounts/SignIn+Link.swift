@@ -22,7 +22,7 @@ extension SignIn {
             throw Status(
                 code: .permissionDenied,
                 message: .signInLinkNeedsPerson,
-                detail: ErrorDetail(reason: "permission_denied")
+                detail: ErrorDetail(reason: .permissionDenied)
             )
         }
         return link

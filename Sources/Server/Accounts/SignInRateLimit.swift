@@ -23,7 +23,7 @@ package final class SignInRateLimit: Sendable {
             code: .resourceExhausted,
             message: "\(actor) signs in too often; try again in a few seconds",
             detail: ErrorDetail(
-                reason: "OVERLOADED",
+                reason: .overloaded,
                 retryAfterMilliseconds: UInt32(clamping: length - elapsed)
             )
         )

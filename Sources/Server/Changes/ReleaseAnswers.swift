@@ -1,3 +1,4 @@
+internal import Advice
 package import BanderaClientProtocol
 internal import BanderaReleases
 package import BanderaWire

@@ -35,7 +35,7 @@ extension MetricsRequest: ServedRequest {
             throw Status(
                 code: .invalidArgument,
                 message: "a period needs a start (from) that is past, and before its end (to)",
-                detail: ErrorDetail(reason: "invalid")
+                detail: ErrorDetail(reason: .invalid)
             )
         }
         return from..<to
@@ -55,7 +55,7 @@ extension MetricsRequest: ServedRequest {
             throw Status(
                 code: .outOfRange,
                 message: "the usage before \(from.rfc3339) was pruned: name a later period",
-                detail: ErrorDetail(reason: "PRUNED")
+                detail: ErrorDetail(reason: .pruned)
             )
         }
         return UsageSpans(from: from, to: period.upperBound, now: now)
@@ -122,7 +122,7 @@ extension MetricsRequest: ServedRequest {
             throw Status(
                 code: .invalidArgument,
                 message: "the period has too much usage: name a shorter one, or one flag",
-                detail: ErrorDetail(reason: "limit_exceeded")
+                detail: ErrorDetail(reason: .limitExceeded)
             )
         }
         var sums: [FlagKey: [String: UsageCounts]] = [:]

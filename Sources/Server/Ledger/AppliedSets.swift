@@ -1,3 +1,4 @@
+internal import FlagStore
 internal import Flags
 internal import SQLite
 
@@ -47,5 +48,5 @@ struct AppliedSets {
 
 extension ChangeSet {
     /// The lowest id that a row of its parts can have.
-    var firstRowID: UInt64 { self.firstRevision.rawValue << 3 }
+    var firstRowID: UInt64 { HistoryRowID(firstOf: self.firstRevision).rawValue }
 }

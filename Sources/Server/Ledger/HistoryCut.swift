@@ -24,7 +24,7 @@ struct HistoryCut {
     }
 
     /// All rows up to this revision were pruned, and no later ones.
-    var revision: Revision { Revision(self.head.lastID >> 3) }
+    var revision: Revision { HistoryRowID(self.head.lastID).revision }
 
     /// The `new_value` of the history row that records the cut.
     var document: Value {
@@ -86,6 +86,6 @@ struct HistoryCut {
     static func latest(_ database: Database) throws -> Revision {
         guard try LedgerSchema.has(FormatLevel.epochs, database) else { return .zero }
         let id = try database.value(Int64.self, sql: "SELECT max(last_id) FROM history_cuts")
-        return Revision(UInt64(clamping: id ?? 0) >> 3)
+        return HistoryRowID(UInt64(clamping: id ?? 0)).revision
     }
 }

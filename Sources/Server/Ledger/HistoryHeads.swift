@@ -1,4 +1,5 @@
 internal import BanderaChecksum
+internal import FlagStore
 internal import Flags
 internal import SQLite
 
@@ -32,7 +33,9 @@ struct HistoryHeads {
     init(_ database: Database) { self.database = database }
 
     /// The id of the `n`-th row of a revision.
-    static func id(_ revision: Revision, _ n: UInt64) -> UInt64 { revision.rawValue << 3 | n }
+    static func id(_ revision: Revision, _ n: UInt64) -> UInt64 {
+        HistoryRowID(firstOf: revision).rawValue | n
+    }
 
     /// The end of the chain of `organization`, as it is with the rows of this batch.
     mutating func head(of organization: String) throws -> Head {

@@ -219,7 +219,7 @@ extension ChainedRow {
         self.init(
             link: HistoryLink(
                 id: id,
-                revision: id >> 3,
+                revision: HistoryRowID(id).revision.rawValue,
                 organization: try row.text("organization"),
                 environment: try row.text("environment"),
                 kind: try row.text("kind"),

@@ -140,8 +140,8 @@ extension CallSelection {
 
     /// An actor as the reader may know it: members, tokens and SDKs of other organizations have no name.
     private func named(_ actor: String) -> String {
-        let parts = actor.split(separator: "/", maxSplits: 2, omittingEmptySubsequences: false)
-        guard !self.namesOthers, parts.count == 3, !parts[1].isEmpty, parts[1] != self.organization
+        let organization = ActorID(RecordedActor(actor).actor).organization
+        guard !self.namesOthers, !organization.isEmpty, organization != self.organization
         else { return actor }
         return Self.otherOrganization
     }

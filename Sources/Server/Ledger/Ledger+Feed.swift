@@ -1,4 +1,5 @@
 package import BanderaChecksum
+internal import FlagStore
 package import Flags
 internal import SQLite
 
@@ -30,12 +31,15 @@ extension Ledger {
         limit: Int,
         select: @escaping @Sendable (ChainedRow, _ parts: [ChainedRow]) -> Item?
     ) throws(LedgerError) -> FeedPage<Item> {
-        let (start, last) = (Int64(clamping: cursor), Int64(clamping: revision.rawValue << 3 | 7))
+        let (start, last) = (
+            Int64(clamping: cursor), Int64(clamping: HistoryRowID(lastOf: revision).rawValue)
+        )
         return try self.read { database in
             // Counts from the next row, so that a long gap in the revisions takes only one page.
             let next = "SELECT min(id) FROM release_history WHERE id > ?"
             let first = try database.value(Int64.self, sql: next, arguments: [start]) ?? last
-            let end = first + min(last - first, Self.feedRevisionsMax << 3)
+            let end =
+                first + min(last - first, Self.feedRevisionsMax * Int64(HistoryRowID.perRevision))
             let statement = try database.cachedStatement(
                 sql: """
                     SELECT \(Self.feedColumns), CASE kind WHEN 'flag' THEN '' ELSE new_value END AS new_value

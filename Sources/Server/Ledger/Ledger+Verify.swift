@@ -1,4 +1,5 @@
 package import BanderaChecksum
+internal import FlagStore
 package import Flags
 internal import SQLite
 
@@ -133,7 +134,7 @@ private struct HistoryCheck {
             by: self.hash,
             after: previous ?? .zero,
             id: id,
-            revision: id >> 3,
+            revision: HistoryRowID(id).revision.rawValue,
             organization: unsafe Span(_unsafeElements: rows.bytes(1)),
             environment: unsafe Span(_unsafeElements: rows.bytes(2)),
             kind: unsafe Span(_unsafeElements: rows.bytes(3)),
@@ -176,7 +177,8 @@ private struct HistoryCheck {
         }
         let before = self.flags[subject]
         // Another flag may get the key of one that was deleted.
-        self.flags[subject] = isRemoval ? nil : Int64(bitPattern: id >> 3)
+        self.flags[subject] =
+            isRemoval ? nil : Int64(bitPattern: HistoryRowID(id).revision.rawValue)
         return before == (rows.type(13) == .null ? nil : rows.integer(13))
     }
 

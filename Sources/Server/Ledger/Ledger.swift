@@ -141,9 +141,7 @@ package final class Ledger: Sendable {
 
     /// The first id of history after `revision`.
     static func historyEnd(_ revision: Revision) -> Int64 {
-        let (next, isOver) = revision.rawValue.addingReportingOverflow(1)
-        guard !isOver, next <= UInt64(Int64.max) >> 3 else { return .max }
-        return Int64(HistoryHeads.id(Revision(next), 0))
+        Int64(clamping: HistoryRowID(after: revision).rawValue)
     }
 
     /// A digest of the contents, equal to that of the store that was recorded.

@@ -44,7 +44,7 @@ extension PutChannelRequest {
             throw Status(
                 code: .invalidArgument,
                 message: error.phrase,
-                detail: ErrorDetail(reason: "invalid")
+                detail: ErrorDetail(reason: .invalid)
             )
         }
         resource.revision = self.basedOn ?? resource.revision

@@ -1,3 +1,4 @@
+internal import Advice
 package import FlagStore
 package import Flags
 
@@ -28,7 +29,11 @@ extension NotificationEvent {
         event.impact = past.isIncomplete ? nil : impact
         guard !self.segment.isEmpty else { return event }
         let changes = (self.changeSet?.segments ?? [self.segment]).map {
-            Change(revision: Revision(self.row >> 3), environment: place, item: .segmentRemoved($0))
+            Change(
+                revision: HistoryRowID(self.row).revision,
+                environment: place,
+                item: .segmentRemoved($0)
+            )
         }
         let first =
             event.affectedFlags.first
@@ -46,7 +51,7 @@ extension NotificationEvent {
         in store: FlagStore,
         _ past: PastObjects
     ) -> ChangeImpact? {
-        let (key, revision) = (FlagKey(subject), Revision(self.row >> 3))
+        let (key, revision) = (FlagKey(subject), HistoryRowID(self.row).revision)
         let previous = Revision(revision.rawValue - 1)
         var after = past.source(at: revision, self.time)
         var before = after

@@ -1,3 +1,4 @@
+internal import Advice
 package import BanderaChecksum
 internal import FlagStore
 package import Flags

@@ -15,12 +15,12 @@ extension AnonymousView {
         let lowercased = name.lowercased()
         let actors =
             organization.isEmpty
-            ? ["operator/\(name)", "token//\(name)"]
+            ? [ActorID.operator(name).name, ActorID.token(organization: "", id: name).name]
             : ([name]
                 + self.store.members(of: organization).map(\.name).filter {
                     $0.lowercased() == lowercased
                 })
-                .map { "member/\(organization)/\($0)" }
+                .map { ActorID.member(organization: organization, name: $0).name }
         return actors.compactMap(self.account(of:)).first { $0.password != nil }
     }
 

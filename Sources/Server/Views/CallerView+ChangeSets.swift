@@ -1,7 +1,8 @@
+package import Advice
 package import BanderaClientProtocol
 package import BanderaReleases
 internal import Changes
-package import FlagStore
+internal import FlagStore
 package import Flags
 internal import Service
 

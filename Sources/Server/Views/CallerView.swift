@@ -1,4 +1,5 @@
 package import Accounts
+package import Advice
 package import BanderaClientProtocol
 package import BanderaReleases
 package import BanderaUsage

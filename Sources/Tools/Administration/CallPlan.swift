@@ -98,7 +98,7 @@ package struct CallPlan: Sendable {
             guard Self.isTransient(status) else { return .giveUp(self.judgement(status)) }
             self.mayHaveHappened = self.mayHaveHappened || !Self.isCertainlyNotDone(status)
             asked = Int64(status.detail?.retryAfterMilliseconds ?? 0)
-            if status.detail?.reason == "NO_LEADER" {
+            if status.detail?.reason == .noLeader {
                 (self.awaitsLeader, self.hopelessAttempts) = (true, 0)
             }
         }
@@ -126,7 +126,7 @@ package struct CallPlan: Sendable {
             switch failure {
             case .unreachable(let message): "is unreachable: \(message)"
             case .rejected(let message): "refused the connection: \(message)"
-            case .ended(let status) where status.detail?.reason == "NO_LEADER": "has no leader"
+            case .ended(let status) where status.detail?.reason == .noLeader: "has no leader"
             case .ended(let status) where status.code == .deadlineExceeded:
                 "did not answer in time"
             case .ended(let status): "failed: \(Self.text(status, otherwise: "\(status.code)"))"
@@ -147,7 +147,7 @@ package struct CallPlan: Sendable {
         let isUnchanged = self.isWrite && !self.mayHaveHappened
         var error = self.final(code, self.report + (isUnchanged ? Self.unchanged : ""))
         if self.awaitsLeader {
-            error.reason = "NO_LEADER"
+            error.reason = .noLeader
         } else if case .ended(let status) = failure, status.detail != nil {
             error.status = status
         }
@@ -176,14 +176,15 @@ package struct CallPlan: Sendable {
             self.text(status, otherwise: "\(status.code)")
         )
         // Only a node of an earlier release lacks a method.
-        error.reason = status.code == .unimplemented ? "FORMAT_LEVEL" : status.detail?.reason ?? ""
+        error.reason =
+            status.code == .unimplemented ? .formatLevel : status.detail?.reason ?? .unspecified
         error.status = status
         return error
     }
 
     /// Whether the write's session is not known to the cluster any more, or another client uses it.
     package static func isSessionLost(_ status: Status) -> Bool {
-        ["SESSION_EXPIRED", "SEQUENCE_TOO_OLD"].contains(status.detail?.reason.uppercased())
+        [.sessionExpired, .sequenceTooOld].contains(status.detail?.reason)
     }
 
     /// Whether another attempt may end differently.
@@ -198,8 +199,8 @@ package struct CallPlan: Sendable {
 
     /// Whether the node said that the write never reached the log.
     private static func isCertainlyNotDone(_ status: Status) -> Bool {
-        switch status.detail?.reason.uppercased() {
-        case "NO_LEADER", "NOT_LEADER", "OVERLOADED", "SHUTTING_DOWN", "QUOTA_EXCEEDED", "GOAWAY":
+        switch status.detail?.reason {
+        case .noLeader, .notLeader, .overloaded, .shuttingDown, .quotaExceeded, .goaway:
             true
         default: false
         }

@@ -13,7 +13,7 @@ extension TransportConnection {
             .refused,
             "the node runs an earlier release that does not know this command; upgrade all nodes first"
         )
-        error.reason = "FORMAT_LEVEL"
+        error.reason = .formatLevel
         throw error
     }
 }

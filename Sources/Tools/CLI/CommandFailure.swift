@@ -1,5 +1,7 @@
 internal import BanderaClient
+internal import BanderaWire
 internal import Declarative
+internal import Service
 
 /// The error of a command: what failed, on which object, and what to do next.
 struct CommandFailure: Error, Equatable, Sendable, CustomStringConvertible {
@@ -58,7 +60,7 @@ extension CommandFailure {
     init(_ error: BanderaError, doing what: String) {
         let sentence = "\(what): \(error.message)"
         switch error.code {
-        case .unauthorized where error.message.contains(": somebody else must "):
+        case .unauthorized where error.status?.cause == .ownApproval:
             // No role or token allows one's own approval.
             self.init(.unauthorized, sentence)
         case .unauthorized where error.status == nil:
@@ -77,7 +79,7 @@ extension CommandFailure {
                     "'bandera whoami' shows who you are and which role you have; if it fails too, ask an "
                     + "administrator for a new token or certificate"
             )
-        case .unavailable where error.reason == "NO_LEADER":
+        case .unavailable where error.reason == .noLeader:
             self.init(.unavailable, sentence, next: Texts.nextNoLeader)
         case .unavailable:
             self.init(.unavailable, sentence, next: Texts.nextUnavailable)
@@ -95,16 +97,16 @@ extension CommandFailure {
                     "the change may have been applied: check 'bandera flag history KEY' or "
                     + "'bandera history export --kind KIND --subject ID' before you repeat it"
             )
-        case .notFound where error.message.contains("there is no environment"):
+        case .notFound where error.status?.cause == .unknownEnvironment:
             self.init(.failed, sentence, next: "'bandera environment list' lists the environments")
         case .notFound:
             self.init(.failed, sentence, next: Texts.nextNotFound)
         case .invalidConfiguration:
             self.init(.usage, sentence)
         // Nodes store these texts, so they cannot name the way back themselves.
-        case _ where error.message.hasSuffix("is archived and cannot change any more"):
+        case _ where error.status?.cause == .flagArchived:
             self.init(.failed, sentence, next: "'bandera flag unarchive KEY' brings it back")
-        case _ where error.message.hasSuffix(", only draft"):
+        case _ where error.status?.cause == .mustReopen:
             self.init(.failed, sentence, next: "'bandera flag reopen KEY' makes it a draft")
         default:
             self.init(.failed, sentence)

@@ -12,7 +12,7 @@ struct FailureCode: Equatable, Sendable {
     fileprivate let kind: StatusCode
     fileprivate let detail: ErrorDetail?
 
-    private init(_ kind: StatusCode, _ reason: String = "") {
+    private init(_ kind: StatusCode, _ reason: ErrorReason = .unspecified) {
         self.kind = kind
         self.detail = ErrorDetail(reason: reason)
     }
@@ -27,8 +27,8 @@ struct FailureCode: Equatable, Sendable {
     init(_ error: BanderaError) {
         self =
             switch (error.code, error.reason, error.status) {
-            case (.outcomeUnknown, _, _): Self(.unknown, "outcome_unknown")
-            case (_, "FORMAT_LEVEL", _): .formatLevel
+            case (.outcomeUnknown, _, _): Self(.unknown, .outcomeUnknown)
+            case (_, .formatLevel, _): .formatLevel
             case (_, _, let status?): Self(status)
             case (.unavailable, let reason, _): Self(.unavailable, reason)
             case (.timedOut, _, _): .timedOut
@@ -45,12 +45,13 @@ struct FailureCode: Equatable, Sendable {
     init(exit status: ExitStatus) {
         self =
             switch status {
-            case .success, .failed, .comparisonFailed: Self(.failedPrecondition, "failed")
+            case .success, .failed, .comparisonFailed:
+                Self(.failedPrecondition, ErrorReason(rawValue: "failed"))
             case .usage: Self(.invalidArgument)
             case .unauthorized: Self(.permissionDenied)
             case .unavailable: Self(.unavailable)
-            case .unreachable: Self(.failedPrecondition, "state_unreachable")
-            case .waitTimedOut: Self(.deadlineExceeded, "wait_timed_out")
+            case .unreachable: Self(.failedPrecondition, ErrorReason(rawValue: "state_unreachable"))
+            case .waitTimedOut: Self(.deadlineExceeded, ErrorReason(rawValue: "wait_timed_out"))
             }
     }
 }
@@ -61,25 +62,28 @@ extension FailureCode {
     static let alreadyExists = Self(.alreadyExists)
     static let unauthenticated = Self(.unauthenticated)
     static let timedOut = Self(.deadlineExceeded)
-    static let illegalTransition = Self(.failedPrecondition, "illegal_transition")
+    static let illegalTransition = Self(.failedPrecondition, .illegalTransition)
     static let needsApproval = Self(
         Status(
             code: .failedPrecondition,
-            detail: ErrorDetail(reason: "illegal_transition", metadata: [.needsApproval])
+            detail: ErrorDetail(
+                reason: .illegalTransition,
+                metadata: [RefusalCause.needsApproval.field]
+            )
         )
     )
-    static let formatLevel = Self(.failedPrecondition, "format_level")
-    static let invalidFile = Self(.invalidArgument, "invalid_file")
-    static let fileConflict = Self(.failedPrecondition, "file_conflict")
+    static let formatLevel = Self(.failedPrecondition, .formatLevel)
+    static let invalidFile = Self(.invalidArgument, .invalidFile)
+    static let fileConflict = Self(.failedPrecondition, .fileConflict)
 }
 
 /// Failures that only the command line has.
 extension FailureCode {
-    static let usage = Self(.invalidArgument, "usage")
-    static let unknownCommand = Self(.invalidArgument, "unknown_command")
-    static let invalidSettings = Self(.invalidArgument, "invalid_settings")
-    static let unreadableFile = Self(.invalidArgument, "unreadable_file")
-    static let cancelled = Self(.failedPrecondition, "cancelled")
+    static let usage = Self(.invalidArgument, ErrorReason(rawValue: "usage"))
+    static let unknownCommand = Self(.invalidArgument, ErrorReason(rawValue: "unknown_command"))
+    static let invalidSettings = Self(.invalidArgument, ErrorReason(rawValue: "invalid_settings"))
+    static let unreadableFile = Self(.invalidArgument, ErrorReason(rawValue: "unreadable_file"))
+    static let cancelled = Self(.failedPrecondition, ErrorReason(rawValue: "cancelled"))
 }
 
 extension CommandFailure {

@@ -79,6 +79,9 @@ package struct VirtualResponse: Sendable {
 
     package var text: String { String(decoding: self.body, as: UTF8.self) }
 
+    /// The names of all headers, in lower case.
+    package var headerNames: [String] { self.fields.map { $0.name.lowercased() } }
+
     /// All values of a header.
     package func headers(_ name: String) -> [String] { self.fields[name] }
 }

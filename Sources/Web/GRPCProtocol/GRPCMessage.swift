@@ -20,7 +20,7 @@ package struct GRPCMessage: Equatable {
             throw Status(
                 code: .unimplemented,
                 message: "this node does not read the compression in grpc-encoding; use gzip",
-                detail: ErrorDetail(reason: "UNSUPPORTED_ENCODING")
+                detail: ErrorDetail(reason: .unsupportedEncoding)
             )
         }
     }

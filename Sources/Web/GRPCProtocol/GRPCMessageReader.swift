@@ -53,14 +53,14 @@ package struct GRPCMessageReader {
 extension Status {
     /// The bytes break gRPC's framing, for which gRPC prescribes this code.
     static func malformed(_ message: String) -> Status {
-        Status(code: .internal, message: message, detail: ErrorDetail(reason: "MALFORMED_MESSAGE"))
+        Status(code: .internal, message: message, detail: ErrorDetail(reason: .malformedMessage))
     }
 
     static func tooLarge(limit: Int) -> Status {
         Status(
             code: .resourceExhausted,
             message: "a request of this method may have at most \(limit) bytes; send less at once",
-            detail: ErrorDetail(reason: "BODY_TOO_LARGE")
+            detail: ErrorDetail(reason: .bodyTooLarge)
         )
     }
 }

@@ -80,7 +80,7 @@ struct FormatTests {
             Issue.record("node 4 was promoted")
             return
         }
-        #expect(status.detail?.reason == "OLDER_BUILD")
+        #expect(status.detail?.reason == .olderBuild)
 
         cluster.kill(NodeID(4))
         cluster.formats[NodeID(4)] = nil

@@ -99,7 +99,7 @@ extension Reply.Result {
     }
 
     /// The reason of a failure.
-    var reason: String? { self.status?.detail?.reason }
+    var reason: String? { self.status?.detail?.reason.rawValue }
 
     var isAdministered: Bool {
         if case .administered = self { true } else { false }

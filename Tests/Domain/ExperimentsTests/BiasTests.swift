@@ -178,7 +178,8 @@ struct BiasTests {
         for arm in 0...1 { trial.convert(200 + 200 * arm, of: 2_000, arm: arm) }
         (trial.phase.data.lateEvents, trial.phase.experiment.stoppedAt) = (500, trial.phase.now)
         let command = try #require(trial.phase.command())
-        #expect(command.format == FormatLevel.events && command.result?.biases.isEmpty == false)
+        #expect(Command.tenancy(TenancyCommand(kind: .steer(command))).format == FormatLevel.events)
+        #expect(command.result?.biases.isEmpty == false)
         #expect(command.known(at: FormatLevel.epochs).result?.biases == [])
     }
 }

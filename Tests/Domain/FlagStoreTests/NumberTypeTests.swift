@@ -1,3 +1,4 @@
+import Advice
 import FlagStore
 import Flags
 import Testing

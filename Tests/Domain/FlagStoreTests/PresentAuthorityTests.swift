@@ -1,3 +1,4 @@
+import Advice
 import BanderaReleases
 import FlagStore
 import Flags

@@ -1,6 +1,7 @@
 import Administration
 import BanderaClient
 import BanderaTLS
+import Certificates
 import Flags
 import LocalCluster
 import Testing

@@ -3,6 +3,7 @@ import BanderaClient
 import BanderaClientProtocol
 import BanderaCrypto
 import BanderaTLS
+import Certificates
 import Flags
 import Glibc
 import LocalCluster

@@ -4,6 +4,7 @@ import BanderaClientProtocol
 import BanderaTLS
 import BanderaTransport
 import BanderaWire
+import Certificates
 import Flags
 import LocalCluster
 import NIOPosix

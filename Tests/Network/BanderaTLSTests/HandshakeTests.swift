@@ -1,4 +1,5 @@
 import BanderaTLS
+import Certificates
 import NIOCore
 import NIOEmbedded
 import Testing

@@ -1,4 +1,5 @@
 import BanderaTLS
+import Certificates
 import Glibc
 import Testing
 

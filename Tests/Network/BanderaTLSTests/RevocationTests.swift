@@ -1,4 +1,5 @@
 import BanderaTLS
+import Certificates
 import Testing
 
 /// Certificates that are valid by themselves, and not accepted all the same.

@@ -35,7 +35,7 @@ import Testing
                 judge.follow { $0.identity.path == "operator/ana" ? .revoked : nil }
             }
             #expect(end.call?.code == .unauthenticated)
-            #expect(end.call?.detail?.reason == "CERTIFICATE_REVOKED")
+            #expect(end.call?.detail?.reason == .certificateRevoked)
             #expect(end.call?.message.contains("operator/ana was revoked") == true)
             try await server.sees("cancelled hold")
             let refused = await #expect(throws: TransportError.self) { try await server.connect() }
@@ -53,7 +53,7 @@ import Testing
             }
             // The client connects again, with a renewed certificate if it has one.
             #expect(end.call?.code == .unavailable)
-            #expect(end.call?.detail?.reason == "CERTIFICATE_EXPIRED")
+            #expect(end.call?.detail?.reason == .certificateExpired)
             ahead.seconds.store(0, ordering: .relaxed)
             #expect(try await server.connect().unary("echo", body: [1]) == [1])
         }

@@ -1,6 +1,7 @@
 import BanderaTLS
 import BanderaTransport
 import BanderaWire
+import Certificates
 import Glibc
 import NIOCore
 import NIOPosix

@@ -42,7 +42,7 @@ import WireTestKit
         var chance = Chance(seed: seed)
         for code in StatusCode.allCases {
             let detail = ErrorDetail(
-                reason: chance.string(),
+                reason: ErrorReason(rawValue: chance.string()),
                 retryAfterMilliseconds: chance.number(),
                 leaderID: UInt64(chance.number()),
                 leaderAddress: chance.string(),
@@ -102,7 +102,11 @@ import WireTestKit
                 0x0A, 1, 0x6D, 0x10, 1, 0x1A, 6, 0x0A, 1, 0x6B, 0x12, 1, 0x76, 0x20, 2, 0x2A, 1, 7,
             ]
         )
-        let detail = ErrorDetail(reason: "R", retryAfterMilliseconds: 1, leaderID: 2)
+        let detail = ErrorDetail(
+            reason: ErrorReason(rawValue: "R"),
+            retryAfterMilliseconds: 1,
+            leaderID: 2
+        )
         let end = End(status: Status(code: .unavailable, message: "m", detail: detail), body: [7])
         #expect(
             end.encode() == [
@@ -188,7 +192,7 @@ import WireTestKit
     @Test func theSizeOfAnEndIsNotUnderestimated() {
         let field = MetadataField(key: "key", value: "value")
         let detail = ErrorDetail(
-            reason: "R",
+            reason: ErrorReason(rawValue: "R"),
             retryAfterMilliseconds: .max,
             leaderID: .max,
             leaderAddress: "host:1",

@@ -1,6 +1,7 @@
 import Administration
 import BanderaClient
 import BanderaClientProtocol
+import BanderaWire
 import Flags
 import Testing
 
@@ -101,7 +102,7 @@ import Testing
         let client = try self.client(cluster, [node.endpoint])
         let command = Command.putEnvironment(Environment(id: acme, name: "", hidesNewFlags: true))
         let error = await #expect(throws: BanderaError.self) { try await client.write(command) }
-        #expect(error?.reason == "FORMAT_LEVEL")
+        #expect(error?.reason == .formatLevel)
         #expect(!cluster.writes.contains { $0.command == command })
         client.shutdown()
         await node.stop()

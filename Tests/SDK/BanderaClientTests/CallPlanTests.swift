@@ -1,3 +1,4 @@
+import Administration
 import BanderaClient
 import BanderaWire
 import PropertyTestKit
@@ -25,7 +26,10 @@ extension CallPlan {
     }
 
     private func unavailable(_ reason: String = "", retryAfter: UInt32 = 0) -> CallFailure {
-        let detail = ErrorDetail(reason: reason, retryAfterMilliseconds: retryAfter)
+        let detail = ErrorDetail(
+            reason: ErrorReason(rawValue: reason),
+            retryAfterMilliseconds: retryAfter
+        )
         return .ended(Status(code: .unavailable, message: "no leader", detail: detail))
     }
 
@@ -94,7 +98,7 @@ extension CallPlan {
 
     @Test mutating func anOverloadedNodeIsGivenTheTimeThatItAsksFor() {
         var plan = self.plan(true)
-        let detail = ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: 300)
+        let detail = ErrorDetail(reason: .overloaded, retryAfterMilliseconds: 300)
         let failure = CallFailure.ended(Status(code: .resourceExhausted, detail: detail))
         #expect(
             plan.failed(failure, now: Moment(0), using: &self.generator)
@@ -128,7 +132,7 @@ extension CallPlan {
         _ = plan.failed(self.unavailable(), now: Moment(0), using: &self.generator)
         let lost = Status(
             code: .failedPrecondition,
-            detail: ErrorDetail(reason: "session_expired")
+            detail: ErrorDetail(reason: .sessionExpired)
         )
         #expect(
             plan.failed(.ended(lost), now: Moment(1), using: &self.generator)

@@ -1,3 +1,4 @@
+import Administration
 import BanderaClient
 import BanderaClientProtocol
 import Flags

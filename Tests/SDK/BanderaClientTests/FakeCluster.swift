@@ -3,6 +3,7 @@ import BanderaClientProtocol
 import BanderaTLS
 import BanderaTransport
 import BanderaWire
+import Certificates
 import Flags
 import Glibc
 import NIOCore
@@ -378,7 +379,7 @@ private final class FakeService: TransportService {
 
     private static let behind = Status(
         code: .unavailable,
-        detail: ErrorDetail(reason: "NODE_BEHIND", retryAfterMilliseconds: 20)
+        detail: ErrorDetail(reason: .nodeBehind, retryAfterMilliseconds: 20)
     )
 
     private func push() {

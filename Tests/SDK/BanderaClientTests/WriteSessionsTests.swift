@@ -1,3 +1,4 @@
+import Administration
 import BanderaClient
 import Flags
 import Testing

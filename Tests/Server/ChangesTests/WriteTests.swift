@@ -27,6 +27,17 @@ struct WriteTests {
         }
     }
 
+    @Test(arguments: [[:], ["idempotency-key": "1"]])
+    func aWriteCannotBeBasedOnAFutureRevision(headers: [String: String]) throws {
+        let admin = try Acme.start()
+        try admin.createFlag("checkout")
+        let all = headers.merging(["if-match": "\"999999\""]) { $1 }
+        #expect(
+            try admin.request("PATCH", "\(Acme.flags)/checkout", ["name": "x"], headers: all).status
+                == 400
+        )
+    }
+
     @Test func aDryRunSaysWhatWouldChange() throws {
         let admin = try Acme.start()
         try admin.run("flag create checkout")
@@ -82,7 +93,7 @@ struct WriteTests {
         let last = try admin.call(write).revision
         let refusal = try #require(try admin.failure(write))
         #expect(refusal.code == .resourceExhausted)
-        #expect(refusal.detail?.reason == "quota_exceeded")
+        #expect(refusal.detail?.reason == .quotaExceeded)
         #expect(refusal.detail?.retryAfterMilliseconds == 1_000)
         #expect(try admin.cluster.store().applied == last)
         try admin.call(WriteRequest(command: .emergencyRollback(Acme.environment, self.key)))

@@ -73,7 +73,7 @@ package struct APIDocument: Sendable {
         }
         guard declared != .null else { return ["the status is not declared"] }
         let known = declared["headers"].members.keys.map { $0.lowercased() }
-        let problems = try response.headerNames()
+        let problems = response.headerNames
             .filter { Self.isAPIHeader($0) && !known.contains($0) }
             .map { "the header \($0) is not declared" }
         let media = String(response.headers("content-type").joined().prefix { $0 != ";" })
@@ -95,18 +95,5 @@ package struct APIDocument: Sendable {
     private static func isAPIHeader(_ name: String) -> Bool {
         let names = ["etag", "link", "location", "retry-after", "www-authenticate", "x-request-id"]
         return names.contains(name) || name.hasPrefix("bandera-") || name.hasPrefix("idempot")
-    }
-}
-
-extension VirtualResponse {
-    /// The names of all headers, in lowercase.
-    ///
-    /// The response only offers lookups by name.
-    fileprivate func headerNames() throws -> [String] {
-        let fields = Mirror(reflecting: self).descendant("fields", "headers")
-        guard let fields = fields as? [(String, String)] else {
-            throw UnexpectedResult("cannot list the headers of a VirtualResponse")
-        }
-        return fields.map { $0.0.lowercased() }
     }
 }

@@ -100,7 +100,11 @@ import Testing
     @Test func trailersFitTheLimitOfClients() {
         let long = String(repeating: "ñ", count: 5_000)
         let fields = (0..<64).map { MetadataField(key: "k\($0)", value: String(long.prefix(100))) }
-        let detail = ErrorDetail(reason: "X", retryAfterMilliseconds: 1, metadata: fields)
+        let detail = ErrorDetail(
+            reason: ErrorReason(rawValue: "X"),
+            retryAfterMilliseconds: 1,
+            metadata: fields
+        )
         let trailers = Status(code: .aborted, message: long, detail: detail).trailers(reason: "X")
         #expect(trailers.reduce(0) { $0 + $1.name.count + $1.value.count + 32 } < 7_500)
     }

@@ -61,6 +61,15 @@ package struct Phrase: Sendable {
         }
     }
 
+    /// The arguments of an entry, if this is that entry or contains it.
+    package func arguments(of entry: Phrase) -> [Phrase]? {
+        guard case .filled(_, let arguments) = self.content else {
+            return self.id != nil && self.id == entry.id ? [] : nil
+        }
+        return self.id == entry.id
+            ? arguments : arguments.compactMap { $0.arguments(of: entry) }.first
+    }
+
     /// The English text, which every phrase has.
     package var english: String { self[.english] ?? "" }
 

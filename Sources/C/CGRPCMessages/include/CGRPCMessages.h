@@ -3,6 +3,7 @@
 #define CGRPCMESSAGES_H
 
 #include <stddef.h>
+#include "CBanderaMessages.h"
 #include "bandera/client/v1/watches.pb-c.h"
 #include "standard/health.pb-c.h"
 #include "standard/reflection.pb-c.h"

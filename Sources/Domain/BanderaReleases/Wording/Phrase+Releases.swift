@@ -1,8 +1,8 @@
-internal import Flags
+package import Flags
 
 /// Steps of releases, and approvals.
 extension Phrase {
-    static let somebodyElseMust = Phrase(
+    package static let somebodyElseMust = Phrase(
         en: "{0}: somebody else must {1}",
         es: "{0}: otra persona debe {1}"
     )

@@ -1,13 +1,13 @@
 package import Flags
 
 /// The objects and fields that a waiting change set will change: another change of them is a conflict.
-struct Claims: Sendable {
+package struct Claims: Sendable {
     /// The claim on one object; only flags have fields.
-    struct Claim: Sendable {
-        var fields: FieldSet<Flag.Field> = []
+    package struct Claim: Sendable {
+        package var fields: FieldSet<Flag.Field> = []
         var overrides: Set<Override.Place> = []
         /// Whether the author edited a revision of a flag or a segment, instead of stating its values.
-        var isEdit = false
+        package var isEdit = false
         /// Whether the flag serves nobody afterwards.
         var endsOff = false
     }
@@ -18,11 +18,11 @@ struct Claims: Sendable {
         .variations, .onVariation, .offVariation, .prerequisites, .rules, .weights, .release,
     ]
 
-    private(set) var objects: [ChangedObject: Claim] = [:]
+    package private(set) var objects: [ChangedObject: Claim] = [:]
     /// The segments in new rules, which reviewers approve as they are.
     private(set) var segments: Set<ChangedObject> = []
 
-    init(of parts: some Sequence<ChangePart>) {
+    package init(of parts: some Sequence<ChangePart>) {
         let singles = parts.lazy.flatMap { part in
             part.command.singleChanges.map { ChangePart($0, basedOn: part.basedOn) }
         }
@@ -46,7 +46,7 @@ struct Claims: Sendable {
                 keys = flag.targeting.segmentKeys
             case .putSegment(_, let segment): keys = segment.segmentKeys
             case .archiveFlag:
-                claim.fields = claim.fields.union(ChangeImpact.evaluatedFields)
+                claim.fields = claim.fields.union(Flag.evaluatedFields)
                 claim.endsOff = true
             default: claim.fields = claim.fields.union(Self.reach)
             }
@@ -66,7 +66,7 @@ struct Claims: Sendable {
     }
 
     /// The first object that both sets change; a flag only if both change the same one of `fields`.
-    func sharedObject(
+    package func sharedObject(
         with other: Claims,
         among fields: FieldSet<Flag.Field> = FieldSet(Flag.Field.inOrder.filter { $0 != .archived })
     ) -> ChangedObject? {
@@ -93,7 +93,7 @@ struct Claims: Sendable {
             let isShaped =
                 !theirs.overrides.isSubset(of: mine.overrides)
                 || theirs.fields.inOrder.contains {
-                    ChangeImpact.evaluatedFields.contains($0) && !mine.fields.contains($0)
+                    Flag.evaluatedFields.contains($0) && !mine.fields.contains($0)
                 }
             return (object, isShaped && !mine.endsOff)
         }
@@ -173,7 +173,7 @@ extension Flag {
     ///
     /// Reviewers approve them as they are: otherwise an approved activation could serve anything.
     var unguardedFields: FieldSet<Field> {
-        self.status == .draft ? ChangeImpact.evaluatedFields : []
+        self.status == .draft ? Flag.evaluatedFields : []
     }
 }
 
@@ -190,7 +190,9 @@ extension ChangeConflict {
     static let recovery = "recovery"
 
     /// The object that was changed, such as `flag x`.
-    var object: Phrase { ChangedObject(.init(rawValue: self.kind) ?? .flag, self.subject).phrase }
+    package var object: Phrase {
+        ChangedObject(.init(rawValue: self.kind) ?? .flag, self.subject).phrase
+    }
 
     /// The change in words, such as `ana changed rollout_percentage of flag x at revision 12`.
     package var phrase: Phrase {
@@ -208,4 +210,13 @@ extension ChangeConflict {
             self.fields.joined(separator: ", ")
         )
     }
+}
+
+extension Flag {
+    /// The fields that evaluations read.
+    package static let evaluatedFields: FieldSet<Flag.Field> = [
+        .enabled, .status, .archived, .rollout, .plans, .roles, .companies, .regions, .start, .end,
+        .variations, .onVariation, .offVariation, .salt, .bucketBy, .prerequisites, .overrides,
+        .targets, .rules, .weights, .hashing, .weightsHashing, .clientSide, .numberType,
+    ]
 }

@@ -127,7 +127,7 @@ extension FlagStore {
         ]
     }
 
-    func trial(
+    package func trial(
         of stored: StoredChangeSet,
         _ stamp: CommandStamp,
         checksBases: Bool

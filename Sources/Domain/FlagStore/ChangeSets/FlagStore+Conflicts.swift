@@ -9,7 +9,7 @@ extension FlagStore {
         after effects: [Effect],
         _ stamp: CommandStamp
     ) -> [Effect] {
-        guard self.cluster.format >= FormatLevel.events else { return [] }
+        guard self.rules.followsWaitingChanges else { return [] }
         var noted = self.rebaseProposals(of: organization, after: effects)
         for (id, conflict) in self.conflicts(in: organization, with: effects) {
             guard var stored = self.changeSets[organization, id] else { continue }
@@ -113,7 +113,7 @@ extension Proposal {
         let changed = FieldSet(row.after.changedFields(since: before))
         guard changed.isDisjoint(with: before.unguardedFields) else { return false }
         guard var flag = self.flag else {
-            let claimed = self.kind == "flag" ? ChangeImpact.evaluatedFields : Claims.reach
+            let claimed = self.kind == "flag" ? Flag.evaluatedFields : Claims.reach
             guard changed.isDisjoint(with: claimed) else { return false }
             self.basedOn = row.revision
             return true

@@ -90,7 +90,7 @@ extension FlagStore {
     /// The later schedules that were planned on the results of a set, and whether they must not run without it.
     ///
     /// Reviewers approved what they saw: an activation after a reduction to 1 % must not reach everybody.
-    func dependents(
+    package func dependents(
         of earlier: StoredChangeSet
     ) -> [(set: ChangeSet, object: ChangedObject, mustStop: Bool)] {
         let organization = earlier.set.organization
@@ -127,7 +127,7 @@ extension FlagStore {
 
 extension ChangeSet {
     /// Whether it is proposed, or was approved.
-    var isReviewed: Bool { self.state == .proposed || self.isApproved }
+    package var isReviewed: Bool { self.state == .proposed || self.isApproved }
 
     fileprivate func runsBefore(_ other: ChangeSet) -> Bool {
         (self.at ?? self.createdAt, self.id) < (other.at ?? other.createdAt, other.id)

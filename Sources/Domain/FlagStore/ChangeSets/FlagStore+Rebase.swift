@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// Scheduled edits of one list build on each other: a user who is added on Monday stays when another is added on Tuesday.
 extension FlagStore {
@@ -12,7 +12,7 @@ extension FlagStore {
     ) -> [Effect] {
         guard let waiting = self.changeSets.claims[organization] else { return [] }
         let changes = Dictionary(grouping: effects.compactMap(Alteration.init), by: \.object)
-        let countsGrowth = self.cluster.format >= FormatLevel.fourth
+        let countsGrowth = self.rules.limitsRebasedSchedules
         // Growth that is discarded counts too, which bounds the work of one log entry.
         var unfinishedBytes = self.changeSets.unfinished(of: organization)
             .reduce(0) { $0 + Int($1.set.bytes) }
@@ -91,7 +91,7 @@ extension Command {
 
 extension FlagPatch {
     /// The fields whose edits are merged; of other fields, the later value wins.
-    static let lists: FieldSet<Flag.Field> = [
+    package static let lists: FieldSet<Flag.Field> = [
         .plans, .roles, .companies, .regions, .tags, .variations, .prerequisites, .targets, .rules,
     ]
 

@@ -21,14 +21,14 @@ extension Flag {
         since before: Flag,
         _ action: HistoryAction,
         at revision: Revision,
-        format: UInt32
+        rules: FormatRules
     ) throws(Refusal) {
         // The command has handled the phase itself.
         guard self.phase == before.phase else { return }
         let changed = self.changedFields(since: before).filter(Self.assignment.contains)
         let reassigns = !changed.isEmpty
         // The variation has a hash of its own, so a larger share adds units and moves none.
-        let isShareOnly = changed == [.rollout] && format >= FormatLevel.events
+        let isShareOnly = changed == [.rollout] && rules.growsExperimentShares
         if experiment.isRelease {
             if self.release == nil {
                 self.phase = nil
@@ -74,11 +74,11 @@ extension Flag {
 
 extension Experiment {
     /// Its description for SDKs, at a format level.
-    func currentPhase(at format: UInt32) -> ExperimentPhase {
+    func currentPhase(under rules: FormatRules) -> ExperimentPhase {
         ExperimentPhase(
             id: self.phase,
             experiment: self.id,
-            events: format < FormatLevel.events ? self.plan.events : self.plan.reportedEvents,
+            events: rules.countsEligibleErrors ? self.plan.reportedEvents : self.plan.events,
             windowSeconds: self.plan.windowSeconds
         )
     }

@@ -49,7 +49,7 @@ extension FlagStore {
         // A new salt, so that the groups of earlier experiments do not carry over.
         flag.salt = "experiment-\(experiment.id)"
         (flag.targeting.hashing, flag.targeting.weightsHashing) = (Hashing(), Hashing())
-        flag.phase = experiment.currentPhase(at: self.cluster.format)
+        flag.phase = experiment.currentPhase(under: self.rules)
         try Refusal.checking { () throws(FlagsError) in
             _ = try flag.definition.validatedInAnyStatus()
         }
@@ -118,7 +118,7 @@ extension FlagStore {
     ) -> Experiment {
         var plan = requested
         // A release that guards only errors and latency needs no times.
-        if self.cluster.format >= FormatLevel.events, !plan.hasWindow,
+        if self.rules.measuresFromExposure, !plan.hasWindow,
             plan.goal != nil || !plan.timedEvents.isEmpty
         {
             plan.windowSeconds = ExperimentLimits.defaultWindowSeconds

@@ -41,8 +41,7 @@ extension FlagStore {
             let counted = self.withoutTransit(report, of: stored.experiment)
             // Nodes of earlier releases drop rows with eligible errors.
             let eventsMax =
-                self.cluster.format < FormatLevel.events
-                ? stored.experiment.plan.events.count : .max
+                self.rules.countsEligibleErrors ? .max : stored.experiment.plan.events.count
             let effect = stored.add(
                 counted,
                 now: self.time,
@@ -62,7 +61,7 @@ extension FlagStore {
     /// Nodes have already done that for the phase 0.
     private func withoutTransit(_ report: Observations, of experiment: Experiment) -> Observations {
         guard report.phase != experiment.phase, report.phase != .zero,
-            self.cluster.format >= FormatLevel.events, experiment.isRelease, experiment.isRunning,
+            self.rules.measuresFromExposure, experiment.isRelease, experiment.isRunning,
             self.time.milliseconds(since: experiment.phaseStartedAt) <= Self.transitMilliseconds
         else { return report }
         let error = experiment.plan.events.firstIndex(of: BuiltInEvent.error.rawValue)
@@ -79,7 +78,7 @@ extension FlagStore {
         // Nodes give the phase 0 to events that are older than the current phase.
         if let phase = self.flag(report.environment, report.flag)?.flag.phase,
             phase.id == report.phase
-                || report.phase == .zero && self.cluster.format >= FormatLevel.events
+                || report.phase == .zero && self.rules.measuresFromExposure
         {
             return experiments?[phase.experiment]
         }

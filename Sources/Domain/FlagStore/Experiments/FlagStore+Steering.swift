@@ -62,7 +62,7 @@ extension FlagStore {
         guard experiment.result != nil else {
             return experiment.isRunning == (command.result == nil)
         }
-        return self.cluster.format >= FormatLevel.events && experiment.isRelease
+        return self.rules.warnsAfterReleases && experiment.isRelease
             && command.result == nil && command.decision?.cause == .breach
             && command.decision?.action == .warn
     }

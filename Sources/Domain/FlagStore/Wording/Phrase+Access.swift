@@ -10,22 +10,6 @@ extension Phrase {
         en: "the role {0} may not make anybody {1}",
         es: "el rol {0} no puede asignar el rol {1}"
     )
-    static let requiresRole = Phrase(
-        en: "{0}; this requires the role {1}",
-        es: "{0}; se requiere el rol {1}"
-    )
-    static let requiresOperatorRole = Phrase(
-        en: "{0}; this requires the role {1}, which the operators of the cluster have",
-        es: "{0}; se requiere el rol {1}, que tienen los operadores del clúster"
-    )
-    static let requiresVacantRole = Phrase(
-        en: "{0}; this requires the role {1}, which no member has",
-        es: "{0}; se requiere el rol {1}, que ningún miembro tiene"
-    )
-    static let requiresRoleAsk = Phrase(
-        en: "{0}; this requires the role {1}: ask {2}",
-        es: "{0}; se requiere el rol {1}: pídeselo a {2}"
-    )
     static let member = Phrase(en: "member {0}", es: "el miembro {0}")
     static let membersOf = Phrase(en: "members of {0}", es: "miembros en {0}")
     static let tokenExceedsMember = Phrase(
@@ -38,25 +22,7 @@ extension Phrase {
     )
     static let tokensOf = Phrase(en: "tokens of {0}", es: "tokens en {0}")
     static let token = Phrase(en: "token {0}", es: "el token {0}")
-    static let lastAdmin = Phrase(
-        en:
-            "{0} is the last organization_admin of {1}: afterwards only an operator of the cluster can change its members and tokens",
-        es:
-            "{0} es el último organization_admin de {1}: después, solo un operador del clúster podrá cambiar sus miembros y tokens"
-    )
     static let thePlatform = Phrase(en: "the platform", es: "la plataforma")
-    static let requiresScope = Phrase(
-        en: "{0}; this requires the scope {1}",
-        es: "{0}; se requiere el alcance {1}"
-    )
-    static let requiresNoScope = Phrase(
-        en: "{0}; this requires a token without scopes",
-        es: "{0}; se requiere un token sin alcances"
-    )
-    static let requiresContext = Phrase(
-        en: "{0}; a client SDK evaluates for one user: set the context of the client",
-        es: "{0}; un SDK de cliente evalúa para un solo usuario: define el contexto del cliente"
-    )
     static let resourceChanged = Phrase(
         en: "{0} was created, changed or removed meanwhile: look at it again",
         es: "{0} se creó, cambió o eliminó mientras tanto: revísalo de nuevo"

@@ -3,8 +3,8 @@ package import Flags
 /// Change sets.
 extension Phrase {
     package static let changeSet = Phrase(en: "change set {0}", es: "el conjunto de cambios {0}")
-    static let objectIn = Phrase(en: "{0} in {1}", es: "{0} en {1}")
-    static let inPart = Phrase(
+    package static let objectIn = Phrase(en: "{0} in {1}", es: "{0} en {1}")
+    package static let inPart = Phrase(
         en: "nothing was changed, because of change {0} of {1} ({2}): {3}",
         es: "no se cambió nada, a causa del cambio {0} de {1} ({2}): {3}"
     )
@@ -72,46 +72,17 @@ extension Phrase {
         en: "change set {0} was cancelled, and will not run",
         es: "el conjunto de cambios {0} se canceló y no se ejecutará"
     )
-    static let conflictRollback = Phrase(
+    package static let conflictRollback = Phrase(
         en: "{0} rolled back {1} at revision {2}",
         es: "{0} revirtió {1} en la revisión {2}"
     )
-    static let conflictObject = Phrase(
+    package static let conflictObject = Phrase(
         en: "{0} changed {1} at revision {2}",
         es: "{0} cambió {1} en la revisión {2}"
     )
-    static let conflictFields = Phrase(
+    package static let conflictFields = Phrase(
         en: "{0} changed {3} of {1} at revision {2}",
         es: "{0} cambió {1} ({3}) en la revisión {2}"
-    )
-    static let scheduledSet = Phrase(
-        en: "change set {0}, which {1} scheduled for {2}",
-        es: "el conjunto de cambios {0}, que {1} programó para {2}"
-    )
-    static let proposedSet = Phrase(en: "proposal {0} by {1}", es: "la propuesta {0} de {1}")
-    static let stopsSchedule = Phrase(
-        en: "this stops {0}: it depends on {1}",
-        es: "esto detiene {0}: depende de {1}"
-    )
-    static let outdatesProposal = Phrase(
-        en: "this outdates {0}: it depends on {1}",
-        es: "esto deja obsoleta {0}: depende de {1}"
-    )
-    static let onlyOneIsApplied = Phrase(
-        en: "this conflicts over {1} with {0}: the first that is applied stops the other",
-        es: "esto entra en conflicto por {1} con {0}: el primero que se aplique detiene al otro"
-    )
-    static let stillRuns = Phrase(
-        en: "{1} will still be changed by {0}; to stop it: bandera schedule cancel {2}",
-        es: "{0}, todavía cambiará {1}; para detenerlo: bandera schedule cancel {2}"
-    )
-    static let editsCombined = Phrase(
-        en: "{1} is also edited by {0}: the additions and removals of both will be kept",
-        es: "{0}, también edita {1}: se conservará lo que ambos añadan y quiten"
-    )
-    static let laterReplaces = Phrase(
-        en: "{1} is also changed by {0}: the later of the two replaces the earlier one's values",
-        es: "{0}, también cambia {1}: el último de los dos reemplaza los valores del primero"
     )
     static let earlierSetEnded = Phrase(
         en: "it was reviewed with the results of change set {0}, which does not run",
@@ -123,15 +94,6 @@ extension Phrase {
         es:
             "el conjunto de cambios {0} cambia {1} antes, pero ahora fallaría: si se ejecuta, el resultado difiere de este plan"
     )
-    static let needsApprovalThen = Phrase(
-        en: "{0} has no approval, and fails once {1} is active: propose it again after this one",
-        es:
-            "{0} no tiene aprobación y fallará cuando {1} esté activo: proponlo de nuevo después de este"
-    )
-    static let plannedOnIt = Phrase(
-        en: "{0} was planned with this change of {1}: check it",
-        es: "{0} se planeó con este cambio de {1}: revísalo"
-    )
     static let missedBeforeRecovery = Phrase(
         en:
             "its time passed before the cluster was restored: schedule it again if it is still wanted",
@@ -141,7 +103,6 @@ extension Phrase {
         en: "with the changes before it, {0}",
         es: "con los cambios anteriores, {0}"
     )
-    static let inEnvironment = Phrase(en: "{0}: {1}", es: "{0}: {1}")
     static let tooManyOverrideChanges = Phrase(
         en:
             "the change set changes flags with many overrides too often: list the changes of each flag together, or split it",

@@ -10,16 +10,16 @@ extension Phrase {
         en: "a flag that is {0} cannot become {1}, only {2}",
         es: "un flag {0} no puede quedar {1}, solo {2}"
     )
-    static let flag = Phrase(en: "flag {0}", es: "el flag {0}")
-    static let flagArchived = Phrase(
+    package static let flag = Phrase(en: "flag {0}", es: "el flag {0}")
+    package static let flagArchived = Phrase(
         en: "flag {0} in {1} is archived and cannot change any more",
         es: "el flag {0} de {1} está archivado y ya no puede cambiar"
     )
-    static let flagExists = Phrase(
+    package static let flagExists = Phrase(
         en: "flag {0} already exists in {1}",
         es: "el flag {0} ya existe en {1}"
     )
-    static let flagExistsArchived = Phrase(
+    package static let flagExistsArchived = Phrase(
         en: "flag {0} already exists in {1} and is archived",
         es: "el flag {0} ya existe en {1} y está archivado"
     )
@@ -51,7 +51,7 @@ extension Phrase {
         en: "flag {0} has variation {1} of flag {2} as a prerequisite: change that first",
         es: "el flag {0} tiene como prerrequisito la variación {1} del flag {2}: cambia eso primero"
     )
-    static let flagNotArchived = Phrase(
+    package static let flagNotArchived = Phrase(
         en: "flag {0} in {1} is not archived: archive it first",
         es: "el flag {0} de {1} no está archivado: archívalo primero"
     )

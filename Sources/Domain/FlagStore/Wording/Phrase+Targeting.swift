@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// Rules, clauses, segments, prerequisites and overrides.
 extension Phrase {
@@ -26,7 +26,7 @@ extension Phrase {
         en: "flag {0} has an override for {1} that you may not remove",
         es: "el flag {0} tiene un override de {1} que no tienes permiso para quitar"
     )
-    static let segment = Phrase(en: "segment {0}", es: "el segmento {0}")
+    package static let segment = Phrase(en: "segment {0}", es: "el segmento {0}")
     static let segmentsOf = Phrase(en: "segments of {0}", es: "segmentos en {0}")
     static let segmentInUse = Phrase(
         en: "segment {0} is named by the rules of {1}: change that first",

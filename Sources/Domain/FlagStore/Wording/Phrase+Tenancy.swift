@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// Organizations, environments, plans, companies, branding and quotas.
 extension Phrase {
@@ -18,14 +18,14 @@ extension Phrase {
         en: "{0} has {1} {2}, and its quota is {3}",
         es: "la organización {0} tiene {1} {2} y su cuota es {3}"
     )
-    static let environment = Phrase(en: "environment {0}", es: "el entorno {0}")
-    static let organization = Phrase(en: "organization {0}", es: "la organización {0}")
+    package static let environment = Phrase(en: "environment {0}", es: "el entorno {0}")
+    package static let organization = Phrase(en: "organization {0}", es: "la organización {0}")
     static let hostTaken = Phrase(
         en: "the host {0} is taken: choose another name",
         es: "el host {0} ya está en uso: elige otro nombre"
     )
     static let environmentsOf = Phrase(en: "environments of {0}", es: "entornos en {0}")
-    static let plan = Phrase(en: "plan {0}", es: "el plan {0}")
+    package static let plan = Phrase(en: "plan {0}", es: "el plan {0}")
     static let plansOf = Phrase(en: "plans of {0}", es: "planes en {0}")
     static let planInUse = Phrase(
         en: "plan {0} of {1} is that of {2}: give them another one first",
@@ -33,33 +33,16 @@ extension Phrase {
     )
     static let oneCompany = Phrase(en: "1 company", es: "1 empresa")
     static let companyCount = Phrase(en: "{0} companies", es: "{0} empresas")
-    static let company = Phrase(en: "company {0}", es: "la empresa {0}")
-    static let unknownPlan = Phrase(
-        en: "organization {0} has no plan '{1}'",
-        es: "la organización {0} no tiene el plan «{1}»"
-    )
-    static let unknownCompany = Phrase(
-        en: "organization {0} has no company '{1}'",
-        es: "la organización {0} no tiene la empresa «{1}»"
-    )
-    static let didYouMean = Phrase(
-        en: "{0}; did you mean '{1}'?",
-        es: "{0}; ¿quisiste decir «{1}»?"
-    )
-    static let unusualRole = Phrase(
-        en: "no other flag and no company has the role '{0}'",
-        es: "ningún otro flag ni empresa tiene el rol «{0}»"
-    )
-    static let unusualRegion = Phrase(
-        en: "no other flag and no company has the region '{0}'",
-        es: "ningún otro flag ni empresa tiene la región «{0}»"
-    )
+    package static let company = Phrase(en: "company {0}", es: "la empresa {0}")
     static let noOrganization = Phrase(
         en: "no organization {0}",
         es: "no existe la organización {0}"
     )
-    static let noEnvironment = Phrase(en: "no environment {0}", es: "no existe el entorno {0}")
-    static let missingIn = Phrase(en: "no {0} in {1}", es: "no existe {0} en {1}")
+    package static let noEnvironment = Phrase(
+        en: "no environment {0}",
+        es: "no existe el entorno {0}"
+    )
+    package static let missingIn = Phrase(en: "no {0} in {1}", es: "no existe {0} en {1}")
     static let limitReached = Phrase(
         en: "there may not be more than {0} {1}",
         es: "no puede haber más de {0} {1}"

@@ -4,8 +4,8 @@
 /// once every member's build knows the next one; until then commands, judgements, history rows and
 /// snapshots are exactly those of the level before. So nodes of two releases never differ.
 ///
-/// A change of any of these gets a new level: raise ``newest``, and ask for `cluster.format` where
-/// the new behaviour begins.
+/// A change of any of these gets a new level: raise ``newest``, and add the new behaviour to
+/// `FormatRules`.
 package enum FormatLevel {
     /// Release 591e845: log format 1, record schema 2.
     package static let first: UInt32 = 1
@@ -15,7 +15,7 @@ package enum FormatLevel {
     /// Release aa2d5af: record schema 4, batches of events that every node recognizes, measurements that
     /// count from a unit's first exposure, and evaluation level 2.
     package static let events: UInt32 = 3
-    /// Proposals run with their author's rights, and merged schedules keep the limits of change sets.
+    /// Stricter checks of authors, actors and rebased schedules.
     package static let fourth: UInt32 = 4
     /// The newest that this build knows.
     package static let newest = Self.fourth

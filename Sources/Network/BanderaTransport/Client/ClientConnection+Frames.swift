@@ -117,7 +117,7 @@ extension ClientConnection: FrameReceiver {
             code: .unavailable,
             message: goaway.message,
             detail: ErrorDetail(
-                reason: "GOAWAY",
+                reason: .goaway,
                 retryAfterMilliseconds: goaway.retryAfterMilliseconds
             )
         )

@@ -13,20 +13,20 @@ extension Status {
             self.init(
                 code: .unauthenticated,
                 message: "the certificate\(holder) was revoked; ask an administrator for a new one",
-                detail: ErrorDetail(reason: "CERTIFICATE_REVOKED")
+                detail: ErrorDetail(reason: .certificateRevoked)
             )
         case .expired:
             self.init(
                 code: .unavailable,
                 message: "the certificate\(holder) has expired; connect again with a new one",
-                detail: ErrorDetail(reason: "CERTIFICATE_EXPIRED")
+                detail: ErrorDetail(reason: .certificateExpired)
             )
         case .untrusted:
             self.init(
                 code: .unavailable,
                 message: "the certificate\(holder) is from a CA that is no longer trusted; connect "
                     + "again with a new one",
-                detail: ErrorDetail(reason: "CERTIFICATE_UNTRUSTED")
+                detail: ErrorDetail(reason: .certificateUntrusted)
             )
         }
     }

@@ -94,6 +94,6 @@ extension Status {
     static let tooManyBackups = Status(
         code: .unavailable,
         message: "too many backups are running on this node; try again, or ask another node",
-        detail: ErrorDetail(reason: "OVERLOADED")
+        detail: ErrorDetail(reason: .overloaded)
     )
 }

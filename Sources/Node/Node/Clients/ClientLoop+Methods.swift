@@ -21,7 +21,11 @@ extension ClientLoop {
         if call.idempotencyKey != nil,
             let keyed = try KeyedCall(call, asking: asked, by: caller, store: { self.store })
         {
-            return self.whenCurrent(for: keyed) { _ in
+            let freshness = Freshness(
+                atLeast: asked.request.freshness.atLeast,
+                isLinearizable: true
+            )
+            return self.whenReadable(freshness, for: keyed) {
                 keyed.isStale = false
                 if !keyed.endIfSettled() { self.start(asked, in: self, for: keyed, by: caller) }
             }

@@ -69,7 +69,7 @@ extension ClientLoop {
                 code: .resourceExhausted,
                 message: "\(organization) has \(quota) watches on this node, as many as its quota "
                     + "allows; end some, connect to another node, or ask for a higher quota",
-                detail: ErrorDetail(reason: Refusal.Code.quotaExceeded.rawValue)
+                detail: ErrorDetail(reason: .quotaExceeded)
             )
         }
         return organization

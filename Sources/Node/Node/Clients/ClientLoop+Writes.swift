@@ -19,7 +19,9 @@ extension ClientLoop {
         )
         let prepared: PreparedWrite?
         do throws(Status) {
-            prepared = try self.services.features.changes.prepare(write, in: context)
+            prepared =
+                self.isReadable(write.freshness)
+                ? try self.services.features.changes.prepare(write, in: context) : nil
         } catch {
             return self.fail(write, for: call, by: caller, with: error)
         }

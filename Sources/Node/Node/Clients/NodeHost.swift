@@ -99,7 +99,7 @@ extension Status {
         code: .unavailable,
         message: .recordsClosed,
         detail: ErrorDetail(
-            reason: "RECORDS_CLOSED",
+            reason: .recordsClosed,
             retryAfterMilliseconds: ServiceLimits.overloadRetryMilliseconds
         )
     )

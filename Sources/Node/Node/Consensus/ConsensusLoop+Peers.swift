@@ -146,6 +146,6 @@ extension Status {
     static let noSuccessor = Status(
         code: .failedPrecondition,
         message: "no other voter can be reached that could lead; start another node first",
-        detail: ErrorDetail(reason: "NO_SUCCESSOR")
+        detail: ErrorDetail(reason: .noSuccessor)
     )
 }

@@ -111,7 +111,7 @@ extension Status {
             self.init(
                 code: .failedPrecondition,
                 message: "this node has recorded up to revision \(recorded) already",
-                detail: ErrorDetail(reason: "PASSED")
+                detail: ErrorDetail(reason: .passed)
             )
         case .unreadable(let error):
             self.init(code: .dataLoss, message: .recordsUnreadable(error.phrase))

@@ -107,7 +107,7 @@ package final class BinaryDoor: TransportService {
                 Status(
                     code: .unavailable,
                     message: "this node is stopping; go on at another from the last revision",
-                    detail: ErrorDetail(reason: "SHUTTING_DOWN")
+                    detail: ErrorDetail(reason: .shuttingDown)
                 )
             )
         }

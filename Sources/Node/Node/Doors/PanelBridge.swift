@@ -62,7 +62,7 @@ struct PanelBridge: PanelBackend {
             throw Status(
                 code: .unavailable,
                 message: .tooManyPages,
-                detail: ErrorDetail(reason: "OVERLOADED")
+                detail: ErrorDetail(reason: .overloaded)
             )
         }
     }

@@ -67,7 +67,7 @@ package enum FirstSteps {
                     )
                 }
                 guard result.code != .unavailable else { continue }
-                if causes.isNews(result.detail?.reason ?? "") {
+                if causes.isNews(result.detail?.reason.rawValue ?? "") {
                     logger.notice(
                         "this node is no voter yet",
                         metadata: ["reason": "\(result.message)"]

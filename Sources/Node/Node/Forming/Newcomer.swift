@@ -158,7 +158,7 @@ struct Newcomer {
                 )
                 return nil
             }
-            guard result.detail?.reason == "NODE_RETIRED" else {
+            guard result.detail?.reason == .nodeRetired else {
                 return self.reason(
                     .admission,
                     "the leader has not added this node: \(result.message)"

@@ -26,7 +26,7 @@ package struct WaitingReason: Sendable, Equatable {
         return Status(
             code: .unavailable,
             message: isDetailed ? self.detail : "this node is \(self.kind.rawValue)",
-            detail: ErrorDetail(reason: "NOT_LEADER", metadata: fields)
+            detail: ErrorDetail(reason: .notLeader, metadata: fields)
         )
     }
 }

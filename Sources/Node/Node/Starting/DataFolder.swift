@@ -1,3 +1,4 @@
+internal import Flags
 internal import Ledger
 internal import Raft
 internal import RaftStorage
@@ -25,7 +26,7 @@ enum DataFolder {
 
 extension NodeConfiguration {
     /// The actor in the history of changes that are made directly in the data folder.
-    package var actor: String { "node/\(self.node.rawValue)" }
+    package var actor: String { ActorID.node(self.node.rawValue).name }
 
     /// The owner of the log in the data folder.
     var logIdentity: LogIdentity { LogIdentity(cluster: self.cluster, node: self.node) }

@@ -78,7 +78,7 @@ package final class Upstream {
     ) {
         guard let connection = self.driver.watch?.connection else {
             let message = "this relay cannot reach the cluster; try again, or ask a node"
-            let detail = ErrorDetail(reason: "NO_UPSTREAM", retryAfterMilliseconds: 1_000)
+            let detail = ErrorDetail(reason: .noUpstream, retryAfterMilliseconds: 1_000)
             return completion(
                 .failure(Status(code: .unavailable, message: message, detail: detail))
             )

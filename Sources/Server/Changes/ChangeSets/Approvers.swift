@@ -57,7 +57,7 @@ package struct Approvers {
             )
         }
         for member in members {
-            let actor = "member/\(organization)/\(member.name)"
+            let actor = ActorID.member(organization: organization, name: member.name).name
             guard store.authority(ofMember: actor).map(mayRelease) == true,
                 !earlier.contains(where: { store.person(behind: $0.actor) == actor })
             else {

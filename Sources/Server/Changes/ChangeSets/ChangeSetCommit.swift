@@ -58,7 +58,7 @@ extension PreparedChangeSet {
             throw Status(
                 code: .unavailable,
                 message: .stagingLost,
-                detail: ErrorDetail(reason: "NO_LEADER")
+                detail: ErrorDetail(reason: .noLeader)
             )
         }
     }

@@ -1,3 +1,4 @@
+package import Advice
 package import BanderaClientProtocol
 package import BanderaWire
 package import FlagStore

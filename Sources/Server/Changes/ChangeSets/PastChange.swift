@@ -38,9 +38,9 @@ struct PastChange {
         let revisions = try self.revisions(of: id, in: organization, ledger)
         var selection = AuditSelection(
             organization: organization,
-            after: revisions.lowerBound.rawValue << 3 - 1
+            after: HistoryRowID(firstOf: revisions.lowerBound).rawValue - 1
         )
-        selection.before = (revisions.upperBound.rawValue + 1) << 3
+        selection.before = HistoryRowID(after: revisions.upperBound).rawValue
         while true {
             let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
             for row in page.rows {
@@ -66,7 +66,9 @@ struct PastChange {
         // The audit log also shows a set by its last revision.
         var byRevision = byID
         byID.subject = id.description
-        (byRevision.after, byRevision.before) = (id.rawValue << 3 - 1, (id.rawValue + 1) << 3)
+        (byRevision.after, byRevision.before) = (
+            HistoryRowID(firstOf: id).rawValue - 1, HistoryRowID(after: id).rawValue
+        )
         for selection in [byID, byRevision] {
             let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
             guard let row = page.rows.last?.link else { continue }

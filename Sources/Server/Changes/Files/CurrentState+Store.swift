@@ -80,7 +80,7 @@ extension Status {
             throw Status(
                 code: error.isConflict ? .failedPrecondition : .invalidArgument,
                 message: message,
-                detail: ErrorDetail(reason: error.isConflict ? "FILE_CONFLICT" : "INVALID_FILE")
+                detail: ErrorDetail(reason: error.isConflict ? .fileConflict : .invalidFile)
             )
         }
     }

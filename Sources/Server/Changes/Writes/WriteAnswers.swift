@@ -1,6 +1,7 @@
+internal import Advice
 package import BanderaClientProtocol
 package import BanderaWire
-package import FlagStore
+internal import FlagStore
 package import Flags
 internal import Measurement
 internal import Service
@@ -171,7 +172,7 @@ extension Command {
         throw Status(
             code: .permissionDenied,
             message: "only the cluster itself may write this command",
-            detail: ErrorDetail(reason: "permission_denied")
+            detail: ErrorDetail(reason: .permissionDenied)
         )
     }
 }

@@ -20,7 +20,7 @@ extension WriteRequest {
                 message:
                     "this would revoke the certificate that you are using; use another one, or "
                     + "confirm with --own",
-                detail: ErrorDetail(reason: "OWN_CERTIFICATE")
+                detail: ErrorDetail(reason: .ownCertificate)
             )
         }
         guard terms.expiresAt.milliseconds == 0 else { return self }

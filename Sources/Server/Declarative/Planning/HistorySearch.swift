@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
-package import Flags
+internal import FlagStore
+internal import Flags
 
 /// Searches the history for changes that steps would undo; its caller reads the rows that `next` asks for.
 ///
@@ -40,7 +41,7 @@ package struct HistorySearch: Sendable {
                 environment: names[1],
                 kind: names[2],
                 subject: names[3],
-                after: AuditRow.lastID(of: revision),
+                after: HistoryRowID(lastOf: revision).rawValue,
                 limit: names[3].isEmpty ? FileLimits.pageRows : FileLimits.staleRowsMax
             )
         }
@@ -91,13 +92,5 @@ extension ApplyStep {
     fileprivate func mayHaveChanged(since revision: Revision) -> Bool {
         // Flags are archived, never removed: one that does not exist never did.
         self.action == .create ? self.difference.kind != "flag" : self.basis > revision
-    }
-}
-
-extension AuditRow {
-    /// The id after which rows are later than `revision`.
-    package static func lastID(of revision: Revision) -> UInt64 {
-        let (id, isOver) = revision.rawValue.multipliedReportingOverflow(by: 8)
-        return isOver ? .max : id | 7
     }
 }

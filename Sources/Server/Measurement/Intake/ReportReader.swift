@@ -14,7 +14,7 @@ extension UsageReport {
             throw Status(
                 code: .invalidArgument,
                 message: error.message,
-                detail: ErrorDetail(reason: "invalid")
+                detail: ErrorDetail(reason: .invalid)
             )
         }
     }

@@ -108,6 +108,6 @@ extension Status {
     package static let tooManyEvents = Status(
         code: .unavailable,
         message: "too many events wait on this node, so the report was not counted: send it again",
-        detail: ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: 1_000)
+        detail: ErrorDetail(reason: .overloaded, retryAfterMilliseconds: 1_000)
     )
 }

@@ -80,7 +80,7 @@ struct EventSource: Sendable {
             throw Status(
                 code: .failedPrecondition,
                 message: isBroken ? .engineUnusable(id) : .engineFailed(id),
-                detail: ErrorDetail(reason: "ENGINE_FAILED")
+                detail: ErrorDetail(reason: .engineFailed)
             )
         }
     }

@@ -118,7 +118,7 @@ actor SteeringWorker {
         self.host.runtime.spawn { [host, signals] in
             var write = WriteRequest(command: .tenancy(TenancyCommand(kind: .steer(command))))
             write.reason = reason
-            let caller = Caller(actor: Replica.systemActor, authority: .platform)
+            let caller = Caller(actor: ActorID.system.name, authority: .platform)
             guard case .done? = try? await host.commit(write, as: caller),
                 let decision = command.decision
             else { return }

@@ -25,7 +25,7 @@ final class ChannelTestRate: Sendable {
             code: .resourceExhausted,
             message: .tooManyChannelTests(NotificationLimits.tenantTestsMax, rest / 1_000 + 1),
             detail: ErrorDetail(
-                reason: "OVERLOADED",
+                reason: .overloaded,
                 retryAfterMilliseconds: UInt32(clamping: rest)
             )
         )

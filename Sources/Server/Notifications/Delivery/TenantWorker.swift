@@ -60,7 +60,7 @@ struct TenantWorker: Sendable {
             let page = await host.events(
                 channel.filter,
                 after: self.progress.cursor,
-                through: Revision(last >> 3),
+                through: HistoryRowID(last).revision,
                 limit: self.pageSize
             )
         else { return }

@@ -1,3 +1,4 @@
+internal import Advice
 internal import FlagStore
 internal import Flags
 
@@ -9,7 +10,8 @@ extension MessageWriter {
 
     func webhook(_ event: NotificationEvent) -> Value {
         let change = Value.document([
-            "revision": .whole(event.row >> 3), "actor": .text(event.actor),
+            "revision": .whole(HistoryRowID(event.row).revision.rawValue),
+            "actor": .text(event.actor),
             "reason": .text(event.reason),
         ])
         let flag = Value.document(self.place(of: event), and: change)

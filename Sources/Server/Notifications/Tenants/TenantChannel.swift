@@ -41,7 +41,7 @@ package struct TenantChannel: Hashable, Sendable {
     package internal(set) var start = Revision.zero
 
     /// The id of the last history row before its start.
-    package var firstCursor: UInt64 { self.start.rawValue << 3 | 7 }
+    package var firstCursor: UInt64 { HistoryRowID(lastOf: self.start).rawValue }
 
     /// The least time between two messages, in milliseconds.
     package var spacing: Int64 {

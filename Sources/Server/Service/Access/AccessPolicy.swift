@@ -1,3 +1,4 @@
+internal import Advice
 package import BanderaClientProtocol
 internal import BanderaCrypto
 package import BanderaTLS
@@ -124,7 +125,7 @@ package struct AccessPolicy: Sendable {
             throw Status(
                 code: .permissionDenied,
                 message: .callerRefused(caller.actor, advised ?? denial),
-                detail: ErrorDetail(reason: "permission_denied")
+                detail: ErrorDetail(reason: .permissionDenied)
             )
         }
     }
@@ -164,7 +165,7 @@ extension Status {
         Status(
             code: .unauthenticated,
             message: "the bearer token \(why); ask an administrator for another",
-            detail: ErrorDetail(reason: "TOKEN_REFUSED")
+            detail: ErrorDetail(reason: .tokenRefused)
         )
     }
 }

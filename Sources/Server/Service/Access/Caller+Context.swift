@@ -58,7 +58,7 @@ extension Caller {
         Status(
             code: .permissionDenied,
             message: "\(self.actor) is refused: \(cause)",
-            detail: ErrorDetail(reason: "CONTEXT_SIGNATURE")
+            detail: ErrorDetail(reason: .contextSignature)
         )
     }
 }

@@ -25,7 +25,7 @@ extension Caller {
         )
         guard format >= FormatLevel.epochs else { return call }
         if organization.isEmpty { call.organization = self.authority.organization }
-        if self.actor.hasPrefix("member/") {
+        if ActorID.isMember(self.actor) {
             call.actor = RecordedActor(actor: self.actor, token: self.token ?? "").text
         }
         return call

@@ -8,7 +8,7 @@ extension Caller {
         case .node(let id):
             self.init(node: id)
         case .operator(let name):
-            self.init(actor: "operator/\(name)", authority: .platform)
+            self.init(actor: ActorID.operator(name).name, authority: .platform)
         case .relay:
             // A relay's rights are those of its token. No organization has such a name.
             self.init(
@@ -17,7 +17,7 @@ extension Caller {
             )
         case .sdk(let organization, let environment):
             self.init(
-                actor: "sdk/\(organization)/\(environment)",
+                actor: ActorID.sdk(organization: organization, environment: environment).name,
                 authority: Authority(
                     role: .serverSDK,
                     organization: organization,

@@ -30,7 +30,7 @@ package struct Caller: Hashable, Sendable {
 
     /// A node of the cluster.
     package init(node: UInt64) {
-        self.init(actor: "node/\(node)", authority: .platform)
+        self.init(actor: ActorID.node(node).name, authority: .platform)
     }
 
     /// Whom a token of the replicated state stands for.
@@ -40,8 +40,8 @@ package struct Caller: Hashable, Sendable {
         // One person is one actor, whichever of their tokens they use: nobody approves their own.
         let name =
             token.member.isEmpty
-            ? "token/\(token.organization)/\(token.id)"
-            : "member/\(token.organization)/\(token.member)"
+            ? ActorID.token(organization: token.organization, id: token.id).name
+            : ActorID.member(organization: token.organization, name: token.member).name
         self.init(
             actor: name,
             authority: authority,
@@ -57,7 +57,7 @@ extension Caller {
     package var mayReadNames: Bool { self.authority.role.isHuman }
 
     /// Whether it is a person, whichever token they use.
-    package var isMember: Bool { self.actor.hasPrefix("member/") }
+    package var isMember: Bool { ActorID.isMember(self.actor) }
 
     /// The only organization that a request is about; `nil` when it is about all.
     ///
@@ -81,12 +81,14 @@ extension Caller {
             code: .permissionDenied,
             message:
                 "a relay needs a server_sdk token; \(self.actor) is a \(self.authority.role.rawValue)",
-            detail: ErrorDetail(reason: "permission_denied")
+            detail: ErrorDetail(reason: .permissionDenied)
         )
     }
 }
 
 extension TeamMember {
     /// The member's name in the history.
-    package var actor: String { "member/\(self.organization)/\(self.name)" }
+    package var actor: String {
+        ActorID.member(organization: self.organization, name: self.name).name
+    }
 }

@@ -153,6 +153,6 @@ extension Status {
         code: .unauthenticated,
         message:
             "this address has expired, or the token that it was made with was revoked; ask for a new one",
-        detail: ErrorDetail(reason: "TICKET_REFUSED")
+        detail: ErrorDetail(reason: .ticketRefused)
     )
 }

@@ -1,3 +1,4 @@
+internal import Advice
 package import BanderaWire
 package import FlagStore
 package import Flags
@@ -5,7 +6,14 @@ package import Ledger
 
 extension Status {
     package static func noEnvironment(_ environment: EnvironmentID) -> Status {
-        Status(code: .notFound, message: .unknownEnvironment(environment))
+        Status(
+            code: .notFound,
+            message: .unknownEnvironment(environment),
+            detail: ErrorDetail(
+                reason: .unspecified,
+                metadata: [RefusalCause.unknownEnvironment.field]
+            )
+        )
     }
 
     package static func noFlag(_ key: FlagKey, _ environment: EnvironmentID) -> Status {
@@ -20,7 +28,7 @@ extension Status {
     package static let shuttingDown = Status(
         code: .unavailable,
         message: .nodeStopping,
-        detail: ErrorDetail(reason: "SHUTTING_DOWN")
+        detail: ErrorDetail(reason: .shuttingDown)
     )
 
     /// The refusal of a request that is wrong in any state.
@@ -32,7 +40,7 @@ extension Status {
     package static let formatTooLow = Status(
         code: .failedPrecondition,
         message: .upgradeNodesFirst,
-        detail: ErrorDetail(reason: "FORMAT_LEVEL")
+        detail: ErrorDetail(reason: .formatLevel)
     )
 
     /// Too many calls of one kind are waiting.
@@ -43,7 +51,7 @@ extension Status {
         Status(
             code: .unavailable,
             message: message,
-            detail: ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: milliseconds)
+            detail: ErrorDetail(reason: .overloaded, retryAfterMilliseconds: milliseconds)
         )
     }
 
@@ -63,7 +71,7 @@ extension Status {
         Status(
             code: .unavailable,
             message: .nodeBehind,
-            detail: ErrorDetail(reason: "NODE_BEHIND", retryAfterMilliseconds: milliseconds)
+            detail: ErrorDetail(reason: .nodeBehind, retryAfterMilliseconds: milliseconds)
         )
     }
 
@@ -83,9 +91,9 @@ extension Status {
             code: code,
             message: refusal.phrase,
             detail: ErrorDetail(
-                reason: refusal.code.rawValue,
+                reason: ErrorReason(rawValue: refusal.code.rawValue),
                 retryAfterMilliseconds: refusal.retryAfterMilliseconds,
-                metadata: refusal.needsApproval ? [.needsApproval] : []
+                metadata: RefusalCause(refusal).map { [$0.field] } ?? []
             )
         )
     }
@@ -118,7 +126,7 @@ extension Status {
             self.init(
                 code: .outOfRange,
                 message: error.phrase,
-                detail: ErrorDetail(reason: error.code == .lost ? "REVISION_LOST" : "PRUNED")
+                detail: ErrorDetail(reason: error.code == .lost ? .revisionLost : .pruned)
             )
             return
         }
@@ -126,17 +134,5 @@ extension Status {
             code: error.code == .tooFarBack ? .outOfRange : .unavailable,
             message: .recordsUnreadable(error.phrase)
         )
-    }
-}
-
-extension MetadataField {
-    /// Marks the refusal of a change that would be accepted as a proposal; its code is that of other refusals too.
-    package static let needsApproval = MetadataField(key: "needs_approval", value: "true")
-}
-
-extension Refusal {
-    /// By the text, which is all that a session keeps of a refusal, and which never changes.
-    fileprivate var needsApproval: Bool {
-        self.code == .illegalTransition && self.message.contains("of what users get: propose it")
     }
 }

@@ -44,7 +44,7 @@ package final class Transfers: Sendable {
                     caller.actor,
                     caller.authority.denial(of: .prepare, in: "")
                 ),
-                detail: ErrorDetail(reason: "permission_denied")
+                detail: ErrorDetail(reason: .permissionDenied)
             )
         }
         return try self.items.withLock { items throws(Status) -> Step in
@@ -146,7 +146,7 @@ extension Status {
         return Status(
             code: .unavailable,
             message: "this node holds too many large requests; try again, or ask another node",
-            detail: ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: 500)
+            detail: ErrorDetail(reason: .overloaded, retryAfterMilliseconds: 500)
         )
     }
 }

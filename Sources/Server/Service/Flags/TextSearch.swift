@@ -15,7 +15,7 @@ package struct TextSearch: Sendable {
         throw Status(
             code: .invalidArgument,
             message: "the search has more than \(ServiceLimits.searchBytesMax) bytes: shorten it",
-            detail: ErrorDetail(reason: "invalid")
+            detail: ErrorDetail(reason: .invalid)
         )
     }
 

@@ -66,7 +66,7 @@ package final class KeyedCall: ServiceCall {
             return false
         }
         guard receipt.note.hasPrefix(self.key.request) else {
-            let detail = ErrorDetail(reason: "IDEMPOTENCY_KEY_REUSED")
+            let detail = ErrorDetail(reason: .idempotencyKeyReused)
             self.outer.refuse(
                 Status(code: .invalidArgument, message: .idempotencyKeyReused, detail: detail)
             )

@@ -12,7 +12,7 @@ extension Phrase {
         en: "the session has ended; sign in again",
         es: "la sesión terminó; vuelve a iniciar sesión"
     )
-    static let callerRefused = Phrase(
+    package static let callerRefused = Phrase(
         en: "{0} is refused: {1}",
         es: "se denegó el acceso a {0}: {1}"
     )
@@ -34,7 +34,7 @@ extension Phrase {
         es:
             "algunos nodos ejecutan una versión anterior que no admite este cambio; actualiza todos los nodos primero"
     )
-    static let noFlag = Phrase(
+    package static let noFlag = Phrase(
         en: "there is no flag {0} in {1}",
         es: "no existe el flag {0} en {1}"
     )

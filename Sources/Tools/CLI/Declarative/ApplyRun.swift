@@ -1,6 +1,7 @@
 internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Changes
 internal import Declarative
 internal import Flags
@@ -104,7 +105,7 @@ struct ApplyRun: Sendable {
             response.warnings.filter { shown.insert($0).inserted }.forEach(StandardStreams.warn)
             return response
         } catch {
-            if error.reason == "FORMAT_LEVEL" {
+            if error.reason == .formatLevel {
                 guard terms.isProposal || !terms.at.isEmpty else { return nil }
                 throw CommandFailure(
                     .failed,

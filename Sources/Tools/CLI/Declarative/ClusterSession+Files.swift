@@ -1,6 +1,7 @@
 internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Declarative
 internal import Flags
 internal import TimeZones
@@ -23,7 +24,7 @@ extension ClusterSession {
             let refusals: [BanderaError.Code] = [
                 .refused, .unauthorized, .notFound, .alreadyExists,
             ]
-            guard error.reason == "FORMAT_LEVEL" || refusals.contains(error.code) else {
+            guard error.reason == .formatLevel || refusals.contains(error.code) else {
                 throw error
             }
             return nil

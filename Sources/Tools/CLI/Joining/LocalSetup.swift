@@ -3,6 +3,7 @@ internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaTLS
 internal import BanderaTransport
+internal import BanderaWire
 internal import LocalCluster
 internal import Node
 internal import PeerProtocol
@@ -116,7 +117,7 @@ struct LocalSetup: Sendable {
 
     /// Repeats `attempt` while the cluster is not ready for it, and prints each new reason.
     static func persist<Answer>(_ attempt: () async throws -> Answer) async throws -> Answer {
-        var announced: String?
+        var announced: ErrorReason?
         // A new node always needs a moment, which is no news.
         let quietUntil = ContinuousClock.now + .seconds(5)
         while true {

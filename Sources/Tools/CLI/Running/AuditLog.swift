@@ -1,6 +1,7 @@
 internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 
 /// Reads the audit log of an organization, oldest event first: all of a time, and then what is new.
@@ -68,7 +69,10 @@ struct AuditLog {
             self.request.atLeast = max(self.request.atLeast, part.revision)
             guard part.hasMore, let last = part.rows.last else {
                 // A revision has at most eight rows.
-                self.request.after = max(self.request.after, part.revision.rawValue << 3 | 7)
+                self.request.after = max(
+                    self.request.after,
+                    HistoryRowID(lastOf: part.revision).rawValue
+                )
                 break
             }
             self.request.after = last.id

@@ -2,6 +2,7 @@ internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Declarative
+internal import FlagStore
 internal import Flags
 
 /// A change of one object, with or without --dry-run.
@@ -167,7 +168,7 @@ struct Mutation: Sendable {
             environment: self.environment?.environment ?? "",
             kind: isDecision ? "" : self.recordedKind,
             subject: isDecision ? "" : self.recordedName ?? self.name,
-            after: AuditRow.lastID(of: basis),
+            after: HistoryRowID(lastOf: basis).rawValue,
             limit: FileLimits.staleRowsMax
         )
     }

@@ -3,6 +3,7 @@ internal import BanderaChecksum
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Declarative
+internal import FlagStore
 internal import Flags
 
 /// Archives and deletes the old rows of one organization.
@@ -66,14 +67,14 @@ struct PruneJob {
             limit: ProgramLimits.pageRows,
             atLeast: self.revision
         )
-        request.before = AuditRow.lastID(of: self.found.through) &+ 1
+        request.before = HistoryRowID(lastOf: self.found.through).rawValue &+ 1
         var bytes: [UInt8] = []
         while case let rows = try await self.client.audit(request).rows, let last = rows.last {
             for row in rows { bytes += row.exportLine.utf8 }
             request.after = last.id
             if bytes.count >= ProgramLimits.archiveBytes {
                 // Pruning deletes whole revisions, so the file needs the rest of this one.
-                request.before = AuditRow.lastID(of: last.revision) &+ 1
+                request.before = HistoryRowID(lastOf: last.revision).rawValue &+ 1
             }
         }
         let rows = bytes.isEmpty ? [] : try HistoryExport.rows(bytes, path: archive.path)

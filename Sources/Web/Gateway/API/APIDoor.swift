@@ -82,7 +82,7 @@ package struct APIDoor: WebDoor {
             throw Status(
                 code: .resourceExhausted,
                 message: "an application may not send more than \(limit) bytes",
-                detail: ErrorDetail(reason: "BODY_TOO_LARGE")
+                detail: ErrorDetail(reason: .bodyTooLarge)
             )
         }
         let found = try APIRouter.read(call.request) {
@@ -121,7 +121,7 @@ package struct APIDoor: WebDoor {
         return Status(
             code: .aborted,
             message: "there is no such object: omit If-Match to create it",
-            detail: ErrorDetail(reason: Refusal.Code.stale.rawValue)
+            detail: ErrorDetail(reason: .stale)
         )
     }
 

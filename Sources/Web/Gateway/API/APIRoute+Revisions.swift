@@ -41,7 +41,7 @@ extension APIRoute {
             absence: Status(
                 code: .aborted,
                 message: "there is no flag \(flag.key): omit If-Match to create it",
-                detail: ErrorDetail(reason: Refusal.Code.stale.rawValue)
+                detail: ErrorDetail(reason: .stale)
             ),
             creates: true,
             outdated: .updateFlag(environment, flag.key, FlagPatch())

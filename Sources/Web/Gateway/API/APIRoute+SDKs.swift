@@ -48,7 +48,7 @@ extension WebRequest {
             throw Status(
                 code: .invalidArgument,
                 message: "the header Bandera-Level must be a whole number from 1",
-                detail: ErrorDetail(reason: "invalid")
+                detail: ErrorDetail(reason: .invalid)
             )
         }
         return level

@@ -53,7 +53,7 @@ package enum APIRouter {
             throw Status(
                 code: .invalidArgument,
                 message: route.message(of: error),
-                detail: ErrorDetail(reason: "invalid")
+                detail: ErrorDetail(reason: .invalid)
             )
         }
     }

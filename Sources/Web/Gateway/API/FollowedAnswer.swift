@@ -71,7 +71,7 @@ final class FollowedAnswer: ServiceCall {
     func refuse(_ status: Status) {
         self.isAsked = false
         // Others wait, too; a stream that has begun asks again.
-        if self.web.isWatching, status.detail?.reason == "OVERLOADED" { return }
+        if self.web.isWatching, status.detail?.reason == .overloaded { return }
         self.web.refuse(status)
     }
 }

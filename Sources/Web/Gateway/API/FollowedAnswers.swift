@@ -30,7 +30,7 @@ final class FollowedAnswers {
                     code: .unavailable,
                     message: "this node follows as many answers as it may; ask another node",
                     detail: ErrorDetail(
-                        reason: "OVERLOADED",
+                        reason: .overloaded,
                         retryAfterMilliseconds: GatewayLimits.followRetryMilliseconds
                     )
                 )
@@ -76,7 +76,7 @@ final class FollowedAnswers {
                 code: .resourceExhausted,
                 message:
                     "\(organization) follows \(count) answers on this node, as many as it may; end some",
-                detail: ErrorDetail(reason: Refusal.Code.quotaExceeded.rawValue)
+                detail: ErrorDetail(reason: .quotaExceeded)
             )
         }
         followed.organization = organization

@@ -60,14 +60,14 @@ extension Status {
         json.member("status", UInt32(self.httpStatus))
         json.member("detail", self.message)
         json.member("code", self.word)
-        if self.detail?.metadata.contains(.needsApproval) == true {
+        if self.cause == .needsApproval {
             json.member("needs_approval", true)
         }
     }
 
     /// What kind of failure it is, for programs: in lower case with underscores.
     var word: String {
-        if let reason = self.detail?.reason, !reason.isEmpty { return reason.lowercased() }
+        if let reason = self.detail?.reason.rawValue, !reason.isEmpty { return reason.lowercased() }
         var word = ""
         for letter in "\(self.code)" {
             if letter.isUppercase { word += "_" }

@@ -8,7 +8,7 @@ extension ReleaseWaitResponse {
         return Status(
             code: self.outcome == .timedOut ? .deadlineExceeded : .failedPrecondition,
             message: self.summary,
-            detail: ErrorDetail(reason: self.outcome.rawValue.uppercased())
+            detail: ErrorDetail(reason: self.outcome == .timedOut ? .timedOut : .unreachable)
         )
     }
 }

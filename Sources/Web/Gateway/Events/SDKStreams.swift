@@ -61,7 +61,7 @@ package final class SDKStreams: Sendable {
             throw Status(
                 code: .failedPrecondition,
                 message: "node \(node) has this stream; repeat the request on a new connection",
-                detail: ErrorDetail(reason: "MISDIRECTED")
+                detail: ErrorDetail(reason: .misdirected)
             )
         }
         guard let entry = self.entries.withLock({ $0[number] }), entry.owner == sender else {

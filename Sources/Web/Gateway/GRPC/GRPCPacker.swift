@@ -22,7 +22,7 @@ struct GRPCPacker: AnswerPacker {
                 message: "the response has \(body.count) bytes, but the client takes "
                     + "\(self.bytesMax); ask for less, or raise the client's limit and name it in "
                     + "the metadata bandera-response-bytes",
-                detail: ErrorDetail(reason: "RESPONSE_TOO_LARGE")
+                detail: ErrorDetail(reason: .responseTooLarge)
             )
         } else if self.compresses, body.count >= GatewayLimits.compressedBytesMin,
             let compressed = Gzip.compress(body, level: 1)

@@ -316,13 +316,13 @@ extension Status {
     fileprivate static let notOneMessage = Status(
         code: .unimplemented,
         message: "this method takes exactly one request message",
-        detail: ErrorDetail(reason: "MALFORMED_MESSAGE")
+        detail: ErrorDetail(reason: .malformedMessage)
     )
 
     fileprivate static let deadlinePassed = Status(
         code: .deadlineExceeded,
         message: "the deadline of the call has passed: a change may still be made",
-        detail: ErrorDetail(reason: "REQUEST_TIMEOUT")
+        detail: ErrorDetail(reason: .requestTimeout)
     )
 
     fileprivate static let unread = Status.overloaded(
@@ -333,7 +333,7 @@ extension Status {
         Status(
             code: .resourceExhausted,
             message: "\(cause); make fewer calls at the same time",
-            detail: ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: 1_000)
+            detail: ErrorDetail(reason: .overloaded, retryAfterMilliseconds: 1_000)
         )
     }
 }

@@ -34,7 +34,7 @@ package struct OFREPDialect: WebDialect {
         var json = JSONWriter()
         json.beginObject()
         if let key { json.member("key", key) }
-        let reason = OFREPErrorCode(rawValue: status.detail?.reason ?? "") ?? .general
+        let reason = OFREPErrorCode(rawValue: status.detail?.reason.rawValue ?? "") ?? .general
         json.member("errorCode", reason.rawValue)
         json.member("errorDetails", status.message)
         json.endObject()

@@ -177,7 +177,7 @@ extension Status {
         Status(
             code: .invalidArgument,
             message: message,
-            detail: ErrorDetail(reason: code.rawValue)
+            detail: ErrorDetail(reason: ErrorReason(rawValue: code.rawValue))
         )
     }
 }

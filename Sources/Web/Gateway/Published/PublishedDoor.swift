@@ -65,7 +65,7 @@ package struct PublishedDoor: WebDoor {
                         message:
                             "published addresses end with the token that asks for them: ask with a token "
                             + "of the organization, such as one of the role server_sdk",
-                        detail: ErrorDetail(reason: "TOKEN_OF_ORGANIZATION_NEEDED")
+                        detail: ErrorDetail(reason: .tokenOfOrganizationNeeded)
                     )
                 }
                 tickets.append((purpose, text))

@@ -11,7 +11,7 @@ enum SecretCheck {
             throw Status(
                 code: .unauthenticated,
                 message: "the header Authorization must be the word Bearer, a blank and the token",
-                detail: ErrorDetail(reason: "TOKEN_REFUSED")
+                detail: ErrorDetail(reason: .tokenRefused)
             )
         }
         let found = request.address.query.first { parameter in
@@ -31,7 +31,7 @@ enum SecretCheck {
             message:
                 "\(place) has a secret, and addresses are kept in logs: revoke the "
                 + "token, and send the new one in the header Authorization: Bearer",
-            detail: ErrorDetail(reason: "SECRET_IN_ADDRESS")
+            detail: ErrorDetail(reason: .secretInAddress)
         )
     }
 }

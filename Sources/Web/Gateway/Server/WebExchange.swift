@@ -341,7 +341,7 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
                     code: .invalidArgument,
                     message: "the headers have more than \(GatewayLimits.headBytesMax) bytes or "
                         + "\(GatewayLimits.headerFieldsMax) fields",
-                    detail: ErrorDetail(reason: "HEADERS_TOO_LARGE")
+                    detail: ErrorDetail(reason: .headersTooLarge)
                 )
                 : Status(code: .invalidArgument, message: "this is not a request of HTTP: \(cause)")
         )
@@ -360,13 +360,13 @@ extension Status {
     fileprivate static let bodyTooLarge = Status(
         code: .resourceExhausted,
         message: "the body has more than \(GatewayLimits.bodyBytesMax) bytes",
-        detail: ErrorDetail(reason: "BODY_TOO_LARGE")
+        detail: ErrorDetail(reason: .bodyTooLarge)
     )
 
     static let receivedTooSlowly = Status(
         code: .deadlineExceeded,
         message: "the request did not arrive within "
             + "\(GatewayLimits.receiveTimeout.nanoseconds / 1_000_000_000) seconds",
-        detail: ErrorDetail(reason: "REQUEST_TIMEOUT")
+        detail: ErrorDetail(reason: .requestTimeout)
     )
 }

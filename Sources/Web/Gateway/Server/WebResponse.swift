@@ -35,12 +35,12 @@ extension Status {
     /// The status of HTTP that says the same.
     package var httpStatus: Int {
         switch self.detail?.reason {
-        case "REQUEST_TIMEOUT", "TIMED_OUT": return 408
-        case "BODY_TOO_LARGE": return 413
-        case "HEADERS_TOO_LARGE": return 431
-        case "METHOD_NOT_ALLOWED": return 405
-        case "MISDIRECTED": return 421
-        case "IDEMPOTENCY_KEY_REUSED": return 422
+        case .requestTimeout, .timedOut: return 408
+        case .bodyTooLarge: return 413
+        case .headersTooLarge: return 431
+        case .methodNotAllowed: return 405
+        case .misdirected: return 421
+        case .idempotencyKeyReused: return 422
         default: break
         }
         return switch self.code {
@@ -67,7 +67,7 @@ extension Status {
             code: .unimplemented,
             message: "this address takes only \(verbs)",
             detail: ErrorDetail(
-                reason: "METHOD_NOT_ALLOWED",
+                reason: .methodNotAllowed,
                 metadata: [MetadataField(key: "allow", value: verbs)]
             )
         )

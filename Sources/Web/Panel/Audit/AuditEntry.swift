@@ -107,8 +107,12 @@ extension PanelView {
         case SignIn.providerToken: self.say("(single sign-on)", "(inicio de sesión único)")
         case SignIn.passkeyToken: "(passkey)"
         case SignIn.passwordToken: self.say("(password)", "(contraseña)")
-        case "" where recorded.actor.hasPrefix("operator/"): self.say("(operator)", "(operador)")
-        case "": recorded.actor.hasPrefix("token/") ? "(token)" : ""
+        case "":
+            switch ActorID(recorded.actor) {
+            case .operator: self.say("(operator)", "(operador)")
+            case .token: "(token)"
+            default: ""
+            }
         default: "(token \(recorded.token))"
         }
     }

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Service
@@ -80,7 +81,8 @@ struct AuditFilter: PanelView {
         guard text.first == "r", case let first?? = ends.first, case let last?? = ends.last,
             first > 0, first <= last, last < UInt64.max >> 4
         else { return nil }
-        return (first << 3)..<((last + 1) << 3)
+        return HistoryRowID(firstOf: Revision(first))
+            .rawValue..<HistoryRowID(after: Revision(last)).rawValue
     }
 
     /// The form; `actors` are those of the entries that are shown.
@@ -89,9 +91,9 @@ struct AuditFilter: PanelView {
         let members = self.store.members(of: self.organization).prefix(PanelLimits.choicesMax).map(
             \.name
         )
-        let names = actors.compactMap {
-            RecordedActor($0).actor.split(separator: "/").last.map(String.init)
-        }
+        let names = actors.map {
+            ActorID(RecordedActor($0).actor).shortName
+        }.filter { !$0.isEmpty }
         let hint = self.say("Flag, person, reason or revision", "Flag, persona, motivo o revisión")
         let tabs: [(String, HTML)] = [
             (Tab.changes.rawValue, self.tell("Changes", "Cambios")),

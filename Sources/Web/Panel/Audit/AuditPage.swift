@@ -57,7 +57,7 @@ struct AuditPage: PanelPage {
         }
         guard let newest = self.groups.first?.row else { return "" }
         return """
-            <a class="button" href="\(self.link(changing: ["before": String((newest.revision.rawValue + 1) << 3)]))">\
+            <a class="button" href="\(self.link(changing: ["before": String(HistoryRowID(after: newest.revision).rawValue)]))">\
             \(icon: .pause)\(self.say("Pause", "Pausar"))</a>
             """
     }

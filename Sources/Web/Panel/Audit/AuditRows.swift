@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 
 /// One page of the audit log, on which an action takes one place however many rows it wrote.
@@ -43,7 +44,7 @@ struct AuditRows {
                     cut != groups[groups.count - 2].row.revision
                 {
                     groups.removeLast()
-                    self.next = (cut.rawValue + 1) << 3
+                    self.next = HistoryRowID(after: cut).rawValue
                 }
                 self.groups += groups
                 return
@@ -52,7 +53,7 @@ struct AuditRows {
             if groups.count > 1, last.parts.count < PanelLimits.auditPartsMax {
                 request.before = groups.removeLast().row.id + 1
             } else {
-                request.before = set.firstRevision.rawValue << 3
+                request.before = HistoryRowID(firstOf: set.firstRevision).rawValue
             }
             self.groups += groups
             self.next = request.before

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 internal import Markup
 
@@ -15,7 +16,7 @@ struct VerifyHistoryAction: PanelAction {
         let result = try await self.context.ask(
             VerifyHistoryRequest(organization: form["organization"])
         )
-        let altered = self.format.revision(Revision(result.firstBad >> 3))
+        let altered = self.format.revision(HistoryRowID(result.firstBad).revision)
         var facts = [
             (
                 self.say("Entries verified", "Entradas verificadas"),

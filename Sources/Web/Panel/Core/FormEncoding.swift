@@ -65,6 +65,6 @@ extension Status {
     static let formTooLarge = Status(
         code: .resourceExhausted,
         message: .formTooLarge(PanelLimits.formBytesMax, PanelLimits.formFieldsMax),
-        detail: ErrorDetail(reason: "BODY_TOO_LARGE")
+        detail: ErrorDetail(reason: .bodyTooLarge)
     )
 }

@@ -2,6 +2,7 @@ internal import BanderaWire
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// Wrong input, explained in the reader's language.
 struct InputError: Error {
@@ -81,10 +82,7 @@ struct PanelFailure {
     /// The message, without the account that a refusal names first: it is the reader's own.
     private var cause: Phrase {
         let phrase = self.status.phrase
-        guard self.status.code == .permissionDenied, phrase.english.contains(" is refused: "),
-            let text = phrase[self.language], let colon = text.firstRange(of: ": ")
-        else { return phrase }
-        return .verbatim(String(text[colon.upperBound...]))
+        return phrase.arguments(of: .callerRefused)?.last ?? phrase
     }
 
     /// What stands in place of a page.

@@ -62,7 +62,7 @@ package struct PanelSite: Sendable {
             throw Status(
                 code: .permissionDenied,
                 message: .foreignForm,
-                detail: ErrorDetail(reason: "FOREIGN_FORM")
+                detail: ErrorDetail(reason: .foreignForm)
             )
         }
         let signIn = SignInRoute(request: self.request, visit: self.visit, backend: self.backend)

@@ -10,7 +10,12 @@ protocol PanelView {
 
 extension RecordedActor {
     /// Whether the cluster acted by itself.
-    var isCluster: Bool { self.actor.hasPrefix("node/") || self.actor == "system" }
+    var isCluster: Bool {
+        switch ActorID(self.actor) {
+        case .node, .system: true
+        default: false
+        }
+    }
 }
 
 extension PanelContext: PanelView {
@@ -47,7 +52,7 @@ extension PanelView {
         let recorded = RecordedActor(actor)
         return recorded.isCluster
             ? self.say("The cluster", "El clúster")
-            : String(recorded.actor.split(separator: "/").last ?? "")
+            : ActorID(recorded.actor).shortName
     }
 
     /// A link into this environment.

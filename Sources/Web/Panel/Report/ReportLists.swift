@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaReleases
 internal import Experiments
 internal import FlagStore

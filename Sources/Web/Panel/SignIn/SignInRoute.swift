@@ -41,7 +41,7 @@ struct SignInRoute {
             return await self.page().form(.concurrent)
         } catch let status as Status {
             return await self.page().form(
-                status.detail?.reason == "FORMAT_LEVEL" ? .upgrading : .unavailable
+                status.detail?.reason == .formatLevel ? .upgrading : .unavailable
             )
         }
     }

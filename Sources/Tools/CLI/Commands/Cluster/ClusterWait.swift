@@ -2,6 +2,7 @@ internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Flags
 
 /// The option of commands that change the cluster's members or its leader.
@@ -88,6 +89,6 @@ extension BanderaError {
     /// New writes or one slow fsync are enough for that, so another attempt can succeed.
     fileprivate var isNodeLate: Bool {
         self.code == .refused
-            && ["NOT_CAUGHT_UP", "NODE_BEHIND", "TRANSFER_FAILED"].contains(self.reason)
+            && [.notCaughtUp, .nodeBehind, .transferFailed].contains(self.reason)
     }
 }

@@ -24,7 +24,7 @@ enum RevocationCheck {
             case .node:
                 // In a group, a certificate can serve several nodes, whatever id it names.
                 let users = await self.nodes(nodes, in: session) { $0.identity.path == holder }
-                    .union(nodes.map(\.id).filter { holder == "node/\($0)" })
+                    .union(nodes.map(\.id).filter { holder == ActorID.node($0).name })
                 if !users.isEmpty {
                     try self.check(without: users, nodes)
                 } else {

@@ -3,6 +3,7 @@ internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Declarative
+internal import FlagStore
 internal import Flags
 
 /// The command `bandera history`.
@@ -91,7 +92,10 @@ struct HistoryCommand: AsyncParsableCommand {
                     request.after = part.rows.last?.id ?? request.after
                     if !part.hasMore {
                         // Skip the rows that the filters left out: they may be pruned later.
-                        request.after = max(request.after, AuditRow.lastID(of: part.revision))
+                        request.after = max(
+                            request.after,
+                            HistoryRowID(lastOf: part.revision).rawValue
+                        )
                     }
                     // Another node may answer the next request, and must not be behind this one.
                     request.atLeast = max(request.atLeast, part.revision)
@@ -234,7 +238,7 @@ struct HistoryCommand: AsyncParsableCommand {
                     return CommandFailure(
                         .failed,
                         "the file has no complete history of \(owner): rows are missing before row "
-                            + "\(id) of revision \(id >> 3)",
+                            + "\(id) of revision \(HistoryRowID(id).revision)",
                         next:
                             "export the history as an organization_admin, without --kind, --subject, "
                             + "--only-environment and --after; if it was exported so, rows were removed. "
@@ -244,7 +248,7 @@ struct HistoryCommand: AsyncParsableCommand {
                 return CommandFailure(
                     .failed,
                     "the history of \(owner)\(place) was altered: row \(id) of revision "
-                        + "\(id >> 3) does not match its hash",
+                        + "\(HistoryRowID(id).revision) does not match its hash",
                     next: verdict.node == nil ? self.nextWhenFileAltered : self.nextWhenAltered
                 )
             }

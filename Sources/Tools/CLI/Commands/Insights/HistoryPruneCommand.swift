@@ -3,6 +3,7 @@ internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Declarative
+internal import FlagStore
 internal import Flags
 
 /// The command `bandera history prune`.
@@ -104,7 +105,9 @@ struct HistoryPruneCommand: AsyncParsableCommand {
         guard let last = jobs.map(\.found.through).max(), last > .zero else { return }
         for channel in channels {
             // A failing channel can be stuck between two rows of one revision.
-            let needed = channel.error.isEmpty ? last.rawValue << 3 : AuditRow.lastID(of: last)
+            let needed =
+                channel.error.isEmpty
+                ? HistoryRowID(firstOf: last).rawValue : HistoryRowID(lastOf: last).rawValue
             guard channel.cursor < needed else { continue }
             StandardStreams.warn(
                 "channel \(channel.name) may not have sent all of these rows, and pruning deletes "

@@ -1,4 +1,5 @@
 internal import BanderaReleases
+internal import FlagStore
 package import Flags
 
 extension ReleasePlan {

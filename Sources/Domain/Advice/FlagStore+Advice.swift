@@ -1,3 +1,4 @@
+internal import FlagStore
 package import Flags
 
 extension FlagStore {
@@ -22,7 +23,7 @@ extension FlagStore {
         let needed = question.action.leastRole
         guard needed != .superAdmin else { return .requiresOperatorRole(refusal, needed.rawValue) }
         guard own.isHuman, question.organization == authority.organization,
-            self.tenants[question.organization] != nil
+            self.organization(question.organization) != nil
         else { return .requiresRole(refusal, needed.rawValue) }
         let names = self.members(who: question).joined(separator: ", ")
         return names.isEmpty
@@ -32,9 +33,11 @@ extension FlagStore {
 
     /// The names of a few members who have a right, sorted.
     package func members(who question: AccessQuestion) -> [String] {
-        guard let members = self.tenants[question.organization]?.members else { return [] }
+        guard let members = self.directory(of: question.organization)?.members.values else {
+            return []
+        }
         var names: [String] = []
-        for member in members.values where names.count < Self.helpersMax {
+        for member in members where names.count < Self.helpersMax {
             if member.authority.role(in: question.environment).permits(question.action) {
                 names.append(member.name)
             }

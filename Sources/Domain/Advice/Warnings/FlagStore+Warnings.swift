@@ -1,4 +1,5 @@
 internal import BanderaReleases
+internal import FlagStore
 package import Flags
 
 extension FlagStore {
@@ -60,7 +61,7 @@ extension FlagStore {
         default:
             return []
         }
-        guard let tenant = self.tenants[environment.organization] else { return [] }
+        guard let tenant = self.directory(of: environment.organization) else { return [] }
         var warnings: [Phrase] = []
         if case .startRelease(_, let key, let plan) = command,
             let flag = self.flag(environment, key)?.flag
@@ -89,7 +90,7 @@ extension FlagStore {
 
     /// That nobody is left who can manage who may do what.
     private func warnings(aboutLosing name: String, of organization: String) -> [Phrase] {
-        guard let members = self.tenants[organization]?.members,
+        guard let members = self.directory(of: organization)?.members,
             members[name]?.role == .organizationAdmin,
             !members.values.contains(where: { $0.role == .organizationAdmin && $0.name != name })
         else { return [] }
@@ -130,8 +131,8 @@ extension FlagStore {
         _ part: KeyPath<Audience, [String]>,
         _ others: @autoclosure () -> [String] = []
     ) -> [Phrase] {
-        guard !names.isEmpty, let state = self.states[environment] else { return [] }
-        let flags = state.flags.values.prefix(Self.sampleMax)
+        guard !names.isEmpty, let view = self.view(of: environment) else { return [] }
+        let flags = view.unsortedFlags.prefix(Self.sampleMax)
         let known = Set(flags.flatMap { $0.compiled.flag.audience[keyPath: part] } + others())
         let unknown = names.filter { name in !known.contains { $0.isSame(as: name) } }
         return unknown.prefix(Self.warningsMax).compactMap { name in

@@ -1,3 +1,4 @@
+internal import FlagStore
 internal import Flags
 
 extension FlagStore {

@@ -1,4 +1,5 @@
 internal import BanderaReleases
+internal import FlagStore
 package import Flags
 
 /// The effect of a change of flags and segments on the values that users receive.
@@ -24,12 +25,6 @@ package struct ChangeImpact: Hashable, Sendable {
     /// The steps for an edited flag, and for `flagsMax` dependents.
     private static let stepsMax = 60_000
     private static let notesMax = 20
-    /// The fields that evaluations read.
-    static let evaluatedFields: FieldSet<Flag.Field> = [
-        .enabled, .status, .archived, .rollout, .plans, .roles, .companies, .regions, .start, .end,
-        .variations, .onVariation, .offVariation, .salt, .bucketBy, .prerequisites, .overrides,
-        .targets, .rules, .weights, .hashing, .weightsHashing, .clientSide, .numberType,
-    ]
 
     /// The edited flags first, then those that depend on what was edited.
     package private(set) var impacts: [FlagImpact] = []
@@ -53,7 +48,7 @@ package struct ChangeImpact: Hashable, Sendable {
             guard let old = before.flag(key), let new = after.flag(key), before.now == after.now,
                 old.definition != new.definition
             else { return true }
-            return !new.changes(since: old).isDisjoint(with: Self.evaluatedFields)
+            return !new.changes(since: old).isDisjoint(with: Flag.evaluatedFields)
         }
         let segments = segments.filter { key in
             guard let old = before.segment(key), var new = after.segment(key) else { return true }

@@ -1,3 +1,4 @@
+package import FlagStore
 package import Flags
 
 /// The flags and segments of an environment, at a time.

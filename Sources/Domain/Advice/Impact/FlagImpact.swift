@@ -1,3 +1,4 @@
+internal import FlagStore
 package import Flags
 
 /// The users whose value of one flag differs after a change, during one period.

@@ -1,3 +1,4 @@
+internal import FlagStore
 package import Flags
 
 extension FlagStore {

@@ -1,4 +1,5 @@
 internal import BanderaReleases
+internal import FlagStore
 internal import Flags
 
 extension FlagStore {
@@ -27,7 +28,7 @@ extension FlagStore {
 
     /// Warns if the command changes who gets a flag that running experiments use as a group or holdout.
     func gateWarnings(about command: Command) -> [Phrase] {
-        guard !self.openExperimentHomes.isEmpty, let place = command.place,
+        guard self.hasOpenExperiments, let place = command.place,
             let key = command.reassignedFlag
         else { return [] }
         return self.experiments(in: place).map(\.experiment).filter {

@@ -1,3 +1,5 @@
+internal import FlagStore
+
 /// Functions of integer variables, as a reduced and ordered interval decision diagram.
 ///
 /// Equal functions have the same node. A diagram can grow exponentially, so it has a budget of steps;

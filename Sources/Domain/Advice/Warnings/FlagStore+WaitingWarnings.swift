@@ -1,3 +1,4 @@
+package import FlagStore
 package import Flags
 
 /// A change that somebody is about to make, as far as the change sets that wait are concerned.
@@ -26,13 +27,13 @@ extension FlagStore {
         in organization: String,
         show: (Timestamp) -> String
     ) -> [Phrase] {
-        guard let waiting = self.changeSets.claims[organization] else { return [] }
+        guard let waiting = self.claims(of: organization) else { return [] }
         let own = Claims(of: change.parts.lazy.filter(\.isAllowed))
         let conflicts = Dictionary(
             uniqueKeysWithValues: self.conflicts(in: organization, with: change.effects)
         )
         return waiting.sorted { $0.key < $1.key }.compactMap { id, claims -> Phrase? in
-            guard let stored = self.changeSets[organization, id] else { return nil }
+            guard let stored = self.changeSet(id, of: organization) else { return nil }
             let set = stored.set
             let name = set.name(show: show)
             if let mine = change.at, let theirs = set.at {
@@ -86,10 +87,10 @@ extension FlagStore {
                 )
             }
         }
-        guard self.changeSets.claims[command.organization] != nil, !stamp.isProposal,
+        guard self.claims(of: command.organization) != nil, !stamp.isProposal,
             command.place != nil || ChangePart(command).isAllowed
         else { return [] }
-        let (trial, effects) = self.trial(of: command, stamp)
+        let (trial, effects) = self.dryRun(command, stamp)
         let change = IntendedChange([ChangePart(command)], effects: effects)
         return trial.warnings(about: change, in: command.organization, show: show)
     }
@@ -105,7 +106,7 @@ extension FlagStore {
             return claim.fields.contains(.status) && self.approvals(of: place) > 0
                 && self.flag(place, FlagKey(object.subject))?.flag.status == .draft
                 && second.objects[object]?.fields.inOrder.contains {
-                    $0 != .archived && ChangeImpact.evaluatedFields.contains($0)
+                    $0 != .archived && Flag.evaluatedFields.contains($0)
                 } == true
         }.keys.min { $0.subject < $1.subject }
     }
@@ -115,7 +116,9 @@ extension FlagStore {
         guard case .tenancy(let tenancy) = command else { return nil }
         switch tenancy.kind {
         case .cancelChangeSet(_, let id), .decideProposal(_, let id, isApproved: false):
-            return self.changeSets[command.organization, id].flatMap { $0.set.isWaiting ? $0 : nil }
+            return self.changeSet(id, of: command.organization).flatMap {
+                $0.set.isWaiting ? $0 : nil
+            }
         default: return nil
         }
     }

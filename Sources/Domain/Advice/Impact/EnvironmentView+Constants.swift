@@ -1,3 +1,4 @@
+internal import FlagStore
 package import Flags
 
 /// Finds the changes that led to a flag, newest first; it may omit the oldest ones.
@@ -78,7 +79,7 @@ extension EnvironmentView {
                 flag.phase == nil, max(flag.start ?? now, flag.end ?? now) <= now
             else { return nil }
             let edits = history(flag).prefix { row in
-                row.before.map(row.after.changes)?.isDisjoint(with: ChangeImpact.evaluatedFields)
+                row.before.map(row.after.changes)?.isDisjoint(with: Flag.evaluatedFields)
                     == true
             }
             return (Array(edits).last?.before ?? flag).settled(at: now)

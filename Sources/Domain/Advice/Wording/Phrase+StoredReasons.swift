@@ -1,3 +1,4 @@
+internal import FlagStore
 package import Flags
 
 /// The reasons that the cluster stores in English, read back into their entries.

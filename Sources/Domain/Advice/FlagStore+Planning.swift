@@ -1,4 +1,5 @@
 internal import BanderaReleases
+package import FlagStore
 package import Flags
 
 /// The parts of a plan that follow from the state.
@@ -31,14 +32,7 @@ extension FlagStore {
         guard case .tenancy(let command) = command,
             case .decideProposal(let environment, let id, isApproved: true) = command.kind
         else { return nil }
-        return self.changeSets[environment.organization, id]?.set
-    }
-
-    /// The state without a waiting set, so that its plan does not conflict with itself.
-    package func without(_ set: ChangeSet) -> FlagStore {
-        var store = self
-        _ = store.discard(set)
-        return store
+        return self.changeSet(id, of: environment.organization)?.set
     }
 
     /// The impact on users of a waiting set, after the schedules that it depends on.
@@ -54,15 +48,6 @@ extension FlagStore {
             return ChangeImpact()
         }
         return run.store.impact(of: effects, since: outlook.store, at: set.at ?? stamp.time)
-    }
-
-    /// A copy of the state after a command, and its effects; none if it is refused.
-    func trial(of command: Command, _ stamp: CommandStamp) -> (FlagStore, [Effect]) {
-        var (trial, stamp) = (self, stamp)
-        trial.time = max(self.time, stamp.time)
-        stamp.reserved = self.revisionsToReserve(for: command)
-        let effects = (try? trial.effects(of: command, stamp)) ?? []
-        return (trial, effects)
     }
 
     /// The impact on users of the effects that led from `before` to this state.

@@ -1,4 +1,5 @@
 package import BanderaReleases
+internal import FlagStore
 package import Flags
 
 /// The result of a command that starts a release.
@@ -18,13 +19,13 @@ extension FlagStore {
         in environment: EnvironmentID
     ) -> ReleaseAttempt? {
         var id = id
-        if let set = self.changeSets[environment.organization, id]?.set {
+        if let set = self.changeSet(id, of: environment.organization)?.set {
             guard set.state != .staging, set.places.contains(environment) else { return nil }
             guard set.state == .applied else { return .postponed(set) }
             return self.releases(in: environment, flag: key)?
                 .first { (set.firstRevision...set.revision).contains($0.id) }.map { .started($0) }
         }
-        if let proposal = self.tenants[environment.organization]?.proposals[id] {
+        if let proposal = self.storedProposal(id, of: environment.organization) {
             guard proposal.environment == environment, proposal.releases(key) else { return nil }
             guard proposal.state == .applied else { return .proposed(self.current(proposal)) }
             // The last approval started the release.

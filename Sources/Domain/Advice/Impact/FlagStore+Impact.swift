@@ -1,4 +1,5 @@
 package import BanderaReleases
+package import FlagStore
 package import Flags
 
 extension FlagStore {
@@ -9,7 +10,7 @@ extension FlagStore {
         let now = max(self.time, stamp.time)
         guard let environment = command.place else { return ChangeImpact() }
         if self.changeSet(approvedBy: command) != nil {
-            let (trial, effects) = self.trial(of: command, stamp)
+            let (trial, effects) = self.dryRun(command, stamp)
             return trial.impact(of: effects, since: self, at: now)
         }
         return self.impact(of: self.result(of: command, stamp, at: now), in: environment, at: now)
@@ -18,18 +19,16 @@ extension FlagStore {
     /// The impact that a proposal has on users once it is approved; none unless it can still be.
     package func impact(of proposal: Proposal, now: Timestamp) -> ChangeImpact {
         guard self.current(proposal).state == .open else { return ChangeImpact() }
-        var trial = self
-        trial.time = max(self.time, now)
         let stamp = CommandStamp(
             revision: Revision(self.applied.rawValue + 1),
-            time: trial.time,
+            time: max(self.time, now),
             actor: proposal.proposedBy
         )
         if let stored = self.changeSet(of: proposal) {
             return self.impact(of: stored, stamp).onceApproved
         }
         // Not with the author's rights, which may return before the last approval.
-        let effects = (try? trial.perform(proposal, as: stamp)) ?? []
+        let effects = self.dryRun(proposal, stamp)
         return self.impact(of: effects.result, in: proposal.environment, at: stamp.time)
             .onceApproved
     }
@@ -118,9 +117,7 @@ extension FlagStore {
         default:
             guard command.mayAffectUsers else { return (nil, nil) }
             // The other commands are rare, and their result takes the state machine.
-            var trial = self
-            trial.time = now
-            return ((try? trial.effects(of: command, stamp)) ?? []).result
+            return self.dryRun(command, stamp).effects.result
         }
     }
 }
@@ -154,7 +151,7 @@ extension Command {
         case .updateFlag(_, _, let patch):
             var others = patch.fields
             others.subtract([.variations])
-            guard others.isDisjoint(with: ChangeImpact.evaluatedFields) else { return true }
+            guard others.isDisjoint(with: Flag.evaluatedFields) else { return true }
             guard let variations = patch.variations else { return false }
             return variations.indices.contains { index in
                 let value = variations[index].value

@@ -1,0 +1,68 @@
+internal import Flags
+
+/// Every way in which the state machine depends on the format level.
+///
+/// Old logs are replayed, and nodes of two releases apply the same entries. A rule of a released level is therefore
+/// frozen, and so is the behaviour without it. A change of behaviour adds a rule to the newest level.
+struct FormatRules {
+    private let level: UInt32
+
+    init(_ level: UInt32) { self.level = level }
+
+    // MARK: Level 2
+
+    /// Commands are checked with their caller's current permissions, not with those at their submission.
+    var usesCurrentRights: Bool { self.level >= FormatLevel.epochs }
+    /// Only operators set an organization's host.
+    var reservesHosts: Bool { self.level >= FormatLevel.epochs }
+    /// The placeholder of a logo keeps the stored image.
+    var resolvesLogoPlaceholders: Bool { self.level >= FormatLevel.epochs }
+    /// A change of what an override forces needs the permission for that override.
+    var protectsForcedValues: Bool { self.level >= FormatLevel.epochs }
+    /// A restore can bring an archived flag back.
+    var restoresArchivedFlags: Bool { self.level >= FormatLevel.epochs }
+    /// A release waits for its flag's start date, and ends at its end date.
+    var releasesFollowDates: Bool { self.level >= FormatLevel.epochs }
+    /// The creator of a token cannot approve what its holder proposes.
+    var followsTokenCreators: Bool { self.level >= FormatLevel.epochs }
+    /// The audit log counts reads.
+    var recordsReads: Bool { self.level >= FormatLevel.epochs }
+    /// The digest of the state includes what release 591e845 lacks.
+    var digestsClusterState: Bool { self.level >= FormatLevel.epochs }
+
+    // MARK: Level 3
+
+    /// A restore undoes the completion of a flag.
+    var undoesCompletion: Bool { self.level >= FormatLevel.events }
+    /// Two refusals, which sessions store, have their newer texts.
+    var hasLevel3Refusals: Bool { self.level >= FormatLevel.events }
+    /// A repeated proposal returns the open one.
+    var reusesEqualProposals: Bool { self.level >= FormatLevel.events }
+    /// Changes rebase proposals, and mark the change sets that they conflict with.
+    var followsWaitingChanges: Bool { self.level >= FormatLevel.events }
+    /// An environment has the revision of its last removal.
+    var recordsRemovals: Bool { self.level >= FormatLevel.events }
+    /// Idempotency keys leave receipts.
+    var keepsReceipts: Bool { self.level >= FormatLevel.events }
+    /// Measurements count from a unit's first exposure, and take late reports.
+    var measuresFromExposure: Bool { self.level >= FormatLevel.events }
+    /// Phases also ask for the errors of eligible units.
+    var countsEligibleErrors: Bool { self.level >= FormatLevel.events }
+    /// A larger share does not end an experiment's phase.
+    var growsExperimentShares: Bool { self.level >= FormatLevel.events }
+    /// A guardrail can warn after its release has ended.
+    var warnsAfterReleases: Bool { self.level >= FormatLevel.events }
+
+    // MARK: Level 4
+
+    /// A proposal runs with its author's current permissions and token, not with the platform's.
+    var checksProposalAuthors: Bool { self.level >= FormatLevel.fourth }
+    /// Rebased schedules keep the limits of change sets.
+    var limitsRebasedSchedules: Bool { self.level >= FormatLevel.fourth }
+    /// An actor of no known kind has no permissions, instead of the platform's.
+    var deniesUnknownActors: Bool { self.level >= FormatLevel.fourth }
+}
+
+extension FlagStore {
+    var rules: FormatRules { FormatRules(self.cluster.format) }
+}
