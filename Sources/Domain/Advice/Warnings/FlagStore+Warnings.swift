@@ -19,10 +19,13 @@ extension FlagStore {
             let all = command.singleChanges.flatMap(self.warnings(about:))
             return Array(all.filter { seen.insert($0).inserted }.prefix(Self.warningsMax))
         }
-        return self.audienceWarnings(about: command) + self.measurementWarnings(about: command)
+        let ofRules = ClauseWarnings.all(about: command).prefix(Self.warningsMax)
+        let others: [Phrase] =
+            self.audienceWarnings(about: command) + self.measurementWarnings(about: command)
             + self.gateWarnings(about: command) + self.typeWarnings(about: command)
             + self.inversionWarnings(about: command) + self.protectionWarnings(about: command)
             + self.pauseWarnings(about: command) + command.patternWarnings.prefix(Self.warningsMax)
+        return others + ofRules
     }
 
     /// What a change names that its organization does not have, so that it reaches nobody.

@@ -3,6 +3,23 @@ internal import Flags
 
 /// Warnings and alerts about changes.
 extension Phrase {
+    static let ruleOfFlag = Phrase(en: "rule {0} of flag {1}", es: "la regla {0} del flag {1}")
+    static let ruleOfSegment = Phrase(
+        en: "rule {0} of segment {1}",
+        es: "la regla {0} del segmento {1}"
+    )
+    static let comparesMixedTypes = Phrase(
+        en:
+            "{0} compares {1} with numbers and strings: a number in a context never equals a string, such as 5 and \"5\"",
+        es:
+            "{0} compara {1} con números y strings: un número de un contexto nunca es igual a un string, como 5 y \"5\""
+    )
+    static let comparesQuotedNumber = Phrase(
+        en:
+            "{0} compares {1} with strings such as \"{2}\": the number {3} in a context does not equal it. If your programs send numbers, write {4} without quotes",
+        es:
+            "{0} compara {1} con strings como \"{2}\": el número {3} de un contexto no coincide. Si tus programas envían números, escribe {4} sin comillas"
+    )
     static let requiresRole = Phrase(
         en: "{0}; this requires the role {1}",
         es: "{0}; se requiere el rol {1}"

@@ -230,7 +230,12 @@ private struct FileComparison: Sendable {
             return isWhole ? end : plan.parts.count - 1
         }
         prepared.list(self.answer.changes, endingAt: parts)
-        prepared.answer.warnings = self.answer.warnings + prepared.answer.warnings
+        // The comparison has found some of the plan's warnings already.
+        let known = Set(self.answer.warnings)
+        let more = plan.warnings.prefix(ChangeLimits.planWarningsMax).filter {
+            !known.contains(($0.arguments(of: .aboutObject)?.last ?? $0).english)
+        }
+        prepared.answer.warnings = self.answer.warnings + more.map(\.english)
         prepared.answer.effects = self.answer.effects
         prepared.answer.subject = self.answer.subject
         return prepared

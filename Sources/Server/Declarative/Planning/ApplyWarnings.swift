@@ -1,3 +1,4 @@
+internal import Advice
 internal import FlagStore
 internal import Flags
 
@@ -6,7 +7,7 @@ package enum ApplyWarnings {
     /// The warnings about the steps of a plan, in their order.
     package static func all(about steps: [ApplyStep], from current: CurrentState) -> [String] {
         steps.flatMap { step in
-            self.typeChange(in: step) + step.commands.flatMap(ClauseWarnings.all)
+            self.typeChange(in: step) + step.commands.flatMap(ClauseWarnings.all).map(\.english)
                 + step.commands.compactMap { self.missingLogo(in: $0, from: current) }
         }
             + self.spellings(in: steps, from: current)

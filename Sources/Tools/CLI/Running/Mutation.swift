@@ -62,7 +62,6 @@ struct Mutation: Sendable {
     /// Makes the change, or only checks it for a dry run, and prints the result.
     @discardableResult
     func run(in session: ClusterSession, on terms: WriteTerms) async throws -> Revision {
-        ClauseWarnings.all(about: self.command).forEach(StandardStreams.warn)
         await self.warnAboutSpelling(in: session)
         guard !self.needsChangeSet(on: terms) else {
             var terms = terms

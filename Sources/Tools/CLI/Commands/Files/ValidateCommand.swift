@@ -1,3 +1,4 @@
+internal import Advice
 internal import ArgumentParser
 internal import Declarative
 internal import Flags
@@ -64,7 +65,7 @@ struct ValidateCommand: ParsableCommand {
             files.warnings
             + ApplyWarnings.missing(in: steps, from: empty).map { "\($0) from the files" }
             + ApplyWarnings.lostFloats(desired, empty)
-            + steps.flatMap(\.commands).flatMap(ClauseWarnings.all)
+            + steps.flatMap(\.commands).flatMap(ClauseWarnings.all).map(\.english)
         let warnings = found.map { $0.replacing("\(Self.standIn)/", with: "") }
         warnings.forEach(StandardStreams.warn)
         let paths = files.parts.map(\.path)

@@ -72,7 +72,6 @@ struct FlagCreateCommand: AsyncParsableCommand {
             let all = try await session.client.tenancy(organization: home.organization).environments
             let places = [home] + all.map(\.id).filter { $0 != home }
             let commands = places.map { Command.createFlag($0, definition) }
-            commands.prefix(1).flatMap(ClauseWarnings.all(about:)).forEach(StandardStreams.warn)
             try await ChangeRequest(commands, of: home.organization, on: terms)
                 .submit(in: session, on: terms)
         }
