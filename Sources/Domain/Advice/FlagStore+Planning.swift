@@ -37,7 +37,8 @@ extension FlagStore {
 
     /// The impact on users of a waiting set, after the schedules that it depends on.
     func impact(of stored: StoredChangeSet, _ stamp: CommandStamp) -> ChangeImpact {
-        let (set, parts) = (stored.set, Array(stored.parts))
+        let set = stored.set
+        let parts = Array(stored.parts)
         let outlook = self.outlook(for: parts, of: set)
         let due = StoredChangeSet(
             set,

@@ -57,7 +57,9 @@ package final class Relay: Sendable {
         } catch let error as BanderaError {
             throw NodeError(.configuration, error.message)
         }
-        (self.parts, self.group, self.loop) = (parts, group, loop)
+        self.parts = parts
+        self.group = group
+        self.loop = loop
         self.client = try await Self.listenForClients(parts, on: eventLoop) { _ in
             doors.value.binary
         }

@@ -96,9 +96,8 @@ package struct RelayConfiguration: Sendable {
             let holder = try Self.holder(of: credentials.certificate)
             let address = try reader.text("client")
             let listen = try reader.partIfAny("listen", ["client"])?.text("client")
-            (self.identity, self.client) = (
-                (credentials, holder.cluster), (address, listen ?? address)
-            )
+            self.identity = (credentials, holder.cluster)
+            self.client = (address, listen ?? address)
             self.web = web
             self.name = try reader.text("name", default: holder.name)
         } else {
@@ -107,7 +106,9 @@ package struct RelayConfiguration: Sendable {
                 "\"client\" needs \"tls\": issue a certificate with 'bandera certificates issue relay NAME'"
             )
             let web = web ?? NodeConfiguration.Web(address: Self.sidecarAddress)
-            (self.identity, self.client, self.web) = (nil, nil, web)
+            self.identity = nil
+            self.client = nil
+            self.web = web
             let port = SocketEndpoint(web.address)?.port ?? 0
             self.name = try reader.text("name", default: "\(NodeGroup.hostName):\(port)")
         }

@@ -9,7 +9,8 @@ internal import Service
 extension MountedDoors {
     /// The doors that applications use.
     init(on relay: RelayLoop, requestLog: RequestLog) {
-        let (id, region) = (relay.configuration.id, relay.configuration.region)
+        let id = relay.configuration.id
+        let region = relay.configuration.region
         let binary = BinaryDoor(
             host: relay,
             metrics: relay.metrics,

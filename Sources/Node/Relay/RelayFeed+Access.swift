@@ -132,7 +132,9 @@ extension RelayFeed {
     }
 
     private func saveGrant() {
-        let (path, bytes, logger) = (self.grantPath, self.grant?.encode(), self.relay.logger)
+        let path = self.grantPath
+        let bytes = self.grant?.encode()
+        let logger = self.relay.logger
         _ = self.relay.files.submit {
             do throws(BanderaError) {
                 if let bytes { return try SmallFile.replace(path, by: bytes) }

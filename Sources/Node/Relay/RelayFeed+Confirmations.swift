@@ -45,7 +45,8 @@ extension RelayFeed {
 
     private func ask() {
         guard self.confirmations.asked == nil, !self.confirmations.next.isEmpty else { return }
-        (self.confirmations.asked, self.confirmations.next) = (self.confirmations.next, [])
+        self.confirmations.asked = self.confirmations.next
+        self.confirmations.next = []
         let round = self.confirmations.round
         let request = RelaySyncRequest(environment: self.environment, isLinearizable: true)
         self.upstream.call(request, timeout: RelayTiming.callTimeout) { result in

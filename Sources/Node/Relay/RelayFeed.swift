@@ -80,7 +80,9 @@ final class RelayFeed: WatchTap {
     var discoversRelays: Bool { self.relay.configuration.identity == nil }
 
     func watchOpened() {
-        (self.acknowledged, self.unsent, self.received) = (nil, [], .zero)
+        self.acknowledged = nil
+        self.unsent = []
+        self.received = .zero
         self.generation += 1
         self.failConfirmations()
         self.sync(self.generation)

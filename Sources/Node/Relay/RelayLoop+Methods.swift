@@ -113,7 +113,8 @@ extension RelayLoop {
         topology.nodes =
             request.choose(among: relays, regionMap: topology.regionMap)
             + topology.nodes.filter { !$0.isRelay }
-        (topology.answeredBy, topology.time) = (self.configuration.id, self.now.milliseconds)
+        topology.answeredBy = self.configuration.id
+        topology.time = self.now.milliseconds
         call.isStale = self.isStale
         return topology
     }
@@ -153,7 +154,8 @@ extension RelayLoop {
             tag: HyperLogLog.hash(id, seed: own.tag) | 1,
             in: feed.environment
         )
-        (response.access, response.path) = (own.access, [id] + own.path)
+        response.access = own.access
+        response.path = [id] + own.path
         return response
     }
 }

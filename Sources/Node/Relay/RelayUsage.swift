@@ -47,7 +47,8 @@ final class RelayUsage {
     func forward(_ report: UsageReport, of caller: Caller, for call: any ServiceCall) throws(Status)
     {
         var usage = RelayedUsage(of: caller, in: self.environment)
-        (usage.report, usage.json) = (report.encode(), report.json ?? [])
+        usage.report = report.encode()
+        usage.json = report.json ?? []
         try self.forward(usage, for: call)
     }
 

@@ -35,7 +35,8 @@ package final class GuessLimit: Sendable {
             var wait: Int64 = 0
             for subject in subjects {
                 guard let (count, last) = failures[subject] else { continue }
-                let (terms, quiet) = (subject.terms, abs(now.milliseconds - last.milliseconds))
+                let terms = subject.terms
+                let quiet = abs(now.milliseconds - last.milliseconds)
                 if quiet > terms.memory {
                     failures[subject] = nil
                 } else if count >= terms.free {

@@ -87,7 +87,8 @@ extension WithdrawInvitationRequest: ServedRequest {
 
 extension AccountsRequest: ServedRequest {
     package func answer(in context: ServiceContext) async throws(Status) -> AccountsResponse {
-        let (store, now) = (context.store, context.now)
+        let store = context.store
+        let now = context.now
         return try await context.compute(for: self.organization) {
             let accounts = store.accounts(of: store.members(of: self.organization)).map {
                 $0.summary(at: now)

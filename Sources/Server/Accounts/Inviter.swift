@@ -17,7 +17,8 @@ struct Inviter: Sendable {
     private let invitedAt: Revision
 
     init(_ context: ServiceContext) {
-        let (store, caller) = (context.store, context.caller)
+        let store = context.store
+        let caller = context.caller
         let organization = caller.authority.organization
         let name = caller.isMember ? ActorID(caller.actor).shortName : ""
         self.member = store.member(name, of: organization)?.revision ?? .zero

@@ -59,7 +59,8 @@ extension AccountCredential {
         let step = (totp ?? TOTP()).step(of: code, atMilliseconds: now.milliseconds)
         guard totp != nil, let step, step > self.counter else { return nil }
         var used = self
-        (used.counter, used.usedAt) = (step, now)
+        used.counter = step
+        used.usedAt = now
         return used
     }
 

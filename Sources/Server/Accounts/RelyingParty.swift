@@ -82,7 +82,8 @@ package struct RelyingParty: Sendable {
         var passkey = AccountCredential(.passkey, now: self.now)
         passkey.passkeyID = Base64Address.encode(Array(data[55..<55 + length]))
         passkey.material = Base64Address.encode(response.proof)
-        (passkey.host, passkey.counter) = (self.host, counter)
+        passkey.host = self.host
+        passkey.counter = counter
         return account.passkeys.contains { $0.passkeyID == passkey.passkeyID } ? nil : passkey
     }
 
@@ -101,7 +102,8 @@ package struct RelyingParty: Sendable {
         guard EncodedPublicKey(key).verifies(response.proof, of: signed),
             counter > passkey.counter || (counter == 0 && passkey.counter == 0)
         else { return nil }
-        (passkey.counter, passkey.usedAt) = (counter, self.now)
+        passkey.counter = counter
+        passkey.usedAt = self.now
         return passkey
     }
 

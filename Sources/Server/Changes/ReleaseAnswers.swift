@@ -42,7 +42,9 @@ extension ProposalsRequest: ServedRequest {
             proposals: page.elements,
             hasMore: page.hasMore
         )
-        let (store, now, authority) = (context.store, context.now, context.caller.authority)
+        let store = context.store
+        let now = context.now
+        let authority = context.caller.authority
         guard let proposal = proposals.first(where: { $0.id == self.effectsOf }),
             store.places(of: proposal).allSatisfy({ authority.permits(.readReleases, in: $0) })
         else { return answer }

@@ -76,7 +76,9 @@ extension RemovalListRequest: ServedRequest {
             limit: self.limit,
             in: context
         )
-        let (store, now, authority) = (context.store, context.now, context.caller.authority)
+        let store = context.store
+        let now = context.now
+        let authority = context.caller.authority
         return try await context.records(of: self.environment.organization) { ledger in
             let check = RemovalCheck(self, in: store, ledger, now: now, for: authority)
             let page = flags.page {

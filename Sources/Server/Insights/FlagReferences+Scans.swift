@@ -31,7 +31,8 @@ extension CodeScan {
 
     /// A binary search: the flags of a stored scan are sorted.
     fileprivate func matches(of key: FlagKey) -> KeyMatches? {
-        var (low, high) = (0, self.flags.count)
+        var low = 0
+        var high = self.flags.count
         while low < high {
             let middle = (low + high) / 2
             if self.flags[middle].key < key { low = middle + 1 } else { high = middle }

@@ -9,7 +9,8 @@ package import Service
 /// The metrics of flags: of their whole life from the state, and of a period from the records.
 extension MetricsRequest: ServedRequest {
     package func answer(in context: ServiceContext) async throws(Status) -> MetricsResponse {
-        let (store, bytesMax) = (context.store, context.pageBytesMax)
+        let store = context.store
+        let bytesMax = context.pageBytesMax
         guard store.hasEnvironment(self.environment) else { throw .noEnvironment(self.environment) }
         let now = context.now
         guard let period = try self.period(now: now) else {

@@ -54,7 +54,8 @@ extension RankedOrganization {
             grouping: store.alerts(of: organization.id, includeAcknowledged: false),
             by: \.environment
         )
-        var (open, flags) = (OpenWork.empty, 0)
+        var open = OpenWork.empty
+        var flags = 0
         var worst = (work: OpenWork.empty, name: "")
         // A proposal can be about several environments.
         var proposals: Set<Revision> = []

@@ -15,7 +15,8 @@ extension StaleFlagsRequest: ServedRequest {
         let long = StaleFlag.cutoff(days: self.days, before: now)
         let scans = context.store.codeScans(in: self.environment)
         let revision = context.store.applied
-        let (bytesMax, isPerson) = (context.pageBytesMax, context.caller.mayReadNames)
+        let bytesMax = context.pageBytesMax
+        let isPerson = context.caller.mayReadNames
         return try await context.records(of: self.environment.organization) { ledger in
             let history = ledger.flagHistory(in: self.environment)
             let flags = view.laterFlags(after: self.after).lazy

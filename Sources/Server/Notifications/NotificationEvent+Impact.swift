@@ -51,7 +51,8 @@ extension NotificationEvent {
         in store: FlagStore,
         _ past: PastObjects
     ) -> ChangeImpact? {
-        let (key, revision) = (FlagKey(subject), HistoryRowID(self.row).revision)
+        let key = FlagKey(subject)
+        let revision = HistoryRowID(self.row).revision
         let previous = Revision(revision.rawValue - 1)
         var after = past.source(at: revision, self.time)
         var before = after
@@ -114,8 +115,10 @@ private final class PastObjects {
         readFlag: @escaping (EnvironmentID, FlagKey, Revision) throws -> Flag?,
         readSegment: @escaping (EnvironmentID, String, Revision) throws -> Segment?
     ) {
-        (self.store, self.place) = (store, place)
-        (self.readFlag, self.readSegment) = (readFlag, readSegment)
+        self.store = store
+        self.place = place
+        self.readFlag = readFlag
+        self.readSegment = readSegment
     }
 
     func source(at revision: Revision, _ time: Timestamp) -> FlagSource {

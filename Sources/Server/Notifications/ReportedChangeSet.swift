@@ -31,13 +31,16 @@ package struct ReportedChangeSet: Hashable, Sendable {
                 \.subject
             )
         }
-        (self.id, self.source, self.count) = (set.id, set.source, parts.count)
+        self.id = set.id
+        self.source = set.source
+        self.count = parts.count
         self.revisions = min(set.firstRevision, set.revision)...set.revision
         self.counts = parts.reduce(into: []) { $0.add($1.action, $1.kind) }
         self.environments = Set(parts.map(\.environment)).sorted()
         self.flagChanges = parts.filter { $0.kind == "flag" }.prefix(NotificationLimits.keysMax)
             .map { Part(row: $0.id, key: $0.subject, action: $0.action) }
-        (self.flags, self.segments) = (keys(of: "flag"), keys(of: "segment"))
+        self.flags = keys(of: "flag")
+        self.segments = keys(of: "segment")
     }
 
     /// The member `change_set` of a webhook.

@@ -66,7 +66,8 @@ extension SealedToken {
     fileprivate init?(_ token: AccessToken) {
         var token = token
         // A relay knows no people. Removing a member revokes their tokens.
-        (token.member, token.createdBy) = ("", "")
+        token.member = ""
+        token.createdBy = ""
         guard
             let sealed = try? SealedText.seal(
                 UnsealedToken(token: token).encode(),

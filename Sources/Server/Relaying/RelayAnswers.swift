@@ -6,7 +6,8 @@ package import Service
 
 extension RelaysRequest: ServedRequest {
     package func answer(in context: ServiceContext) async throws(Status) -> RelaysResponse {
-        let (store, now) = (context.store, context.now)
+        let store = context.store
+        let now = context.now
         let scope = context.caller.scope(self.organization)
         let environment = context.caller.environment(self.environment)
         return try await context.compute(for: scope ?? "") {

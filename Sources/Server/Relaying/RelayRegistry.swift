@@ -99,7 +99,8 @@ package final class RelayRegistry: Sendable {
             .filter({ now.milliseconds(since: $0.heardAt) <= RelayLimits.holdMilliseconds * 3 / 2 })
             .map(\.status)
         {
-            (status.node, status.seenAt) = (node, now)
+            status.node = node
+            status.seenAt = now
             guard store.hasEnvironment(status.environment),
                 store.recorded(status).map(status.supersedes) ?? true
             else { continue }
@@ -147,7 +148,8 @@ extension RelayStatus {
     /// Whether this is worth a write; the number of subscribers changes all the time.
     fileprivate func supersedes(_ recorded: RelayStatus) -> Bool {
         var same = recorded
-        (same.subscribers, same.seenAt) = (self.subscribers, self.seenAt)
+        same.subscribers = self.subscribers
+        same.seenAt = self.seenAt
         let age = self.seenAt.milliseconds(since: recorded.seenAt).magnitude
         // Just after a move, the node before still has the relay: the two must not write in turns.
         if recorded.node != self.node { return age >= RelayLimits.holdMilliseconds }

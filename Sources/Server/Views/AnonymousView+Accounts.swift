@@ -36,7 +36,8 @@ extension AnonymousView {
 
     /// The account with the user handle of a passkey.
     package func account(withHandle handle: String) -> Account? {
-        let (kind, lengths) = (RelyingParty.handleKind, RelyingParty.handleLengths)
+        let kind = RelyingParty.handleKind
+        let lengths = RelyingParty.handleLengths
         let start = String(handle.dropFirst(lengths.own))
         let candidates =
             start.count < lengths.organization

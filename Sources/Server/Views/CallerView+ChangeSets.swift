@@ -68,11 +68,13 @@ extension CallerView {
             }.map { .onceApproved($0) }
         }
         let parts = Array(stored.parts.prefix(ServiceLimits.listedChanges).filter(self.mayRead))
-        let (others, stamp) = (store.without(stored.set), self.stamp(of: stored.set.author))
+        let others = store.without(stored.set)
+        let stamp = self.stamp(of: stored.set.author)
         var run = ChangeSetRun(stored.set.count, of: place.organization, on: others, stamp)
         let effects = parts.flatMap { (try? run.apply(ChangePart($0.command))) ?? [] }
         var change = IntendedChange(parts, effects: effects)
-        (change.at, change.source) = (stored.set.at, stored.set.source)
+        change.at = stored.set.at
+        change.source = stored.set.source
         change.proposer = stored.set.at == nil ? nil : stored.set.author
         return store.outlook(for: parts, of: stored.set).warnings
             + others.warnings(about: change, in: place.organization, show: \.rfc3339)
@@ -133,7 +135,8 @@ extension CallerView {
         let before = outlook.store
         preview.assumesEarlierSets = !outlook.sets.isEmpty
         var run = ChangeSetRun(stored.set.count, of: environment.organization, on: before, stamp)
-        var (objects, effects) = (ChangedObjects(), [Effect]())
+        var objects = ChangedObjects()
+        var effects = [Effect]()
         for (index, part) in parts {
             do throws(Refusal) {
                 let own = try run.apply(outlook.rebased(part, source: stored.set.source))
@@ -171,7 +174,9 @@ extension CallerView {
         else { return nil }
         var set = set
         if !set.places.allSatisfy({ self.caller.authority.permits(.readFlags, in: $0) }) {
-            (set.flags, set.conflict, set.problem) = ([], nil, "")
+            set.flags = []
+            set.conflict = nil
+            set.problem = ""
         }
         return set
     }
@@ -180,7 +185,8 @@ extension CallerView {
 extension Proposal {
     /// The commands that make the change of a flag or a segment that it proposes.
     fileprivate func commands(in store: FlagStore) -> [Command] {
-        let (place, key) = (self.environment, FlagKey(self.subject))
+        let place = self.environment
+        let key = FlagKey(self.subject)
         if let command = self.experimentCommand { return [.tenancy(command)] }
         if let plan = self.plan { return [.startRelease(place, key, plan)] }
         if let segment = self.segment { return [.putSegment(place, segment)] }

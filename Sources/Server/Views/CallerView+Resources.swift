@@ -25,9 +25,8 @@ extension CallerView {
 
 extension CallerView {
     package func names(in environment: EnvironmentID, language: Language) -> NameDirectory {
-        let (store, organization) = (
-            self.store(.readFlags, in: environment), environment.organization
-        )
+        let store = self.store(.readFlags, in: environment)
+        let organization = environment.organization
         let readsTenancy = self.caller.authority.permits(.readTenancy, organization: organization)
         return NameDirectory(
             tenancy: readsTenancy ? store : nil,

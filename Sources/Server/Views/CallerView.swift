@@ -230,7 +230,8 @@ extension CallerView {
         guard let account = self.store.account(of: self.caller.actor) else { return [] }
         return account.credentials.map {
             var shown = $0
-            (shown.material, shown.tokenHash) = ("", "")
+            shown.material = ""
+            shown.tokenHash = ""
             let owner = self.node.access.caller(of: $0, of: account, in: self.store, now: self.now)
             return (shown, owner != nil)
         }

@@ -30,15 +30,18 @@ package struct FlagSelection {
     ) {
         guard let view else { return }
         var query = FlagQuery(search: parameter("q"))
-        (query.plan, query.region) = (parameter("plan"), parameter("region"))
-        (query.owner, query.tags) = (parameter("owner"), [parameter("tag")].filter { !$0.isEmpty })
+        query.plan = parameter("plan")
+        query.region = parameter("region")
+        query.owner = parameter("owner")
+        query.tags = [parameter("tag")].filter { !$0.isEmpty }
         // A row does not show the description, so nobody would see why it matches.
         query.searchesDescriptions = false
         let wanted = parameter("state")
         var found: [(revision: UInt64, key: FlagKey)] = []
         for stored in view.unsortedFlags {
             let flag = stored.flag
-            let (audience, labels) = (flag.audience, flag.labels)
+            let audience = flag.audience
+            let labels = flag.labels
             self.plans.formUnion(audience.plans)
             self.regions.formUnion(audience.regions)
             self.tags.formUnion(labels.tags)

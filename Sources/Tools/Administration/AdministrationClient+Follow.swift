@@ -52,7 +52,8 @@ extension AdministrationClient {
                 let mover = node.flatMap { self.move(events, from: $0) }
                 defer { mover?.cancel() }
                 served()
-                (isOpen, isServed) = (true, true)
+                isOpen = true
+                isServed = true
                 for try await event in events {
                     failures = 0
                     hasBegun = true

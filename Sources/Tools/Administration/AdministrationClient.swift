@@ -84,7 +84,8 @@ package final class AdministrationClient: Sendable {
         }
         return try await self.inSession(until: deadline) { lease throws(BanderaError) in
             request.isDryRun = lease == nil
-            (request.session, request.sequence) = (lease?.session ?? .zero, lease?.sequence ?? 0)
+            request.session = lease?.session ?? .zero
+            request.sequence = lease?.sequence ?? 0
             return try await self.send(request, until: deadline)
         }
     }
@@ -103,7 +104,8 @@ package final class AdministrationClient: Sendable {
                 if error.code == .unauthorized { _ = try await send(nil) }
                 guard error.isOutage else { throw error }
                 var unchanged = BanderaError(error.code, error.message + CallPlan.unchanged)
-                (unchanged.reason, unchanged.status) = (error.reason, error.status)
+                unchanged.reason = error.reason
+                unchanged.status = error.status
                 throw unchanged
             }
             do throws(BanderaError) {
@@ -285,7 +287,8 @@ package final class AdministrationClient: Sendable {
     ) throws(BanderaError) -> AdministrationClient {
         var configuration = self.configuration
         configuration.endpoints = [endpoint]
-        (configuration.choice, configuration.topology) = (.asGiven, nil)
+        configuration.choice = .asGiven
+        configuration.topology = nil
         configuration.timeout = min(timeout ?? configuration.timeout, configuration.timeout)
         return try AdministrationClient(configuration)
     }

@@ -99,7 +99,8 @@ package struct CallPlan: Sendable {
             self.mayHaveHappened = self.mayHaveHappened || !Self.isCertainlyNotDone(status)
             asked = Int64(status.detail?.retryAfterMilliseconds ?? 0)
             if status.detail?.reason == .noLeader {
-                (self.awaitsLeader, self.hopelessAttempts) = (true, 0)
+                self.awaitsLeader = true
+                self.hopelessAttempts = 0
             }
         }
         // The other nodes are asked at once; only a whole round of failures earns a pause.

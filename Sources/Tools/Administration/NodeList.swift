@@ -85,13 +85,15 @@ package struct NodeList: Sendable {
 
     /// The next calls begin at `endpoint`.
     package mutating func settle(at endpoint: Endpoint) {
-        (self.settled, self.left) = (endpoint.address, nil)
+        self.settled = endpoint.address
+        self.left = nil
     }
 
     /// The next call asks `endpoint` last, unless the client has moved on already.
     package mutating func leave(_ endpoint: Endpoint) {
         guard self.settled == endpoint.address else { return }
-        (self.settled, self.left) = (nil, endpoint.address)
+        self.settled = nil
+        self.left = endpoint.address
     }
 
     private func index(of address: String) -> Int? {

@@ -11,7 +11,9 @@ extension TransportConnection {
         to method: ClientMethod,
         until deadline: Moment
     ) async throws -> End {
-        var (end, receipt, sent) = (End(status: .ok), TransferResponse(id: 0), 0)
+        var end = End(status: .ok)
+        var receipt = TransferResponse(id: 0)
+        var sent = 0
         func send(_ piece: TransferRequest) async throws -> Bool {
             end = await self.result(
                 of: ClientMethod.transfer.rawValue,

@@ -52,7 +52,8 @@ package struct ChangeImpact: Hashable, Sendable {
         }
         let segments = segments.filter { key in
             guard let old = before.segment(key), var new = after.segment(key) else { return true }
-            (new.name, new.description) = (old.name, old.description)
+            new.name = old.name
+            new.description = old.description
             return new != old
         }
         guard !flags.isEmpty || !segments.isEmpty else { return }

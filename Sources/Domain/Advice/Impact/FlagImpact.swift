@@ -40,7 +40,8 @@ extension FlagImpact {
         steps: Int
     ) -> [FlagImpact] {
         let space = UserSpace(steps: steps)
-        var (before, after) = (before, after)
+        var before = before
+        var after = after
         var impacts: [FlagImpact] = []
         // The positions of the impacts of the previous period.
         var open: [FlagKey: Int] = [:]
@@ -69,7 +70,8 @@ extension FlagImpact {
             }
             // Different times compare the two sides of a date that has come.
             guard let next, before.now == after.now else { break }
-            (before.now, after.now) = (next, next)
+            before.now = next
+            after.now = next
         }
         return impacts
     }
@@ -104,7 +106,9 @@ extension FlagImpact {
         func share(_ difference: Difference) -> UserShare {
             space.share(of: space.diagram.test(differences) { $0 == difference.rawValue })
         }
-        (self.loss, self.gain, self.change) = (share(.loss), share(.gain), share(.change))
+        self.loss = share(.loss)
+        self.gain = share(.gain)
+        self.change = share(.change)
         if let flag = after.flag, !flag.isArchived, let value = flag.definition.invertedOffValue {
             let old = before.flag ?? flag
             if old.definition.invertedOffValue == value, old.clientSide == flag.clientSide {
@@ -122,7 +126,8 @@ extension FlagImpact {
             else { return (nil, false) }
             return (value, value != flag.variation(named: flag.offVariation)?.value)
         }
-        let (old, new) = (result(before.outcome, before.flag), result(after.outcome, after.flag))
+        let old = result(before.outcome, before.flag)
+        let new = result(after.outcome, after.flag)
         guard old.value != new.value else {
             // Typed clients tell 2 from 2.0.
             let keepsType = before.flag?.definition.servedType == after.flag?.definition.servedType

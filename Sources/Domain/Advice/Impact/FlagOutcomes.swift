@@ -12,7 +12,9 @@ package struct FlagSource {
         flag: @escaping (FlagKey) -> Flag?,
         segment: @escaping (String) -> SegmentDefinition?
     ) {
-        (self.now, self.flag, self.segment) = (now, flag, segment)
+        self.now = now
+        self.flag = flag
+        self.segment = segment
     }
 
     package init(_ view: EnvironmentView, at now: Timestamp) {
@@ -64,7 +66,9 @@ final class FlagOutcomes {
     private var segments: [String: Node] = [:]
 
     init(of source: FlagSource, in space: UserSpace, comparedWith other: FlagSource? = nil) {
-        (self.source, self.space, self.other) = (source, space, other)
+        self.source = source
+        self.space = space
+        self.other = other
     }
 
     /// The outcome of a flag for each user.

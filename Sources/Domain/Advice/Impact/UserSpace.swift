@@ -160,9 +160,8 @@ final class UserSpace {
         let found: (inSomeBucket: Bool, inEveryBucket: Bool) = self.diagram.fold(users) {
             ($0 == 1, $0 == 1)
         } branch: { number, edges in
-            let (some, every) = (
-                edges.map(\.summary.inSomeBucket), edges.map(\.summary.inEveryBucket)
-            )
+            let some = edges.map(\.summary.inSomeBucket)
+            let every = edges.map(\.summary.inEveryBucket)
             switch self.variables[number % Self.firstBucket] {
             case .bucket: return (some.contains(true), !every.contains(false))
             case .clause(let opaque) where tests[opaque.clause.attribute] != 1:

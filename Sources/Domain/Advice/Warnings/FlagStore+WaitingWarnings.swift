@@ -14,7 +14,8 @@ package struct IntendedChange {
     package var source = ""
 
     package init(_ parts: [ChangePart], effects: [Effect]) {
-        (self.parts, self.effects) = (parts, effects)
+        self.parts = parts
+        self.effects = effects
     }
 }
 

@@ -36,9 +36,8 @@ extension FlagStore {
         let audiences: [Audience]
         switch command {
         case .createFlag(let place, let definition):
-            (environment, audiences) = (
-                place, [definition.audience, definition.targeting.rules.audience]
-            )
+            environment = place
+            audiences = [definition.audience, definition.targeting.rules.audience]
         case .updateFlag(let place, _, let patch):
             guard !patch.fields.isDisjoint(with: Self.audienceFields) else { return [] }
             let audience = Audience(
@@ -47,20 +46,23 @@ extension FlagStore {
                 companies: patch.companies ?? [],
                 regions: patch.regions ?? []
             )
-            (environment, audiences) = (place, [audience, (patch.rules ?? []).audience])
+            environment = place
+            audiences = [audience, (patch.rules ?? []).audience]
         case .setOverride(let place, _, let override):
             let audience = Audience(
                 plans: override.level == .plan ? [override.subject] : [],
                 companies: override.level == .company ? [override.subject] : []
             )
-            (environment, audiences) = (place, [audience])
+            environment = place
+            audiences = [audience]
         case .removeMember(let organization, let name):
             return self.warnings(aboutLosing: name, of: organization)
         case .putMember(let member) where member.role != .organizationAdmin:
             return self.warnings(aboutLosing: member.name, of: member.organization)
         case .startRelease(let place, _, let plan):
             let waves = Audience(regions: plan.steps.flatMap(\.regions))
-            (environment, audiences) = (place, plan.steps.compactMap(\.audience) + [waves])
+            environment = place
+            audiences = plan.steps.compactMap(\.audience) + [waves]
         default:
             return []
         }

@@ -88,7 +88,8 @@ final class BackupCopier: Sendable {
 
     /// A copy that filled the disk would stop the node's writes.
     private func checkSpace() throws(BackupError) {
-        var (disk, file) = (statvfs(), stat())
+        var disk = statvfs()
+        var file = stat()
         let path = self.folder.ledgerPath
         guard unsafe statvfs(path, &disk) == 0, unsafe stat(path, &file) == 0 else { return }
         let needed = Double(file.st_size) + Self.reserveBytes

@@ -236,7 +236,8 @@ package final class NodeCertificates: Sendable {
     }
 
     private func warnOfOtherExpiries() {
-        let (now, end) = (self.time.now.milliseconds / 1_000, self.authorityExpiresAt)
+        let now = self.time.now.milliseconds / 1_000
+        let end = self.authorityExpiresAt
         if self.state.withLock({
             $0.authorityNotices.isDue(start: 0, end: end.milliseconds / 1_000, now: now)
         }) {
@@ -246,7 +247,8 @@ package final class NodeCertificates: Sendable {
             )
         }
         guard let web = self.webServer?.current.certificate else { return }
-        let (first, last) = (web.validity.notBeforeSeconds, web.validity.notAfterSeconds)
+        let first = web.validity.notBeforeSeconds
+        let last = web.validity.notAfterSeconds
         if self.state.withLock({ $0.webNotices.isDue(start: first, end: last, now: now) }) {
             self.logger.warning(
                 "the certificate for HTTPS needs renewal",

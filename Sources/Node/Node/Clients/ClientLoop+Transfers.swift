@@ -59,7 +59,9 @@ private final class TransferredCall: ServiceCall {
         packer: any AnswerPacker,
         firstPiece: @escaping ([UInt8]) -> TransferResponse
     ) {
-        (self.outer, self.packer, self.firstPiece) = (outer, packer, firstPiece)
+        self.outer = outer
+        self.packer = packer
+        self.firstPiece = firstPiece
     }
 
     var credentials: Credentials { self.outer.credentials }

@@ -28,7 +28,8 @@ extension ConsensusLoop {
     func measureActivity(_ tick: Tick, _ ports: Ports) {
         guard tick.rawValue >= self.activity.nextObservation else { return }
         self.activity.nextObservation = tick.rawValue + NodeLimits.uptimeMilliseconds
-        let (views, now) = (self.replica.nodes(tick), self.time.now)
+        let views = self.replica.nodes(tick)
+        let now = self.time.now
         self.activity.pushes.observe(views, now: now)
         if self.replica.store.cluster.format >= FormatLevel.events {
             self.measureUptime(views, now: now, tick, ports)

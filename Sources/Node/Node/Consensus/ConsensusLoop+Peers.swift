@@ -48,7 +48,8 @@ extension ConsensusLoop {
 
     /// Logs a change of the leader.
     func reportLeader() {
-        let (leader, previous) = (self.replica.raft.leader, self.reportedLeader)
+        let leader = self.replica.raft.leader
+        let previous = self.reportedLeader
         guard leader != previous else { return }
         self.reportedLeader = leader
         self.logger.notice(

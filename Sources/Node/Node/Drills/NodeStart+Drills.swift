@@ -113,7 +113,8 @@ extension NodeStart {
         try files.use(certificate, key: key)
         self.configuration.credentials.certificate = files.certificate
         self.configuration.credentials.key = files.key
-        let (folder, logger) = (self.configuration.data, self.logger)
+        let folder = self.configuration.data
+        let logger = self.logger
         let end: @Sendable () -> Void = {
             held.remove(from: folder)
             do throws(NodeError) {

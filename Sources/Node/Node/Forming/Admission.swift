@@ -65,7 +65,8 @@ extension NodeConfiguration {
 
     /// Records an admission in the data folder, durably.
     mutating func writeAdmission(_ admission: Admission, id: NodeID) throws(NodeError) {
-        let (folder, line) = (self.data, "\(id.rawValue) \(admission.rawValue)\n")
+        let folder = self.data
+        let line = "\(id.rawValue) \(admission.rawValue)\n"
         try NodeError.wrapping {
             try PosixFileSystem().replace(Admission.fileName, in: folder, by: Array(line.utf8))
         }

@@ -47,7 +47,8 @@ package enum FirstSteps {
     /// Asks for the node's vote until it has caught up; does nothing unless `wait` added it.
     package static func obtainVote(_ configuration: NodeConfiguration, logger: Logger) async {
         guard configuration.admission == .learner else { return }
-        let (caller, id) = (MemberCaller(configuration), configuration.node)
+        let caller = MemberCaller(configuration)
+        let id = configuration.node
         var causes = KnownCauses()
         // The node itself comes last: it may not have heard of the leader yet.
         let members = configuration.others + [configuration.local]

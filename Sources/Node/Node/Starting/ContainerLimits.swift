@@ -27,7 +27,8 @@ package struct ContainerLimits: Sendable, Equatable {
         func numbers(_ path: String) -> [Int?] {
             (read(path) ?? "").split(whereSeparator: \.isWhitespace).map { Int($0) }
         }
-        var (memory, quotas) = ([Int?](), [Int]())
+        var memory = [Int?]()
+        var quotas = [Int]()
         for folder in Self.folders(read) {
             for name in ["memory.max", "memory.high", "memory.limit_in_bytes"] {
                 memory += numbers("\(folder)/\(name)")
@@ -64,7 +65,8 @@ package struct ContainerLimits: Sendable, Equatable {
                         ?? (type == "cgroup2")
                 else { continue }
                 // A container sees its own group as the root of the mount.
-                let (root, path) = (fields[3].split(separator: "/"), group[2].split(separator: "/"))
+                let root = fields[3].split(separator: "/")
+                let path = group[2].split(separator: "/")
                 let below = path.starts(with: root) ? Array(path.dropFirst(root.count)) : []
                 for depth in 0...below.count {
                     folders.append(

@@ -43,9 +43,8 @@ package struct Approvers {
             },
             by: \.member
         )
-        let (members, hasProvider) = (
-            store.members(of: organization), providers[organization] != nil
-        )
+        let members = store.members(of: organization)
+        let hasProvider = providers[organization] != nil
         var independent = Set(
             store.accounts(of: members).filter { $0.admits(at: now, hasProvider: hasProvider) }.map(
                 \.actor

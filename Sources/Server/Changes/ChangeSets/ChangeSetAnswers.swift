@@ -7,7 +7,8 @@ package import Service
 
 extension ChangeSetsRequest: ServedRequest {
     package func answer(in context: ServiceContext) async throws(Status) -> ChangeSetsResponse {
-        let (store, authority) = (context.store, context.caller.authority)
+        let store = context.store
+        let authority = context.caller.authority
         let environment = context.caller.environment(self.environment)
         let isVisible = { (set: ChangeSet) in
             set.state != .staging && (environment.isEmpty || set.environments.contains(environment))
@@ -46,7 +47,8 @@ extension ChangeSetsRequest: ServedRequest {
         about stored: StoredChangeSet,
         in context: PlanningContext
     ) -> ChangeSetsResponse {
-        let (set, authority) = (stored.set, context.caller.authority)
+        let set = stored.set
+        let authority = context.caller.authority
         var answer = ChangeSetsResponse(
             revision: context.store.applied,
             changeSets: [set.seen(by: authority)]
@@ -69,7 +71,8 @@ extension ChangeSetsRequest: ServedRequest {
         of stored: StoredChangeSet,
         in context: PlanningContext
     ) throws(Status) -> ChangeResponse {
-        let (set, store) = (stored.set, context.store)
+        let set = stored.set
+        let store = context.store
         let stamp = CommandStamp(revision: store.applied, time: context.now, actor: set.author)
         let author = try Status.refusing { () throws(Refusal) in
             try store.authorStamp(of: set, reason: set.reason, stamp)
@@ -81,7 +84,8 @@ extension ChangeSetsRequest: ServedRequest {
             on: context.node
         )
         var terms = ChangeTerms()
-        (terms.reason, terms.listed) = (set.reason, self.listed)
+        terms.reason = set.reason
+        terms.listed = self.listed
         terms.isProposal = set.state == .proposed
         if let at = set.at, at > own.now { terms.at = at.rfc3339 }
         let writes = stored.parts.map {
@@ -104,14 +108,18 @@ extension ChangeSet {
         var set = self
         if set.conflict?.environment != own { set.conflict = nil }
         guard self.environments != [own] else { return set }
-        (set.environments, set.home, set.flags, set.problem) = ([own], own, [], "")
+        set.environments = [own]
+        set.home = own
+        set.flags = []
+        set.problem = ""
         return set
     }
 }
 
 extension InboxRequest: ServedRequest {
     package func answer(in context: ServiceContext) async throws(Status) -> InboxResponse {
-        let (caller, revision) = (context.caller, context.store.applied)
+        let caller = context.caller
+        let revision = context.store.applied
         let stamp = WriteRequest(command: .openSession)
             .stamp(after: context.store, by: caller, at: context.now)
         let proposals = context.store.proposals(of: self.organization, awaiting: stamp)

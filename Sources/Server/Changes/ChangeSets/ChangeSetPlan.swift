@@ -33,7 +33,9 @@ package struct ChangeSetPlan: Sendable {
         _ terms: ChangeTerms,
         in context: PlanningContext
     ) throws(Status) {
-        (self.organization, self.draft, self.warnings) = (organization, draft, draft.warnings)
+        self.organization = organization
+        self.draft = draft
+        self.warnings = draft.warnings
         self.after = context.store
         let schedule = try ScheduledTime(terms.at, of: organization, in: context)
         self.at = schedule?.time
@@ -61,13 +63,15 @@ package struct ChangeSetPlan: Sendable {
             effects += try self.add(write, to: &run, in: context)
             run.skip(count - 1)
         }
-        (self.after, self.environmentToAsk) = (run.store, run.environmentToAsk)
+        self.after = run.store
+        self.environmentToAsk = run.environmentToAsk
         self.at = schedule?.time(repeating: self.parts, of: organization, in: context)
         self.impact = run.store.impact(of: effects, since: self.before, at: self.at ?? context.now)
         if effects.isEmpty, !self.outlook.sets.isEmpty { self.warnings.append(.alreadySoThen) }
         let asked = draft.writes.map { ChangePart($0.command, basedOn: $0.basedOn) }
         var intended = IntendedChange(asked, effects: effects)
-        (intended.at, intended.source) = (self.at, draft.source)
+        intended.at = self.at
+        intended.source = draft.source
         if terms.isProposal || draft.isWaiting && self.at != nil {
             intended.proposer = context.caller.actor
         }
@@ -140,9 +144,8 @@ package struct ChangeSetPlan: Sendable {
         if self.changed.contains(part.object) { part.basedOn = nil }
         // Nor are the earlier schedules on which a file or a promotion was planned.
         if !self.outlook.sets.isEmpty, !self.draft.source.isEmpty { part.basedOn = nil }
-        let (rights, warnings) = (
-            run.store.rights(for: part), self.warnings(about: part, write, run.store, context)
-        )
+        let rights = run.store.rights(for: part)
+        let warnings = self.warnings(about: part, write, run.store, context)
         let effects: [Effect]
         do throws(Refusal) {
             // After earlier schedules, only the state machine can compare revisions.

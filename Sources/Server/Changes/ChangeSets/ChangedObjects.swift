@@ -26,17 +26,19 @@ package struct ChangedObjects: Sendable {
             let (kind, environment, subject): (String, String, String)
             switch effect {
             case .flag(let row):
-                (kind, environment, subject) = (
-                    "flag", row.environment.description, row.after.key.rawValue
-                )
+                kind = "flag"
+                environment = row.environment.description
+                subject = row.after.key.rawValue
             case .history(let row):
-                (kind, subject) = (row.kindName, row.subject)
+                kind = row.kindName
+                subject = row.subject
                 environment =
                     row.environment.isEmpty ? "" : "\(row.organization)/\(row.environment)"
             default: continue
             }
             if let position = self.positions[[kind, environment, subject]] {
-                (self.items[position].last, self.items[position].part) = (effect, part)
+                self.items[position].last = effect
+                self.items[position].part = part
                 continue
             }
             self.positions[[kind, environment, subject]] = self.items.count
@@ -76,7 +78,8 @@ extension ChangedObjects.Item {
     ///
     /// A flag's documents are those of files, so an archived flag has none.
     package var change: ObjectChange {
-        var (before, after) = (Value.null, Value.null)
+        var before = Value.null
+        var after = Value.null
         switch (self.first, self.last) {
         case (.flag(let first), .flag(let last)):
             if let flag = first.before, !flag.isArchived { before = flag.definition.document }

@@ -6,7 +6,8 @@ package import Service
 
 extension CompareRequest: ServedRequest {
     package func answer(in context: ServiceContext) async throws(Status) -> CompareResponse {
-        let (state, bytesMax) = (PlanningContext(context), context.pageBytesMax)
+        let state = PlanningContext(context)
+        let bytesMax = context.pageBytesMax
         let organization = self.environment.organization
         let first = try state.readable(self.environment.environment, of: organization)
         let second = try state.readable(self.other, of: organization)
@@ -40,7 +41,8 @@ extension CompareRequest: ServedRequest {
         _ second: EnvironmentID,
         in store: FlagStore
     ) throws(Status) -> [(kind: String, key: String)] {
-        var (flags, segments) = (self.flags, [String]())
+        var flags = self.flags
+        var segments = [String]()
         for key in flags.map({ FlagKey($0) })
         where store.flag(first, key) == nil && store.flag(second, key) == nil {
             throw .noFlag(key, first)
@@ -61,7 +63,8 @@ extension CompareRequest: ServedRequest {
         _ second: EnvironmentID,
         find: (EnvironmentID) -> Object?
     ) -> ObjectChange? {
-        let (before, after) = (find(first), find(second))
+        let before = find(first)
+        let after = find(second)
         guard before != after else { return nil }
         return ObjectChange(
             action: before == nil ? "create" : after == nil ? "remove" : "update",

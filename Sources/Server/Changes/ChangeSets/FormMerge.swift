@@ -47,7 +47,8 @@ package struct FormMerge {
         with current: Object,
         by actor: String
     ) throws -> Object {
-        let (mine, theirs) = (Self.members(of: edited), Self.members(of: current))
+        let mine = Self.members(of: edited)
+        let theirs = Self.members(of: current)
         var merge = ThreeWayMerge(mine: mine, theirs: theirs, isBase: self.isBase)
         var open: [MergeConflict.Field] = []
         for name in merge.conflicts.sorted() {

@@ -66,9 +66,8 @@ struct PastChange {
         // The audit log also shows a set by its last revision.
         var byRevision = byID
         byID.subject = id.description
-        (byRevision.after, byRevision.before) = (
-            HistoryRowID(firstOf: id).rawValue - 1, HistoryRowID(after: id).rawValue
-        )
+        byRevision.after = HistoryRowID(firstOf: id).rawValue - 1
+        byRevision.before = HistoryRowID(after: id).rawValue
         for selection in [byID, byRevision] {
             let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
             guard let row = page.rows.last?.link else { continue }

@@ -43,7 +43,9 @@ extension FlagDefinition {
     /// A disabled draft at 0 %.
     static func draft(_ key: FlagKey) -> FlagDefinition {
         var flag = FlagDefinition(key: key)
-        (flag.enabled, flag.status, flag.rollout) = (false, .draft, RolloutPercentage.none)
+        flag.enabled = false
+        flag.status = .draft
+        flag.rollout = RolloutPercentage.none
         return flag
     }
 

@@ -22,7 +22,8 @@ package struct PreparedChangeSet: Sendable {
 
     /// Prepares a plan; refuses it if the state machine is sure to.
     package init(_ plan: ChangeSetPlan, _ terms: ChangeTerms) throws(Status) {
-        (self.terms, self.listedParts) = (terms, plan.listed(terms).map(\.part))
+        self.terms = terms
+        self.listedParts = plan.listed(terms).map(\.part)
         self.queried = plan.parts.filter { !$0.command.queries.isEmpty }.map {
             WriteRequest(command: $0.command)
         }
@@ -51,7 +52,8 @@ package struct PreparedChangeSet: Sendable {
 
     /// Lists other changes than those of the plan, each with the position of its last part.
     mutating func list(_ changes: [ObjectChange], endingAt parts: [Int]) {
-        (self.answer.changes, self.listedParts) = (changes, parts)
+        self.answer.changes = changes
+        self.listedParts = parts
     }
 
     /// Cuts parts into portions, and returns all of them packed.

@@ -29,7 +29,8 @@ extension PromoteRequest: ChangeSetRequest {
 
     /// The fields that stay as they are in the target.
     private func keptFields() throws(Status) -> FieldSet<Flag.Field> {
-        let (included, excluded) = (try Self.fields(self.include), try Self.fields(self.exclude))
+        let included = try Self.fields(self.include)
+        let excluded = try Self.fields(self.exclude)
         if let both = included.inOrder.first(where: excluded.contains) {
             throw .invalid(.includedAndExcluded(both.rawValue))
         }
@@ -120,7 +121,8 @@ private struct Promotion {
         let own = present?.definition ?? .draft(original.key)
         for field in self.kept.inOrder { wanted.take(field, from: own) }
         guard let present else { return wanted }
-        (wanted.salt, wanted.bucketBy) = (own.salt, own.bucketBy)
+        wanted.salt = own.salt
+        wanted.bucketBy = own.bucketBy
         let uncontrolled = wanted
         wanted.keepControlled(of: present)
         let held = wanted.changes(since: uncontrolled).inOrder.map(\.rawValue)

@@ -30,7 +30,8 @@ extension UndoRequest: ChangeSetRequest {
         var undoing = Undoing(context: context, ledger: ledger, organization: self.organization)
         for change in changes.reversed() { try undoing.add(change) }
         var draft = ChangeDraft(undoing.writes, source: "undo")
-        (draft.warnings, draft.undoes) = (undoing.warnings, id)
+        draft.warnings = undoing.warnings
+        draft.undoes = id
         return draft
     }
 }
@@ -68,7 +69,8 @@ private struct Undoing {
     var writes: [WriteRequest] { Stage.allCases.flatMap { self.stages[$0] ?? [] } }
 
     mutating func add(_ change: PastChange) throws(Status) {
-        let (store, id) = (self.context.store, change.object.subject)
+        let store = self.context.store
+        let id = change.object.subject
         let place = EnvironmentID(
             organization: self.organization,
             environment: change.object.environment
@@ -108,7 +110,8 @@ private struct Undoing {
         }
         // Written and read again, equal numbers have one form.
         let earlier: Object? = try change.before?.object()
-        let (before, after) = (members(earlier), members(try change.after?.object()))
+        let before = members(earlier)
+        let after = members(try change.after?.object())
         let present = members(object)
         var merge = ThreeWayMerge(undoing: before, after, in: present)
         guard merge.merged != present || !merge.conflicts.isEmpty else { return }
@@ -176,7 +179,8 @@ private struct Undoing {
             current.enabled = false
         }
         if wanted.status == .draft, [.active, .paused].contains(current.status) {
-            (wanted.status, wanted.enabled) = (current.status, false)
+            wanted.status = current.status
+            wanted.enabled = false
             self.warnings.append(.draftNoMore(change.object.phrase))
         }
         self.stages[.updateFlags, default: []] += try wanted.writes(

@@ -11,7 +11,8 @@ extension [WriteRequest] {
     func combiningOverrides() -> [(write: WriteRequest, count: Int)] {
         var (writes, start): ([(WriteRequest, Int)], Int) = ([], 0)
         while start < self.count {
-            var (write, run) = (self[start], OverrideRun())
+            var write = self[start]
+            var run = OverrideRun()
             // The first write's base is checked; after it, the flag's revision is the set's own.
             let count = self[start...].prefix { run.take($0.command) }.count
             guard count >= Self.combinedMin, let (environment, key) = run.flag else {

@@ -245,7 +245,8 @@ private struct FileComparison: Sendable {
 extension FilePlan {
     /// Warnings about scheduled sets that change the same objects as the files.
     fileprivate func overlaps(of owner: String, in context: PlanningContext) -> [String] {
-        let (store, changed) = (context.store, self.changedObjects)
+        let store = context.store
+        let changed = self.changedObjects
         return store.schedules(of: owner)
             .compactMap { stored in
                 guard let at = stored.set.at,
@@ -265,7 +266,8 @@ extension FilePlan {
             $0.isWaiting && $0.conflict == nil && $0.source == Self.source
         }
         guard !waiting.isEmpty else { return [] }
-        let (unchanged, changed) = (self.unchangedObjects, self.changedObjects)
+        let unchanged = self.unchangedObjects
+        let changed = self.changedObjects
         let places = Set(self.files.merged.places)
         return waiting.reversed().compactMap { set in
             let part = context.store.changeSet(set.id, of: owner)?.parts.first { part in

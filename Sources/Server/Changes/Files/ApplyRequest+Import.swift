@@ -21,7 +21,8 @@ extension ApplyRequest {
                 isPartial: self.partial,
                 terms: self.terms
             )
-            (request.comparesOnly, request.prune) = (self.comparesOnly, self.prune)
+            request.comparesOnly = self.comparesOnly
+            request.prune = self.prune
             let inexact = found.entries.filter { $0.fidelity != .exact }.map(\.sentence)
             return (
                 request,
@@ -38,7 +39,8 @@ extension ApplyRequest {
             ["", target.organization].contains(self.organization)
         else { throw .invalid("an import needs an environment of the organization") }
         var options = ImportOptions(system, to: target)
-        (options.source, options.flagdHash) = (self.source, Int(self.flagdHash))
+        options.source = self.source
+        options.flagdHash = Int(self.flagdHash)
         options.inclusiveCoverage = self.inclusiveCoverage
         do throws(ImportFailure) {
             return try Import(self.files, options, isOnNode: true)

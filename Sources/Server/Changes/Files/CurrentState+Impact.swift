@@ -79,7 +79,8 @@ extension CurrentState {
         }
         var done = Objects(now: old.now)
         for wave in steps.waves where !open.isEmpty {
-            let (wave, start) = (wave.map { steps[$0] }, done.source(over: old.source()))
+            let wave = wave.map { steps[$0] }
+            let start = done.source(over: old.source())
             // Any step of a wave can be the first.
             for step in wave {
                 var alone = Objects(now: old.now)

@@ -27,7 +27,8 @@ extension NameDirectory {
         // Applications choose the letter case of the other kinds.
         let hasObjects = [.company, .plan, .segment, .flag].contains(kind)
         let wanted = Set(open.map(TextSearch.folded))
-        var (found, isRecorded) = ([[UInt8]: [NamedValue]](), false)
+        var found = [[UInt8]: [NamedValue]]()
+        var isRecorded = false
         self.visit(kind) { value in
             isRecorded = true
             open.remove(value.id)
@@ -135,7 +136,8 @@ package protocol NamingObject {
 
 extension NamingObject {
     var namedValues: [NameKind: Set<String>] {
-        var (copy, values) = (self, [NameKind: Set<String>]())
+        var copy = self
+        var values = [NameKind: Set<String>]()
         copy.replaceNames { kind, texts in
             values[kind, default: []].formUnion(texts)
             return texts

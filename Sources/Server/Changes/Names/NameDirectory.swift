@@ -25,7 +25,9 @@ package struct NamedValue: Hashable, Sendable {
     package let alias: String
 
     init(_ id: String, name: String = "", alias: String = "") {
-        (self.id, self.name, self.alias) = (id, name.isEmpty ? id : name, alias)
+        self.id = id
+        self.name = name.isEmpty ? id : name
+        self.alias = alias
     }
 }
 
@@ -75,11 +77,13 @@ package struct NameDirectory: Sendable {
     /// The best matches of a search, in one pass: exact ones, then beginnings, then the others.
     package func suggestions(_ kind: NameKind, for text: String) -> [NamedValue] {
         let text = String(decoding: text.utf8.prefix(ServiceLimits.searchBytesMax), as: UTF8.self)
-        let (search, typed) = (TextSearch(text), TextSearch.folded(text))
+        let search = TextSearch(text)
+        let typed = TextSearch.folded(text)
         var best: [(rank: Int, order: [UInt8], value: NamedValue)] = []
         func consider(_ value: NamedValue, penalty: Int) {
             guard search.matches([value.id, value.name, value.alias]) else { return }
-            let (id, name) = (TextSearch.folded(value.id), TextSearch.folded(value.name))
+            let id = TextSearch.folded(value.id)
+            let name = TextSearch.folded(value.name)
             let begins = name.starts(with: typed) || id.starts(with: typed)
             let rank = (id == typed || name == typed ? 0 : begins ? 2 : 4) + penalty
             func precedes(_ index: Int) -> Bool {

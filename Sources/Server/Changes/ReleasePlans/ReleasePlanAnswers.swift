@@ -16,7 +16,8 @@ extension ReleasePlansRequest: ServedRequest {
 
 extension FitReleasePlanRequest: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> FitReleasePlanResponse {
-        let (store, organization) = (context.store, self.environment.organization)
+        let store = context.store
+        let organization = self.environment.organization
         guard let flag = store.flag(self.environment, self.key)?.flag else {
             throw .noFlag(self.key, self.environment)
         }
@@ -41,7 +42,8 @@ extension SaveReleasePlanRequest: ServedRequest {
         } catch {
             throw .invalid(error.phrase)
         }
-        let (store, kind) = (context.store, NamedReleasePlan.kind)
+        let store = context.store
+        let kind = NamedReleasePlan.kind
         let present = try store.resource(ofReleasePlan: self.name, of: self.organization)
         let countMax = NamedReleasePlan.countMax
         guard present != nil || store.resources(kind, of: self.organization).count < countMax else {

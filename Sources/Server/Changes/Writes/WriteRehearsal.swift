@@ -37,7 +37,8 @@ extension WriteRequest {
         }
         var needsApproval = false
         if case .refused(let refusal) = applied.outcome, refusal.code == .illegalTransition {
-            var (proposal, copy) = (self, store)
+            var proposal = self
+            var copy = store
             proposal.isProposal = true
             let proposed = proposal.apply(to: &copy, by: caller, at: now) {
                 $0.apply(self.command, stamp: $1)

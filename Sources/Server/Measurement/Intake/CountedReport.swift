@@ -131,7 +131,9 @@ package struct CountedReport: Sendable {
         if self.ticket == 0, self.stream != nil {
             self.lostRows &+= self.events.reduce(self.rows.eventCount) { $0 &+ $1.total.count }
         }
-        (self.rows, self.rowBytes, self.ticket) = ([], 0, 0)
+        self.rows = []
+        self.rowBytes = 0
+        self.ticket = 0
         var lost = self.entries.reduce(0 as UInt64) { $0.addingCapped($1.counts.total) }
         for event in self.events {
             lost = lost.addingCapped(event.total.count)
@@ -144,7 +146,10 @@ package struct CountedReport: Sendable {
         }
         self.uncounted.add(lost, .overload)
         self.droppedUsage = self.droppedUsage.addingCapped(lost)
-        (self.events, self.entries, self.sketches, self.observations) = ([], [], [], [])
+        self.events = []
+        self.entries = []
+        self.sketches = []
+        self.observations = []
     }
 }
 

@@ -98,7 +98,8 @@ package struct EventBatcher: Sendable {
         }.filter { !$0.marks.isEmpty }
         for causes in draft.uncounted.values { entry.uncounted.add(causes) }
         if isShared {
-            (batch.isPublic, batch.marks) = (self.isPublic, marks)
+            batch.isPublic = self.isPublic
+            batch.marks = marks
             batch.uncounted = draft.uncounted.filter { !$0.value.isEmpty }.map(UncountedEvents.init)
         } else {
             entry.localMarks = marks.map { StoredMarks($0, time: now) }
@@ -169,7 +170,8 @@ package struct EventBatcher: Sendable {
         // A report without events is not counted as lost again.
         for (var report, isNew) in entry.reports where isNew && report.hasEvents {
             report.discard()
-            (report.id, report.completion) = (nil, nil)
+            report.id = nil
+            report.completion = nil
             self.returned.append(report)
             self.isDue = true
         }

@@ -126,12 +126,14 @@ struct EventDraft {
         let place = Place(organization: report.environment.organization, table: report.eventTable)
         let committed = self.committed(place)
         var marks = self.marks.removeValue(forKey: place) ?? [:]
-        var (events, repeated) = ([CountedReport.Event](), 0 as UInt64)
+        var events = [CountedReport.Event]()
+        var repeated = 0 as UInt64
         for var event in report.events {
             let pending = marks[event.tally]
             let mark = pending ?? committed.value(of: event.tally, now: self.now)
             var tally = EventTally(mark: mark, now: self.now)
-            let (all, new) = (event.total.count, tally.add(event.total.count, by: event.route))
+            let all = event.total.count
+            let new = tally.add(event.total.count, by: event.route)
             if pending == nil { self.markCount += 1 }
             if pending != nil || self.markCount <= MeasurementLimits.marksPerEntryMax {
                 marks[event.tally] = tally.mark

@@ -27,7 +27,8 @@ extension EventIntake {
         of unit: UnitActivity,
         in flags: [CompiledFlag]
     ) {
-        var (cause, isMeasured) = (UncountedCause?.none, !UnitEvent.isMetric(event.name))
+        var cause = UncountedCause?.none
+        var isMeasured = !UnitEvent.isMetric(event.name)
         var exposure: Observation?
         for flag in flags where flag.phase?.events.contains(event.name) == true {
             isMeasured = true

@@ -54,7 +54,9 @@ extension EventIntake {
             at: self.bounded(event.time) ?? start ?? self.now,
             of: unit.context
         )
-        (raw.flag, raw.variation, raw.metadata) = (event.flag, variation, event.metadata)
+        raw.flag = event.flag
+        raw.variation = variation
+        raw.metadata = event.metadata
         raw.revision = flag?.flag.revision ?? .zero
         if let observation, observation.isExposure { raw.phase = observation.phase.id }
         return self.rows(of: raw, in: flag)

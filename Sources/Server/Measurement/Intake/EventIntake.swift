@@ -76,7 +76,8 @@ package struct EventIntake {
         now: Timestamp
     ) -> CountedReport? {
         var event = UnitEvent(exposureTo: served.flag, variant: served.variation)
-        (event.time, event.count) = (served.time, .init(max(1, served.count)))
+        event.time = served.time
+        event.count = .init(max(1, served.count))
         return self.read(event, of: served.context, in: usage.environment, usage.caller, store, now)
     }
 
@@ -105,7 +106,10 @@ package struct EventIntake {
         _ shared: SharedStore,
         _ now: Timestamp
     ) {
-        (self.shared, self.view, self.caller, self.now) = (shared, view, caller, now)
+        self.shared = shared
+        self.view = view
+        self.caller = caller
+        self.now = now
         self.report = CountedReport(
             environment: environment,
             isPublic: caller.authority.role == .clientSDK

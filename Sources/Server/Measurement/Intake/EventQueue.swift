@@ -67,7 +67,8 @@ package final class EventQueue: Sendable {
 
     /// Adds a report; `false` if there is no room for it.
     package func add(_ report: CountedReport) -> Bool {
-        let (weight, isUrgent) = (report.weight, report.isUrgent)
+        let weight = report.weight
+        let isUrgent = report.isUrgent
         let organization = report.environment.organization
         return self.state.withLock { state in
             guard state.hasRoom(for: organization, capacity: self.capacity) else { return false }

@@ -222,7 +222,8 @@ private struct ReportReader {
             return Observation(try row.text("event"), total, at: time, ofUnit: unit, in: phase)
         }
         guard (0..<ExperimentLimits.armsMax).contains(arm) else { return nil }
-        let (name, total) = (BuiltInEvent.evaluation.rawValue, EventTotal(count: UInt64(count)))
+        let name = BuiltInEvent.evaluation.rawValue
+        let total = EventTotal(count: UInt64(count))
         var exposure = Observation(name, total, at: time, ofUnit: unit, in: phase)
         exposure?.expose(to: arm)
         return exposure

@@ -93,11 +93,13 @@ package struct UsagePosting: Sendable {
         }
         let due = self.batchers.indices.filter { $0 >= self.turn && self.batchers[$0].isDue }
         if !self.isUsageDue, let index = due.first {
-            (self.source, self.turn) = (index, due.dropFirst().first ?? 0)
+            self.source = index
+            self.turn = due.dropFirst().first ?? 0
             return self.batchers[index].next(store, now: now)
         }
         let batch = aggregator.drain()
-        (self.isBehind, self.isUsageDue) = (!aggregator.isEmpty, false)
+        self.isBehind = !aggregator.isEmpty
+        self.isUsageDue = false
         return batch
     }
 
@@ -155,7 +157,9 @@ package struct UsagePosting: Sendable {
     }
 
     private mutating func forgetBatch() {
-        (self.batch, self.source, self.mayBeLogged) = (nil, nil, false)
+        self.batch = nil
+        self.source = nil
+        self.mayBeLogged = false
     }
 }
 

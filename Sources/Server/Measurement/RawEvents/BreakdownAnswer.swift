@@ -11,9 +11,8 @@ extension BreakdownRequest {
         in context: ServiceContext,
         _ events: EventService
     ) async throws(Status) -> BreakdownResponse {
-        let (stream, revision) = (
-            try context.keptStream(in: self.environment), context.store.applied
-        )
+        let stream = try context.keptStream(in: self.environment)
+        let revision = context.store.applied
         let cohort = try self.cohort(of: stream, in: context)
         let metrics = try self.resolvedMetrics(in: context.store, of: cohort.plan)
         return try await events.search(of: self.environment.organization, in: context) {
@@ -21,7 +20,8 @@ extension BreakdownRequest {
             try await source.reserving { () async throws(Status) -> BreakdownResponse in
                 var search = EventSearch(source, of: stream, at: revision)
                 var breakdown = Breakdown(comparing: cohort.plan)
-                var (query, warnings) = (cohort.query, cohort.warnings)
+                var query = cohort.query
+                var warnings = cohort.warnings
                 query.dimension = self.by
                 for metric in metrics {
                     query.metric = metric
@@ -31,9 +31,8 @@ extension BreakdownRequest {
                         larger.add(metric, groups)
                         return (larger, cohort.warnings(about: groups, of: metric))
                     }
-                    (breakdown, warnings) = (
-                        larger, warnings + found.filter { !warnings.contains($0) }
-                    )
+                    breakdown = larger
+                    warnings = warnings + found.filter { !warnings.contains($0) }
                 }
                 return BreakdownResponse(
                     results: breakdown.results.map(cohort.labeled),
@@ -47,7 +46,8 @@ extension BreakdownRequest {
 
     private func cohort(of stream: KeptStream, in context: ServiceContext) throws(Status) -> Cohort
     {
-        let (store, hasExperiment) = (context.store, self.experiment != .zero)
+        let store = context.store
+        let hasExperiment = self.experiment != .zero
         guard [!self.flag.isEmpty, hasExperiment, !self.holdout.isEmpty].count(where: \.self) <= 1,
             !hasExperiment || self.from.milliseconds == 0 && self.to.milliseconds == 0
         else { throw .invalid(.conflictingBreakdown) }

@@ -49,7 +49,8 @@ extension Cohort {
     /// The users who had a variation of a flag.
     init(usersOf flag: FlagKey, _ selection: EventSelection) {
         self.init(query: CohortQuery(selection))
-        (self.query.members.flags, self.query.members.needsVariation) = ([flag.rawValue], true)
+        self.query.members.flags = [flag.rawValue]
+        self.query.members.needsVariation = true
         self.query.candidates.flags = [flag.rawValue, ""]
     }
 
@@ -82,8 +83,10 @@ extension Cohort {
         if hasEnded { selection.to = flag.updatedAt }
         self.init(usersOf: flag.key, selection)
         if hasEnded { self.endedAt = flag.updatedAt }
-        (self.query.members.names, self.query.candidates.flags) = ([EventIntake.holdoutEvent], [])
-        (self.query.window, self.query.isByCompany) = (.max, try Self.isCompany(flag.bucketBy))
+        self.query.members.names = [EventIntake.holdoutEvent]
+        self.query.candidates.flags = []
+        self.query.window = .max
+        self.query.isByCompany = try Self.isCompany(flag.bucketBy)
         let inside = flag.rollout.thousandths
         self.plan = ExperimentPlan(variations: [
             WeightedVariation(

@@ -42,9 +42,8 @@ package final class EngineResults: Sendable {
             guard var result = self.entry(for: experiment)?.result,
                 let replicated = experiment.result
             else { return experiment }
-            (result.guardrails, result.secondaryGoals) = (
-                replicated.guardrails, replicated.secondaryGoals
-            )
+            result.guardrails = replicated.guardrails
+            result.secondaryGoals = replicated.secondaryGoals
             var whole = experiment
             whole.result = result
             return whole

@@ -22,7 +22,8 @@ extension EraseEventsRequest {
         else {
             throw .invalid(.reasonNamesErasedUser)
         }
-        let (store, now) = (context.store, context.now)
+        let store = context.store
+        let now = context.now
         let streams = store.environments(of: self.organization).compactMap {
             store.keptStream(in: $0.id)
         }

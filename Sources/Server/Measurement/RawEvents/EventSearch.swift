@@ -17,7 +17,9 @@ struct EventSearch {
     private var counts: [UInt64: (lost: UInt64, undelivered: UInt64)] = [:]
 
     init(_ source: EventSource, of stream: KeptStream, at revision: Revision) {
-        (self.source, self.stream, self.revision) = (source, stream.id, revision)
+        self.source = source
+        self.stream = stream.id
+        self.revision = revision
     }
 
     var gaps: EventGaps {
@@ -76,7 +78,8 @@ struct EventSearch {
             own.after = known[node] ?? ""
             return own
         }
-        var (events, room) = ([RawEvent](), EventLimits.pageBytesMax)
+        var events = [RawEvent]()
+        var room = EventLimits.pageBytesMax
         // In a random order, so that a busy node does not hide the others.
         for (node, page) in pages.shuffled() {
             let part = AnswerPage(
@@ -160,7 +163,8 @@ struct EventSearch {
     private mutating func readAll(
         _ request: (UInt64) -> LocalEventsRequest?
     ) async throws(Status) -> [UInt64: LocalEventsResponse] {
-        let (source, revision) = (self.source, self.revision)
+        let source = self.source
+        let revision = self.revision
         let requests = source.nodes.compactMap { node in
             self.silent[node] == nil ? request(node).map { (node, $0) } : nil
         }
@@ -183,7 +187,8 @@ struct EventSearch {
         for (node, result) in results {
             switch result {
             case .success(let page) where page.storage == source.storage.rawValue:
-                (pages[node], self.counts[node]) = (page, (page.lost, page.undelivered))
+                pages[node] = page
+                self.counts[node] = (page.lost, page.undelivered)
             case .success(let page):
                 self.silent[node] =
                     "its storage is \(page.storage), not \(source.storage.rawValue); "

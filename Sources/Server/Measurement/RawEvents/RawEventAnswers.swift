@@ -11,9 +11,8 @@ extension RawEventsRequest {
         in context: ServiceContext,
         _ events: EventService
     ) async throws(Status) -> RawEventsResponse {
-        let (stream, revision) = (
-            try context.keptStream(in: self.environment), context.store.applied
-        )
+        let stream = try context.keptStream(in: self.environment)
+        let revision = context.store.applied
         let read = try self.read(self.isTail ? .arrivals : .newest, of: stream, in: context)
         let known = self.isTail ? try self.positions() : [:]
         return try await events.search(of: self.environment.organization, in: context) {
@@ -65,9 +64,8 @@ extension RawEventsRequest {
         var selection = try stream.selection(from: self.from, to: self.to, now: context.now)
         selection.flags = [self.flag.storable].filter { !$0.isEmpty }
         selection.names = [self.name.storable].filter { !$0.isEmpty }
-        (selection.user, selection.company) = (
-            stream.stored(named: self.user), self.company.storable
-        )
+        selection.user = stream.stored(named: self.user)
+        selection.company = self.company.storable
         let limit = self.limit == 0 ? UInt32(EventLimits.pageRowsDefault) : self.limit
         return LocalEventsRequest(
             selection: selection,
@@ -92,9 +90,8 @@ extension ExportEventsRequest {
         guard ["", "csv", "jsonl"].contains(self.format.lowercased()) else {
             throw .invalid(.unknownEventFormat(TextRules.quoted(self.format)))
         }
-        let (stream, revision) = (
-            try context.keptStream(in: self.environment), context.store.applied
-        )
+        let stream = try context.keptStream(in: self.environment)
+        let revision = context.store.applied
         let read = try RawEventsRequest(
             environment: self.environment,
             from: self.from,
@@ -128,9 +125,8 @@ extension ExportEventsRequest {
     /// The text of as many events as a part holds, and their number.
     private func text(of events: [RawEvent]) -> (content: String, count: Int) {
         let head = self.isCSV && self.after.isEmpty ? SheetWriter.text([Self.columns]) : ""
-        let (isCSV, numbers) = (
-            self.isCSV, Set(Self.columns.indices.filter { Self.columns[$0] == "value" })
-        )
+        let isCSV = self.isCSV
+        let numbers = Set(Self.columns.indices.filter { Self.columns[$0] == "value" })
         let lines = events.lazy.map {
             isCSV ? SheetWriter.line(Self.cells($0), numbers: numbers) : $0.json + "\n"
         }

@@ -15,7 +15,8 @@ extension ExperimentsRequest {
         guard context.store.hasEnvironment(self.environment) else {
             throw .noEnvironment(self.environment)
         }
-        let (store, revision) = (context.store, context.store.applied)
+        let store = context.store
+        let revision = context.store.applied
         let selected = context.store.experiments(in: self.environment).filter { stored in
             (self.after == .zero || stored.experiment.id < self.after)
                 && (self.flag.isEmpty || stored.experiment.flag.rawValue == self.flag)

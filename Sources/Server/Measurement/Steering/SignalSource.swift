@@ -27,7 +27,8 @@ extension SignalSource {
         of command: Command,
         within milliseconds: Int
     ) async throws(Status) -> [Phrase] {
-        let (queries, organization) = (command.queries, command.organization)
+        let queries = command.queries
+        let organization = command.organization
         guard !queries.isEmpty else { return [] }
         guard self.hasPrometheus(for: organization) else { return [.noPrometheus(organization)] }
         var readings = [Signals.Reading](repeating: .problem(""), count: queries.count)

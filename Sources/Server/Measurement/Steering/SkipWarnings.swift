@@ -18,7 +18,8 @@ extension FlagStore {
         let result = experiment.analyzed(stored.data, signals: signals, now: now)
         experiment.result = result
         func warning(_ reason: (ExperimentWording) -> String) -> Phrase {
-            let (english, spanish) = (ExperimentWording(.english), ExperimentWording(.spanish))
+            let english = ExperimentWording(.english)
+            let spanish = ExperimentWording(.spanish)
             return .skipsCheck(Phrase(en: reason(english), es: reason(spanish)))
         }
         guard result.isReliable else { return [warning { $0.headline(experiment) }] }

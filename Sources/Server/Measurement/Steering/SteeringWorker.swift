@@ -56,7 +56,8 @@ actor SteeringWorker {
 
     private func steer(_ stored: StoredExperiment, in store: FlagStore, analyzed: SteeringCommand?)
     {
-        let (experiment, now) = (stored.experiment, self.host.now)
+        let experiment = stored.experiment
+        let now = self.host.now
         let signals = store.signals(of: experiment, from: self.signals)
         let start = store.flag(experiment.environment, experiment.flag)?.flag.start
         let steering = Steering(

@@ -150,17 +150,20 @@ package final class EventKeeper: Sendable {
                 }
                 guard let file = disk.file else { return .success(nil) }
                 let found = try use(file, disk.policies)
-                let (losses, bytes, backlog) = (
-                    exchange(&file.losses, with: [:]), file.bytes, file.backlog
-                )
+                let losses = exchange(&file.losses, with: [:])
+                let bytes = file.bytes
+                let backlog = file.backlog
                 self.metrics.withLock {
                     $0.losses.merge(losses, uniquingKeysWith: &+)
-                    ($0.bytes, $0.backlog, $0.diskProblem) = (bytes, backlog, nil)
+                    $0.bytes = bytes
+                    $0.backlog = backlog
+                    $0.diskProblem = nil
                 }
                 return .success(found)
             } catch {
                 let error = EventError(wrapping: error)
-                (disk.file, disk.isDamaged) = (nil, error == .damaged)
+                disk.file = nil
+                disk.isDamaged = error == .damaged
                 if self.metrics.withLock({ exchange(&$0.diskProblem, with: error.message) })
                     != error.message
                 {

@@ -49,7 +49,9 @@ struct EventUpkeep {
                 pause = try await self.step(engine, store) ? .zero : Self.interval
             } catch {
                 // Somebody may have replaced the database.
-                (problem, self.isPrepared, self.copied) = (error.message, false, [:])
+                problem = error.message
+                self.isPrepared = false
+                self.copied = [:]
                 self.nextCheck = .now
                 pause = min(max(pause * 2, Self.interval), Self.retryIntervalMax)
             }
@@ -64,9 +66,10 @@ struct EventUpkeep {
         _ engine: any EventEngine,
         _ store: FlagStore
     ) async throws(EventError) -> Bool {
-        let (keeper, thread, now, start) = (
-            self.events.keeper, self.events.delivery, self.host.now, ContinuousClock.now
-        )
+        let keeper = self.events.keeper
+        let thread = self.events.delivery
+        let now = self.host.now
+        let start = ContinuousClock.now
         if start >= self.nextCheck { try await self.check(engine, store) }
         let duties =
             try await keeper.withFile(following: store) { file, policies in
@@ -96,16 +99,18 @@ struct EventUpkeep {
         _ engine: any EventEngine,
         _ store: FlagStore
     ) async throws(EventError) {
-        let (keeper, now, known, isPrepared) = (
-            self.events.keeper, self.host.now, self.witness, self.isPrepared
-        )
+        let keeper = self.events.keeper
+        let now = self.host.now
+        let known = self.witness
+        let isPrepared = self.isPrepared
         let rows = try await keeper.withFile(following: store) { file, policies in
             [
                 known?.isKept(by: policies, now: now) == true ? known : nil,
                 try file.lastDeliveredRow(),
             ]
         }
-        let (sought, newest) = (rows?[0], rows?[1])
+        let sought = rows?[0]
+        let newest = rows?[1]
         let wasAway = exchange(&self.wasAway, with: true)
         let (hasLost, identity) = try await self.events.delivery.attempt {
             if !isPrepared { try engine.prepare() }
@@ -124,10 +129,10 @@ struct EventUpkeep {
                 "the event engine has lost events: this node delivers those of the last minutes again; restore older ones from a backup of the engine"
             )
         }
-        (self.isPrepared, self.wasAway) = (true, false)
-        (self.witness, self.nextCheck) = (
-            hasLost ? nil : newest ?? sought, .now + Self.checkInterval
-        )
+        self.isPrepared = true
+        self.wasAway = false
+        self.witness = hasLost ? nil : newest ?? sought
+        self.nextCheck = .now + Self.checkInterval
     }
 
     /// Every change of a flag has a row in the history, so the history tells when to copy.
@@ -136,9 +141,9 @@ struct EventUpkeep {
         in store: FlagStore,
         to postgres: Postgres
     ) async throws(EventError) {
-        let (place, thread, known) = (
-            stream.environment, self.events.delivery, self.copied[stream.id]
-        )
+        let place = stream.environment
+        let thread = self.events.delivery
+        let known = self.copied[stream.id]
         let last =
             if let known { known } else {
                 try await thread.attempt {

@@ -61,7 +61,8 @@ struct ChannelWorker {
                     ? NotificationLimits.pacedPageMax : NotificationLimits.pageMax
             )
         else { return }
-        let (host, channel) = (self.host, self.channel)
+        let host = self.host
+        let channel = self.channel
         var delivered: [EventBatch] = []
         let waiting = await self.progress.send(page, batchMax: channel.batchMax, on: host) {
             batch in

@@ -184,7 +184,8 @@ extension FeedPage<NotificationEvent> {
             }
             if let described { page.items.append(described) }
             if deadline < .now {
-                (page.end, page.hasMore) = (event.row, true)
+                page.end = event.row
+                page.hasMore = true
                 break
             }
         }

@@ -67,7 +67,9 @@ struct TenantDispatcher {
     {
         self.collectWorkers()
         guard cluster.leader == cluster.node, let store = await self.host.store() else {
-            (self.cursor, self.searched, self.pending) = (nil, .zero, [:])
+            self.cursor = nil
+            self.searched = .zero
+            self.pending = [:]
             return []
         }
         await self.search(store)
@@ -168,7 +170,9 @@ struct TenantDispatcher {
         var jobs: [@Sendable () async -> Void] = []
         for key in self.due(store) {
             guard let entry = self.pending[key] else { continue }
-            let (worker, last, isFailing) = (entry.worker, entry.last, entry.worker.isFailing)
+            let worker = entry.worker
+            let last = entry.last
+            let isFailing = entry.worker.isFailing
             // Half of an organization's share stays free for its working channels.
             let share = NotificationLimits.sendersPerTenantMax / (isFailing ? 2 : 1)
             guard byState[isFailing, default: 0] < NotificationLimits.tenantSendersMax,
@@ -178,7 +182,8 @@ struct TenantDispatcher {
             byTenant[key.organization, default: 0] += 1
             self.running[key] = isFailing
             self.pending[key]?.startedAt = .now
-            let (host, inbox) = (self.host.serving(key.organization), self.inbox)
+            let host = self.host.serving(key.organization)
+            let inbox = self.inbox
             jobs.append {
                 var worker = worker
                 await worker.work(through: last, in: store, on: host)

@@ -85,7 +85,8 @@ extension MessageWriter {
     }
 
     private func alert(_ event: NotificationEvent, severity: String) -> Value {
-        let (incident, text) = (event.incident, self.text(event))
+        let incident = event.incident
+        let text = self.text(event)
         let name = event.topic.split(separator: "_").map {
             $0.prefix(1).uppercased() + $0.dropFirst()
         }

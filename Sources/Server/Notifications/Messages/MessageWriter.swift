@@ -28,7 +28,8 @@ package struct MessageWriter: Sendable {
         let event = batch.first
         switch self.channel.receiver {
         case .webhook(let url, let key):
-            let (body, seconds) = (self.webhook(event).json, self.now.milliseconds / 1_000)
+            let body = self.webhook(event).json
+            let seconds = self.now.milliseconds / 1_000
             let signature = SHA256.hmac(Array("\(event.id).\(seconds).\(body)".utf8), key: key)
             return self.post(
                 body,

@@ -56,7 +56,8 @@ package struct ChannelProgress: Sendable {
         queue.removeFirst(expired.count)
         let failure = DeliveryFailure("expired, through event \(expired.last?.id ?? "")")
         var delivery = batch.delivery(to: self.channel, from: self.node, failure: failure, now: now)
-        (delivery.result, delivery.attempts) = (.dropped, 0)
+        delivery.result = .dropped
+        delivery.attempts = 0
         self.rejections = 0
         return self.log(delivery)
     }

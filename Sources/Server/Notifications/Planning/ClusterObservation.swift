@@ -89,7 +89,8 @@ package struct ClusterObservation: Sendable {
         if member.condition == .diskFull, member.health != .unreachable {
             incident.cause = "disk_full"
         } else if let (_, peer) = links.first(where: { $0.0 == member.id }) {
-            (incident.cause, incident.peer) = (NodeIncident.brokenLink, peer)
+            incident.cause = NodeIncident.brokenLink
+            incident.peer = peer
         } else if member.health == .healthy {
             return nil
         } else {

@@ -12,7 +12,8 @@ package struct EventBatch: Sendable {
     /// `nil` if there are no events.
     package init?(_ events: some Collection<NotificationEvent>) {
         guard let first = events.first else { return nil }
-        (self.first, self.events) = (first, Array(events))
+        self.first = first
+        self.events = Array(events)
     }
 
     /// The log entry for one attempt.

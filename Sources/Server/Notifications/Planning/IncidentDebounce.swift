@@ -54,7 +54,9 @@ extension [NodeIncident] {
         let keys = Set(observed.map(\.key))
         return self.filter { !keys.contains($0.key) }.map { incident in
             var end = incident
-            (end.isResolved, end.cause, end.expiresAt) = (true, cause, nil)
+            end.isResolved = true
+            end.cause = cause
+            end.expiresAt = nil
             return end
         }
     }

@@ -136,9 +136,8 @@ extension ChannelSettings.Receiver {
         case .slack: self = .slack(try web(text))
         case .sentry: self = .sentry(try web(text), key: Array(try secret().utf8))
         case .alertmanager:
-            let (base, path) = (
-                text.hasSuffix("/") ? String(text.dropLast()) : text, "/api/v2/alerts"
-            )
+            let base = text.hasSuffix("/") ? String(text.dropLast()) : text
+            let path = "/api/v2/alerts"
             self = .alertmanager(try web(base.hasSuffix(path) ? base : try web(base).text + path))
         case .email:
             guard let server = MailServer(text, allowsPlaintext: allowsPlaintext) else {

@@ -18,7 +18,8 @@ extension TenantChannel {
         guard let language = request.language.isEmpty ? .english : Language(tag: request.language)
         else { throw .channel(.channelLanguage, "language") }
         self.init(organization: request.organization, name: request.name, kind: kind)
-        (self.language, self.isDisabled) = (language, request.isDisabled)
+        self.language = language
+        self.isDisabled = request.isDisabled
         let before = store.channel(request.name, of: request.organization)
         try self.selectEvents(request, in: store, before: before)
         try self.selectReceiver(request, before: before?.kind == kind ? before : nil)
@@ -28,7 +29,8 @@ extension TenantChannel {
             && before?.recipients == self.recipients
         if !self.isDisabled || !isKept { _ = try self.settings(tenants) }
         guard let before else { return }
-        (self.revision, self.created) = (before.revision, before.created)
+        self.revision = before.revision
+        self.created = before.created
         // Another selection applies from now on, unless messages wait for a retry.
         let keepsQueue = before.filter == self.filter || ChannelLog(of: before, in: store).isFailing
         if !before.isDisabled, keepsQueue { self.start = before.start }
@@ -52,9 +54,8 @@ extension TenantChannel {
         guard self.secret.utf8.count <= NotificationLimits.tenantSecretBytesMax,
             let key = try? ChannelSettings.Receiver.signingKey(self.secret)
         else {
-            let (least, most) = (
-                NotificationLimits.signingKeyBytesMin, NotificationLimits.tenantSecretBytesMax
-            )
+            let least = NotificationLimits.signingKeyBytesMin
+            let most = NotificationLimits.tenantSecretBytesMax
             throw .channel(.channelSecret(least, most), "secret")
         }
         return ChannelSettings(self, .webhook, .webhook(url, key: key), tenants.destinations)

@@ -104,7 +104,8 @@ extension TenantChannel {
     fileprivate init(_ resource: Resource) throws(FlagsError) {
         let content = try DocumentReader(opening: resource.content, "a channel")
         let hidden = try DocumentReader(opening: resource.unrecorded, "a channel")
-        let (created, start) = (try hidden.revision("created"), try hidden.revision("start"))
+        let created = try hidden.revision("created")
+        let start = try hidden.revision("start")
         self.init(
             organization: resource.organization,
             name: resource.name,

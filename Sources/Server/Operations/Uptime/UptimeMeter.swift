@@ -88,9 +88,12 @@ package struct UptimeMeter: Sendable {
         if seen.term != self.term || evidence - self.lastUp > UptimeLimits.silenceMax {
             // A leader that fails before it has recorded an outage does not end that outage.
             self.gap = min(self.durableTime, seen.now)..<seen.now
-            (self.term, self.isRecorded, self.isCounted) = (seen.term, false, false)
+            self.term = seen.term
+            self.isRecorded = false
+            self.isCounted = false
         }
-        (self.lastUp, self.isUp) = (evidence, true)
+        self.lastUp = evidence
+        self.isUp = true
     }
 
     private mutating func countGap(in record: inout UptimeRecord, _ seen: UptimeObservation) {

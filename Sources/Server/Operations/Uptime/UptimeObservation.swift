@@ -20,7 +20,10 @@ package struct UptimeObservation: Sendable {
     package var regions: [String: Int64?] = [:]
 
     package init(now: Int64, elapsed: Int64, node: UInt64, term: UInt64) {
-        (self.now, self.elapsed, self.node, self.term) = (now, elapsed, node, term)
+        self.now = now
+        self.elapsed = elapsed
+        self.node = node
+        self.term = term
     }
 
     /// Takes the evidence from the reports of the nodes; `leader` is the one that this node follows.

@@ -49,14 +49,17 @@ package struct AnswerPage<Element> {
         bytesMax: Int = ServiceLimits.pageBytesMax,
         size: (Element) -> Int
     ) {
-        var (elements, bytes, hasMore) = ([Element](), 0, false)
+        var elements = [Element]()
+        var bytes = 0
+        var hasMore = false
         for element in all {
             bytes += size(element)
             hasMore = elements.count >= countMax || !elements.isEmpty && bytes > bytesMax
             if hasMore { break }
             elements.append(element)
         }
-        (self.elements, self.hasMore) = (elements, hasMore)
+        self.elements = elements
+        self.hasMore = hasMore
     }
 }
 

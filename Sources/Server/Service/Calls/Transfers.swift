@@ -56,7 +56,8 @@ package final class Transfers: Sendable {
                 guard piece.offset <= item.bytes.count else { throw .transferLost }
                 let rest = item.bytes[Int(piece.offset)...]
                 if rest.count > pieceBytes { items[id] = item }
-                let (size, data) = (UInt64(item.bytes.count), Array(rest.prefix(pieceBytes)))
+                let size = UInt64(item.bytes.count)
+                let data = Array(rest.prefix(pieceBytes))
                 return .reply(TransferResponse(id: id, size: size, data: data))
             }
             guard piece.offset == item.bytes.count else { throw .transferLost }

@@ -58,7 +58,8 @@ extension EvaluateRequest: ServedRequest {
         guard self.asOf <= context.store.applied else {
             throw .notYet(self.asOf, context.store.applied)
         }
-        let (node, present) = (context.node.local, context.now)
+        let node = context.node.local
+        let present = context.now
         let revision = context.store.applied
         return try await context.records(of: self.environment.organization) {
             ledger throws(Status) in

@@ -41,7 +41,8 @@ extension ListFlagsRequest: ServedRequest {
         let revision = context.store.applied
         let bytesMax = context.pageBytesMax
         let isPerson = context.caller.mayReadNames
-        let (query, now) = (try FlagQuery(self), context.now)
+        let query = try FlagQuery(self)
+        let now = context.now
         return try await context.compute(for: self.environment.organization) {
             let includeArchived = self.includeArchived || self.state == .archived
             // Filters see only what the caller may read, or they would reveal the rest.

@@ -24,8 +24,11 @@ package struct FlagQuery: Sendable {
     init(_ request: ListFlagsRequest) throws(Status) {
         try TextSearch.check(request.search)
         self.init(search: request.search)
-        (self.tags, self.owner, self.state) = (request.tags, request.owner, request.state)
-        (self.plan, self.region) = (request.plan, request.region)
+        self.tags = request.tags
+        self.owner = request.owner
+        self.state = request.state
+        self.plan = request.plan
+        self.region = request.region
     }
 
     /// The request for the flags that it admits.
@@ -48,7 +51,8 @@ package struct FlagQuery: Sendable {
 
     /// Whether a flag passes all filters but that of the state.
     package func admits(_ flag: Flag) -> Bool {
-        let (audience, labels) = (flag.audience, flag.labels)
+        let audience = flag.audience
+        let labels = flag.labels
         return Self.includes(audience.plans, self.plan)
             && Self.includes(audience.regions, self.region)
             && flag.belongs(to: self.owner)

@@ -7,7 +7,8 @@ internal import Flags
 /// The tenants that the caller may see; who belongs to them, for those who may manage that.
 extension TenancyRequest: ServedRequest {
     package func answer(in context: ServiceContext) async throws(Status) -> TenancyResponse {
-        let (store, caller) = (context.store, context.caller)
+        let store = context.store
+        let caller = context.caller
         return try await context.compute(for: caller.scope(self.organization) ?? "") {
             () throws(Status) in
             try self.tenants(store, caller)
@@ -74,7 +75,8 @@ extension TenancyRequest: ServedRequest {
 
     /// The first companies that the request selects, of one organization or of all.
     private func companies(_ store: FlagStore, of only: String?, count: Int) -> [Company] {
-        let (search, after) = (TextSearch(self.search), self.companiesAfter)
+        let search = TextSearch(self.search)
+        let after = self.companiesAfter
         var companies: [Company] = []
         for id in only.map({ [$0] }) ?? store.organizations.map(\.id) where companies.count < count
         {

@@ -22,9 +22,8 @@ package struct PushHistory: Sendable {
             self.slowest[minute] = [:]
         }
         for view in views where view.isReachable {
-            let (node, time) = (
-                view.member.id.rawValue, view.vitals?.activity?.slowestPushMicroseconds ?? 0
-            )
+            let node = view.member.id.rawValue
+            let time = view.vitals?.activity?.slowestPushMicroseconds ?? 0
             if time > self.slowest[minute]?[node] ?? 0 { self.slowest[minute]?[node] = time }
         }
     }

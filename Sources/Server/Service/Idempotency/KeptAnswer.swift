@@ -31,7 +31,8 @@ extension WriteResponse: KeptAnswer {
     }
 
     mutating func complete(from receipt: Receipt) {
-        (self.revision, self.isReplayed) = (receipt.result, true)
+        self.revision = receipt.result
+        self.isReplayed = true
     }
 }
 
@@ -64,7 +65,8 @@ extension InviteResponse: KeptAnswer {
     }
 
     mutating func complete(from receipt: Receipt) {
-        (self.revision, self.warnings) = (receipt.result, [Phrase.linkNotKept.english])
+        self.revision = receipt.result
+        self.warnings = [Phrase.linkNotKept.english]
     }
 }
 
@@ -125,8 +127,9 @@ extension ChangeResponse {
     }
 
     package mutating func complete(with set: ChangeSet) {
-        (self.id, self.revision, self.state, self.at) = (
-            set.id, set.revision, set.state.rawValue, set.at
-        )
+        self.id = set.id
+        self.revision = set.revision
+        self.state = set.state.rawValue
+        self.at = set.at
     }
 }

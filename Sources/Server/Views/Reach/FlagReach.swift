@@ -34,7 +34,8 @@ package enum FlagReach: Equatable {
         _ view: EnvironmentView,
         _ now: Timestamp
     ) {
-        let (flag, audience) = (compiled.flag, compiled.flag.audience)
+        let flag = compiled.flag
+        let audience = compiled.flag.audience
         // The most favourable user: one who is in the audience wherever the context is silent.
         var context = known
         context.role = audience.roles.first ?? ""

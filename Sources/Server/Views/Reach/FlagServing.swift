@@ -30,7 +30,8 @@ extension CallerView {
         let deadline = ContinuousClock.now + Self.servingTimeMax
         var found: [FlagKey: FlagServing] = [:]
         for compiled in keys.compactMap({ view.compiledFlag($0) }) {
-            let (flag, targeting) = (compiled.flag, compiled.flag.targeting)
+            let flag = compiled.flag
+            let targeting = compiled.flag.targeting
             let anybody = EvaluationContext(targetingKey: "user-1")
             if flag.isArchived
                 || compiled.evaluate(anybody, now: self.now, in: view).reason == .disabled

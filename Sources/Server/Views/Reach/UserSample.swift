@@ -45,7 +45,9 @@ struct UserSample {
     }
 
     private static func withPrerequisites(_ flags: [Flag], _ find: (FlagKey) -> Flag?) -> [Flag] {
-        var (all, seen, next) = (flags, Set(flags.map(\.key)), 0)
+        var all = flags
+        var seen = Set(flags.map(\.key))
+        var next = 0
         while next < all.count, all.count < Self.flagsMax {
             all += all[next].targeting.prerequisites.filter { seen.insert($0.flag).inserted }
                 .compactMap { find($0.flag) }
