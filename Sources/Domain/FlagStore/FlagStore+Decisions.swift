@@ -190,7 +190,9 @@ extension FlagStore {
             return self.authority(of: token, now: self.time) ?? nobody
         case .operator, .node, .system: return .platform
         case .sdk: return nobody
-        case .relay, .unknown: return self.rules.deniesUnknownActors ? nobody : .platform
+        case .relay, .unknown:
+            let hasThreeParts = actor.utf8.count { $0 == UInt8(ascii: "/") } == 2
+            return self.rules.deniesUnknownActors || hasThreeParts ? nobody : .platform
         }
     }
 }

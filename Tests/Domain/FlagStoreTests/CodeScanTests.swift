@@ -16,7 +16,11 @@ struct CodeScanTests {
     @discardableResult
     private mutating func apply(_ command: Command) -> Applied {
         let next = Revision(self.store.applied.rawValue + 1)
-        let stamp = CommandStamp(revision: next, time: Timestamp(milliseconds: 1), actor: "ana")
+        let stamp = CommandStamp(
+            revision: next,
+            time: Timestamp(milliseconds: 1),
+            actor: "operator/ana"
+        )
         return self.store.apply(command, stamp: stamp)
     }
 

@@ -31,7 +31,7 @@ struct Log {
     @discardableResult
     mutating func apply(
         _ command: Command,
-        actor: String = "ana",
+        actor: String = "operator/ana",
         as authority: Authority = .platform,
         token: String? = nil,
         reason: String = "",

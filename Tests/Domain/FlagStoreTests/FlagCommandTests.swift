@@ -9,7 +9,7 @@ import Testing
         let flag = try #require(log.flag("checkout"))
         #expect(applied.outcome == .done(Revision(3)))
         #expect(flag.revision == Revision(3) && flag.createdRevision == Revision(3))
-        #expect(flag.createdBy == "ana" && flag.createdAt.milliseconds == log.time)
+        #expect(flag.createdBy == "operator/ana" && flag.createdAt.milliseconds == log.time)
         let row = try #require(applied.row)
         #expect(row.action == .create && row.before == nil && row.after == flag)
         #expect(applied.changes.first?.flag == flag)

@@ -77,6 +77,15 @@ import Testing
         }
     }
 
+    @Test(arguments: [FormatLevel.newest, FormatLevel.events])
+    func anUnknownActorsApprovalCountsOnlyInLogsOfEarlierReleases(format: UInt32) throws {
+        let change = Log.update("limit") { $0.variations = Self.variations(low: 500) }
+        var (log, id) = try self.proposed(change, by: .releaseManager, format: format)
+        log.approve(id, actor: "somebody")
+        let low: Double = format == FormatLevel.newest ? 10 : 500
+        #expect(log.flag("limit")?.variations == Self.variations(low: low))
+    }
+
     @Test func revokingTheTokenStopsTheProposal() throws {
         let change = Log.update("limit") { $0.enabled = false }
         var (log, id) = try self.proposed(change, by: .releaseManager)

@@ -29,39 +29,47 @@ import Testing
 
     @Test func aChangeIsMadeWhenSomebodyElseHasApprovedIt() throws {
         var log = self.guarded()
-        #expect(log.apply(self.rollout, actor: "ana").refusal == .illegalTransition)
-        let proposed = log.apply(self.rollout, actor: "ana", reason: "launch", isProposal: true)
+        #expect(log.apply(self.rollout, actor: "operator/ana").refusal == .illegalTransition)
+        let proposed = log.apply(
+            self.rollout,
+            actor: "operator/ana",
+            reason: "launch",
+            isProposal: true
+        )
         let id = log.store.applied
         #expect(proposed.refusal == nil && proposed.changes.isEmpty)
         #expect(log.flag("checkout")?.rollout == RolloutPercentage.none)
-        #expect(log.apply(self.decide(id), actor: "ana").refusal == .permissionDenied)
-        let made = log.apply(self.decide(id), actor: "luis")
-        #expect(made.refusal == nil && made.row?.actor == "ana")
+        #expect(log.apply(self.decide(id), actor: "operator/ana").refusal == .permissionDenied)
+        let made = log.apply(self.decide(id), actor: "operator/luis")
+        #expect(made.refusal == nil && made.row?.actor == "operator/ana")
         // The history says who approved.
-        #expect(made.row?.reason == "launch (proposal \(id), approved by luis)")
-        #expect(log.flag("checkout")?.rollout == .all && log.flag("checkout")?.updatedBy == "ana")
+        #expect(made.row?.reason == "launch (proposal \(id), approved by operator/luis)")
+        #expect(
+            log.flag("checkout")?.rollout == .all
+                && log.flag("checkout")?.updatedBy == "operator/ana"
+        )
         let proposal = try #require(log.store.proposals(in: Log.production)?.first)
-        #expect(proposal.state == .applied && proposal.approvals.map(\.actor) == ["luis"])
-        #expect(log.apply(self.decide(id), actor: "eva").refusal == .illegalTransition)
+        #expect(proposal.state == .applied && proposal.approvals.map(\.actor) == ["operator/luis"])
+        #expect(log.apply(self.decide(id), actor: "operator/eva").refusal == .illegalTransition)
     }
 
     @Test func severalMustApproveAndEachOnce() {
         var log = self.guarded(approvals: 2)
-        log.apply(self.rollout, actor: "ana", isProposal: true)
+        log.apply(self.rollout, actor: "operator/ana", isProposal: true)
         let id = log.store.applied
-        #expect(log.apply(self.decide(id), actor: "luis").changes.isEmpty)
-        #expect(log.apply(self.decide(id), actor: "luis").refusal == .illegalTransition)
-        #expect(log.apply(self.decide(id), actor: "eva").changes.count == 1)
+        #expect(log.apply(self.decide(id), actor: "operator/luis").changes.isEmpty)
+        #expect(log.apply(self.decide(id), actor: "operator/luis").refusal == .illegalTransition)
+        #expect(log.apply(self.decide(id), actor: "operator/eva").changes.count == 1)
     }
 
     @Test("Nothing else is made than what was approved")
     func aChangeOfTheFlagOutdatesIt() {
         var log = self.guarded()
-        log.apply(self.rollout, actor: "ana", isProposal: true)
+        log.apply(self.rollout, actor: "operator/ana", isProposal: true)
         let id = log.store.applied
         #expect(log.apply(.emergencyRollback(Log.production, Self.key)).refusal == nil)
-        #expect(log.apply(self.decide(id), actor: "luis").refusal == .stale)
-        #expect(log.apply(self.decide(id, false), actor: "luis").refusal == nil)
+        #expect(log.apply(self.decide(id), actor: "operator/luis").refusal == .stale)
+        #expect(log.apply(self.decide(id, false), actor: "operator/luis").refusal == nil)
         #expect(log.store.proposals(in: Log.production, includeFinished: false) == [])
     }
 
@@ -80,14 +88,18 @@ import Testing
         var patch = FlagPatch()
         let outer = Clause(attribute: "", .segment, [.string("outer")])
         patch.rules = [Rule(id: "r", clauses: [outer], serve: .variation("on"))]
-        log.apply(.updateFlag(Log.production, Self.key, patch), actor: "ana", isProposal: true)
+        log.apply(
+            .updateFlag(Log.production, Self.key, patch),
+            actor: "operator/ana",
+            isProposal: true
+        )
         let id = log.store.applied
         #expect(log.store.proposals(in: Log.production)?.first?.state == .open)
         // No flag uses it yet, so that nobody has to approve this.
         let all = SegmentDefinition(key: "vip", included: ["ana", "everybody"])
         #expect(log.apply(.putSegment(Log.production, all)).refusal == nil)
         #expect(log.store.proposals(in: Log.production)?.first?.state == .outdated)
-        let refused = log.apply(self.decide(id), actor: "luis")
+        let refused = log.apply(self.decide(id), actor: "operator/luis")
         #expect(refused.refusal == .stale && refused.message.contains("segment vip"))
         #expect(log.store.contents().proposals.first?.state == .open)
     }
@@ -99,7 +111,7 @@ import Testing
                 .putMember(TeamMember(organization: "acme", name: name, role: .releaseManager))
             )
         }
-        log.apply(self.rollout, actor: "ana", isProposal: true)
+        log.apply(self.rollout, actor: "operator/ana", isProposal: true)
         let id = log.store.applied
         #expect(log.apply(self.decide(id), actor: "member/acme/eva").refusal == nil)
         log.apply(.removeMember("acme", "eva"))
@@ -114,13 +126,13 @@ import Testing
     @Test func developersWithdrawWhatTheyProposedAndNothingElse() throws {
         var log = self.guarded()
         let developer = Authority(role: .developer, organization: "acme")
-        log.apply(self.rollout, actor: "ana", reason: "launch", isProposal: true)
+        log.apply(self.rollout, actor: "operator/ana", reason: "launch", isProposal: true)
         let id = log.store.applied
-        let refused = log.apply(self.decide(id, false), actor: "eva", as: developer)
+        let refused = log.apply(self.decide(id, false), actor: "operator/eva", as: developer)
         #expect(refused.refusal == .permissionDenied)
         let withdrawn = log.apply(
             self.decide(id, false),
-            actor: "ana",
+            actor: "operator/ana",
             as: developer,
             reason: "too early"
         )
@@ -135,8 +147,11 @@ import Testing
         open.approvals = 0
         var log = self.guarded()
         #expect(log.apply(.putEnvironment(open), as: admin).refusal == .illegalTransition)
-        log.apply(.putEnvironment(open), actor: "ana", as: admin, isProposal: true)
-        #expect(log.apply(self.decide(log.store.applied), actor: "luis", as: admin).refusal == nil)
+        log.apply(.putEnvironment(open), actor: "operator/ana", as: admin, isProposal: true)
+        #expect(
+            log.apply(self.decide(log.store.applied), actor: "operator/luis", as: admin).refusal
+                == nil
+        )
         #expect(log.store.environments().first?.approvals == nil)
         #expect(log.apply(self.rollout, as: admin).refusal == nil)
         var other = self.guarded()
@@ -204,10 +219,10 @@ import Testing
                 prepared.apply(.putEnvironment(open))
                 if index == 0 { direct = prepared } else { proposed = prepared }
             }
-            let expected = direct.apply(command, actor: "ana")
+            let expected = direct.apply(command, actor: "operator/ana")
             #expect(expected.refusal == nil, "\(command)")
-            #expect(proposed.apply(command, actor: "ana", isProposal: true).refusal == nil)
-            let made = proposed.apply(self.decide(proposed.store.applied), actor: "luis")
+            #expect(proposed.apply(command, actor: "operator/ana", isProposal: true).refusal == nil)
+            let made = proposed.apply(self.decide(proposed.store.applied), actor: "operator/luis")
             #expect(made.refusal == nil, "\(command): \(made.message)")
             let (one, two) = (expected.row?.after, made.row?.after)
             #expect(one?.definition == two?.definition && one?.isArchived == two?.isArchived)

@@ -170,7 +170,7 @@ import Testing
         var patch = FlagPatch()
         patch.name = "x"
         let update = Command.updateFlag(Log.production, FlagKey("checkout"), patch)
-        #expect(log.apply(update, actor: "ben", basedOn: seen).refusal == nil)
+        #expect(log.apply(update, actor: "operator/ben", basedOn: seen).refusal == nil)
         let changed = log.store.applied
         patch.name = "y"
         let stale = log.apply(
@@ -178,7 +178,7 @@ import Testing
             basedOn: seen
         )
         #expect(stale.refusal == .stale && stale.effects.isEmpty)
-        #expect(stale.message.contains("by ben at 2026-"))
+        #expect(stale.message.contains("by operator/ben at 2026-"))
         #expect(stale.message.contains("at revision \(changed), after revision \(seen)"))
         let archive = Command.archiveFlag(Log.production, FlagKey("checkout"))
         #expect(log.apply(archive, basedOn: seen).refusal == .stale)

@@ -34,7 +34,7 @@ struct RandomCommands {
             return self.log.apply(.cluster(.correctTime), after: -wrong)
         }
         if self.sessions.isEmpty || self.roll(20) {
-            let actor = ["ana", "ben", "cem"][self.pick(3)]
+            let actor = "operator/" + ["ana", "ben", "cem"][self.pick(3)]
             let applied = self.log.apply(.openSession, actor: actor, after: elapsed)
             if let session = applied.session { self.sessions.append(session.id) }
             // Of sessions that have expired only a few are tried again.
@@ -47,7 +47,7 @@ struct RandomCommands {
         self.sequences[session.rawValue] = max(last, sequence == .max ? 0 : sequence)
         return self.log.apply(
             self.command(),
-            actor: self.log.store.session(session)?.actor ?? "ana",
+            actor: self.log.store.session(session)?.actor ?? "operator/ana",
             as: self.roll(8) ? Authority(role: .developer, organization: "acme") : .platform,
             reason: self.roll(9) ? "why not" : "",
             basedOn: self.roll(9) ? Revision(UInt64(self.pick(2_000))) : nil,

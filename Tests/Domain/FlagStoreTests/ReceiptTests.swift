@@ -89,7 +89,7 @@ extension Log {
         let stamp = CommandStamp(
             revision: Revision(self.store.applied.rawValue + 1),
             time: Timestamp(milliseconds: self.time),
-            actor: "ana",
+            actor: "operator/ana",
             authority: Authority(role: .organizationAdmin, organization: organization)
         )
         return self.store.apply(.putCompany(company), stamp: stamp, key: key, note: note)

@@ -74,12 +74,12 @@ import Testing
         #expect(created.rows.map(\.action) == [.create] && created.changes.count == 1)
         #expect(log.apply(self.segment("beta")).effects.isEmpty)
         let definition = SegmentDefinition(key: "beta", included: ["u"])
-        let updated = log.apply(.putSegment(Log.production, definition), actor: "ben")
+        let updated = log.apply(.putSegment(Log.production, definition), actor: "operator/ben")
         let after = try #require(log.store.segment(Log.production, "beta"))
         #expect(
             updated.rows.map(\.action) == [.update] && updated.rows[0].before == segment.document
         )
-        #expect(after.createdBy == "ana" && after.updatedBy == "ben")
+        #expect(after.createdBy == "operator/ana" && after.updatedBy == "operator/ben")
         #expect(after.createdAt == segment.createdAt && after.revision == log.store.applied)
         let removed = log.apply(.removeSegment(Log.production, key: "beta"))
         #expect(removed.rows.map(\.action) == [.remove] && removed.rows[0].after == .null)

@@ -28,7 +28,9 @@ import Testing
         let flag = try #require(log.flag("checkout"))
         #expect(flag.rollout.thousandths == 10_000 && id == log.store.applied)
         let release = try #require(log.store.releases(in: Log.production)?.first)
-        #expect(release.id == id && release.state == .running && release.startedBy == "ana")
+        #expect(
+            release.id == id && release.state == .running && release.startedBy == "operator/ana"
+        )
         let again = log.apply(.startRelease(Log.production, Self.key, Self.plan))
         #expect(again.refusal == .illegalTransition && again.message.contains("release \(id)"))
     }
@@ -155,9 +157,9 @@ import Testing
         ])
         var (log, id) = try self.released(plan)
         #expect(log.apply(self.control(.approve)).refusal == .permissionDenied)
-        #expect(log.apply(self.control(.approve, step: 1), actor: "ben").refusal == .stale)
+        #expect(log.apply(self.control(.approve, step: 1), actor: "operator/ben").refusal == .stale)
         #expect(log.store.nextDue == nil)
-        let approved = log.apply(self.control(.approve), actor: "ben", reason: "fine")
+        let approved = log.apply(self.control(.approve), actor: "operator/ben", reason: "fine")
         #expect(approved.rows.map(\.action) == [.releaseApprove] && approved.row == nil)
         #expect(approved.rows.first?.reason == "fine")
         let now = Timestamp(milliseconds: log.time)

@@ -25,7 +25,7 @@ struct RevocationTests {
         #expect(applied.refusal == nil)
         let row = applied.rows.first
         #expect(row?.organization == "" && row?.kind == .certificate && row?.action == .revoke)
-        #expect(row?.subject == "42ab" && row?.actor == "ana" && row?.reason == "stolen")
+        #expect(row?.subject == "42ab" && row?.actor == "operator/ana" && row?.reason == "stolen")
         let table = self.table(log)
         let (past, future) = (Int64(0), log.time / 1_000 + 9)
         for seconds in [past, future] {

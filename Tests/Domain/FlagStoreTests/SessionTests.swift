@@ -121,7 +121,7 @@ import Testing
         limits.sessionsPerActorMax = 2
         var log = Log.prepared(limits: limits)
         log.create("checkout")
-        let others = log.apply(.openSession, actor: "ben").session?.id ?? .zero
+        let others = log.apply(.openSession, actor: "operator/ben").session?.id ?? .zero
         let own = (0..<2).map { _ in log.apply(.openSession).session?.id ?? .zero }
         log.apply(self.rollout(1), session: own[0], sequence: 1)
         // After a restart as before it: the order is that of the sessions themselves.
@@ -132,8 +132,8 @@ import Testing
             #expect(log.apply(.openSession).expiredSessions == [own[1]])
             #expect(log.apply(.openSession).expiredSessions == [own[0]])
             #expect(log.store.session(others) != nil && log.store.sessionCount == 3)
-            #expect(log.apply(.openSession, actor: "ben").expiredSessions == [])
-            #expect(log.apply(.openSession, actor: "ben").expiredSessions == [others])
+            #expect(log.apply(.openSession, actor: "operator/ben").expiredSessions == [])
+            #expect(log.apply(.openSession, actor: "operator/ben").expiredSessions == [others])
         }
     }
 }

@@ -27,9 +27,9 @@ import Testing
 
     @Test func aTokenIsFoundByItsHashAndItsHashIsNotInTheHistory() throws {
         var log = Log.prepared()
-        let applied = log.apply(.createToken(self.token("ci")), actor: "ana")
+        let applied = log.apply(.createToken(self.token("ci")), actor: "operator/ana")
         let stored = try #require(log.store.token(sha256: self.token("ci").sha256))
-        #expect(stored.id == "ci" && stored.createdBy == "ana")
+        #expect(stored.id == "ci" && stored.createdBy == "operator/ana")
         #expect(stored.createdAt.milliseconds == log.time && stored.revision == log.store.applied)
         #expect(applied.effects.first == .token(stored))
         #expect(applied.rows.first?.after == stored.publicDocument)

@@ -26,7 +26,7 @@ struct ChangeSetRecordingTests {
         @discardableResult
         func apply(
             _ command: Command,
-            actor: String = "ana",
+            actor: String = "operator/ana",
             isProposal: Bool = false,
             after: Int64 = 1
         ) throws -> Revision {
@@ -56,7 +56,7 @@ struct ChangeSetRecordingTests {
         @discardableResult
         func submit(
             _ name: String,
-            actor: String = "ana",
+            actor: String = "operator/ana",
             isProposal: Bool = false,
             isScheduled: Bool = false
         ) throws -> Revision {

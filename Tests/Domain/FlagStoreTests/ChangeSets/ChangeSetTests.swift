@@ -71,7 +71,7 @@ import Testing
             ChangeSubmission(organization: "acme", portion: portion)
         )
         let next = Revision(log.store.applied.rawValue + 1)
-        let stamp = CommandStamp(revision: next, time: log.store.time, actor: "ana")
+        let stamp = CommandStamp(revision: next, time: log.store.time, actor: "operator/ana")
         let outcome = log.store.apply(.tenancy(TenancyCommand(kind: kind)), stamp: stamp).outcome
         guard case .refused(let refusal) = outcome else {
             return #expect(Bool(false), "it was applied")
@@ -86,7 +86,8 @@ import Testing
         // A copy of a portion, and a portion by somebody else.
         #expect(log.stage([self.disableBoth[0]], id: id).refusal == .stale)
         #expect(
-            log.submit([self.disableBoth[1]], id: id, offset: 1, actor: "eva").refusal == .stale
+            log.submit([self.disableBoth[1]], id: id, offset: 1, actor: "operator/eva").refusal
+                == .stale
         )
         log.store = FlagStore(restoring: log.store.contents())
         let applied = log.submit([self.disableBoth[1]], id: id, offset: 1)

@@ -30,7 +30,7 @@ extension Log {
         inDays days: Int64? = nil,
         isProposal: Bool = false,
         isEdit: Bool = false,
-        actor: String = "ana",
+        actor: String = "operator/ana",
         as authority: Authority = .platform,
         token: String? = nil
     ) -> Applied {
@@ -61,7 +61,7 @@ extension Log {
     @discardableResult
     mutating func approve(
         _ id: Revision,
-        actor: String = "luis",
+        actor: String = "operator/luis",
         as authority: Authority = .platform
     ) -> Applied {
         let kind = TenancyCommand.Kind.decideProposal(Self.production, id, isApproved: true)

@@ -13,11 +13,14 @@ import Testing
         #expect(log.submit(self.openBoth, inDays: 2).refusal == .illegalTransition)
         let id = log.submit(self.openBoth, isProposal: true).answer
         #expect(log.submit(self.openBoth, isProposal: true).answer == id)
-        #expect(log.approve(id, actor: "ana").refusal == .permissionDenied)
+        #expect(log.approve(id, actor: "operator/ana").refusal == .permissionDenied)
         let made = log.approve(id)
         #expect(made.changes.count == 2 && made.rows.map(\.kindName) == ["proposal", "change_set"])
-        #expect(made.row?.actor == "ana" && made.row?.reason == "proposal \(id), approved by luis")
-        #expect(log.approve(id, actor: "eva").refusal == .illegalTransition)
+        #expect(
+            made.row?.actor == "operator/ana"
+                && made.row?.reason == "proposal \(id), approved by operator/luis"
+        )
+        #expect(log.approve(id, actor: "operator/eva").refusal == .illegalTransition)
     }
 
     @Test func aReviewerNeedsTheRightInEveryEnvironment() {
@@ -35,7 +38,8 @@ import Testing
         #expect(log.approve(id, as: limited).refusal == .permissionDenied)
         let rejection = TenancyCommand(kind: .decideProposal(Log.production, id, isApproved: false))
         #expect(
-            log.apply(.tenancy(rejection), actor: "luis", as: limited).refusal == .permissionDenied
+            log.apply(.tenancy(rejection), actor: "operator/luis", as: limited).refusal
+                == .permissionDenied
         )
     }
 
@@ -68,7 +72,7 @@ import Testing
         log.update("a") { $0.tags = ["new"] }
         log.store = FlagStore(restoring: log.store.contents())
         #expect(log.pass(days: 1).flatMap(\.changes).count == 2)
-        #expect(log.flag("a")?.updatedBy == "ana" && log.set(id)?.state == .applied)
+        #expect(log.flag("a")?.updatedBy == "operator/ana" && log.set(id)?.state == .applied)
         #expect(log.apply(run).refusal == .stale && log.store.nextDue == nil)
     }
 
@@ -112,7 +116,7 @@ import Testing
             isRollback
                 ? .emergencyRollback(Log.production, FlagKey("b"))
                 : Log.update("b") { $0.name = "Other" },
-            actor: "eva"
+            actor: "operator/eva"
         )
         let alert = try #require(log.pass(days: 0).flatMap(\.alerts).first)
         #expect(alert.changeSet == id && log.set(id)?.state == .failed)
@@ -204,10 +208,12 @@ import Testing
         let approval = Command.tenancy(
             TenancyCommand(kind: .decideProposal(Log.production, id, isApproved: true))
         )
-        #expect(log.store.revisionsToReserve(for: approval, by: "luis") == 0)
+        #expect(log.store.revisionsToReserve(for: approval, by: "operator/luis") == 0)
         log.approve(id)
         #expect(
-            ["ana", "luis", "eva"].map { log.store.revisionsToReserve(for: approval, by: $0) } == [
+            ["ana", "luis", "eva"].map {
+                log.store.revisionsToReserve(for: approval, by: "operator/" + $0)
+            } == [
                 0, 0, 1,
             ]
         )
@@ -225,9 +231,11 @@ import Testing
         let id = log.submit(self.openBoth, inDays: 1).answer
         let cancel = Command.tenancy(TenancyCommand(kind: .cancelChangeSet("acme", id)))
         let stranger = Authority(role: .organizationAdmin, organization: "other")
-        #expect(log.apply(cancel, actor: "eva", as: stranger).refusal == .notFound)
+        #expect(log.apply(cancel, actor: "operator/eva", as: stranger).refusal == .notFound)
         let developer = Authority(role: .developer, organization: "acme")
-        #expect(log.apply(cancel, actor: "eva", as: developer).refusal == .permissionDenied)
+        #expect(
+            log.apply(cancel, actor: "operator/eva", as: developer).refusal == .permissionDenied
+        )
         #expect(log.apply(cancel, as: developer).refusal == nil)
         #expect(log.pass(days: 1).isEmpty && log.set(id)?.state == .cancelled)
     }

@@ -78,11 +78,14 @@ import Testing
             #expect(
                 log.apply(
                     .decideProposal(Log.production, log.store.applied, isApproved: true),
-                    by: "luis"
+                    by: "operator/luis"
                 ).changes.count == 1
             )
         }
-        #expect(log.stored?.experiment.winner == "on" && log.stored?.experiment.stoppedBy == "ana")
+        #expect(
+            log.stored?.experiment.winner == "on"
+                && log.stored?.experiment.stoppedBy == "operator/ana"
+        )
         #expect(log.flag("checkout")?.rollout == .all)
     }
 }

@@ -25,7 +25,7 @@ extension Log {
     @discardableResult
     mutating func apply(
         _ kind: TenancyCommand.Kind,
-        by actor: String = "ana",
+        by actor: String = "operator/ana",
         isProposal: Bool = false
     ) -> Applied {
         self.apply(
