@@ -105,7 +105,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         ),
         library(
             "Declarative",
-            "BanderaClientProtocol BanderaCrypto CLibYAML FlagStore Flags TimeZones",
+            "Advice BanderaClientProtocol BanderaCrypto CLibYAML FlagStore Flags TimeZones",
             safe: false
         ),
         library(

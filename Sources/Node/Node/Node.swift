@@ -148,6 +148,7 @@ package final class Node: Sendable {
     /// Stops serving, finishes what the log and the record store were given, and ends all threads.
     package func stop() async {
         self.logger.notice("node stops", metadata: ["node": "\(self.configuration.node.rawValue)"])
+        self.core.windDown()
         async let web: Void? = self.webServer?.shutdown(grace: NodeLimits.drainTimeout)
         await self.clientServer.shutdown(grace: NodeLimits.drainTimeout)
         await web

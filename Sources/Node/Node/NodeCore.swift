@@ -31,6 +31,7 @@ package final class NodeCore: Sendable {
     let threads: NodeThreads
     let clients: [Client]
     private let network: any PeerNetwork
+    /// The background work of each feature.
     private let tasks = Mutex<[Task<Void, Never>]>([])
 
     init(
@@ -126,6 +127,12 @@ package final class NodeCore: Sendable {
             "leadership could not be handed over: the others have to elect",
             metadata: ["reason": "\(reason)"]
         )
+    }
+
+    /// Ends the background work that the last calls do not need, so that no notification starts and is then repeated.
+    package func windDown() {
+        let tasks = zip(self.services.features.all, self.tasks.withLock { $0 })
+        for (feature, task) in tasks where !(feature is MeasurementFeature) { task.cancel() }
     }
 
     /// Commits what the features hold in memory, while the log still takes it.

@@ -23,7 +23,7 @@ extension RelayFeed {
     /// Calls `proceed` with a revision that the store has, and that includes every write acknowledged before now.
     func whenCurrent(_ proceed: @escaping Confirmations.Waiter) {
         guard self.confirmations.next.count < NodeLimits.clientConnectionsMax else {
-            return proceed(.failure(.overloaded(.tooManyLists)))
+            return proceed(.failure(.busy(.tooManyLists)))
         }
         self.confirmations.next.append(proceed)
         self.ask()

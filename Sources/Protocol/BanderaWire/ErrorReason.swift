@@ -42,7 +42,7 @@ extension ErrorReason {
     package static let responseTooLarge = Self(rawValue: "RESPONSE_TOO_LARGE")
     /// The request did not arrive in time.
     package static let requestTimeout = Self(rawValue: "REQUEST_TIMEOUT")
-    /// Another node has the stream. Repeat the request on a new connection.
+    /// Another node has the stream; repeat the request on a new connection.
     package static let misdirected = Self(rawValue: "MISDIRECTED")
     /// The idempotency key was used for another request.
     package static let idempotencyKeyReused = Self(rawValue: "IDEMPOTENCY_KEY_REUSED")
@@ -59,7 +59,7 @@ extension ErrorReason {
     package static let ticketRefused = Self(rawValue: "TICKET_REFUSED")
     /// The method needs a token of the organization, not one of an operator.
     package static let tokenOfOrganizationNeeded = Self(rawValue: "TOKEN_OF_ORGANIZATION_NEEDED")
-    /// The URL contains a token. Send it in a header.
+    /// The URL contains a token; send it in a header.
     package static let secretInAddress = Self(rawValue: "SECRET_IN_ADDRESS")
     /// The context lacks a valid signature.
     package static let contextSignature = Self(rawValue: "CONTEXT_SIGNATURE")
@@ -88,7 +88,7 @@ extension ErrorReason {
     package static let limitExceeded = Self(rawValue: "limit_exceeded")
     /// The organization has used up a quota.
     package static let quotaExceeded = Self(rawValue: "quota_exceeded")
-    /// The write session has ended. Open another one.
+    /// The write session has ended; open another one.
     package static let sessionExpired = Self(rawValue: "session_expired")
     /// The write session has already had a later write.
     package static let sequenceTooOld = Self(rawValue: "sequence_too_old")
@@ -107,15 +107,15 @@ extension ErrorReason {
 
     // MARK: Availability
 
-    /// The cluster has no leader. Nothing was written.
+    /// The cluster has no leader; nothing was written.
     package static let noLeader = Self(rawValue: "NO_LEADER")
-    /// The node lost the leadership. Nothing was written.
+    /// The node lost the leadership; nothing was written.
     package static let notLeader = Self(rawValue: "NOT_LEADER")
-    /// The leader failed before it responded. The change may have been made.
+    /// The leader failed before it responded; the change may have been made.
     package static let outcomeUnknown = Self(rawValue: "OUTCOME_UNKNOWN")
-    /// Too many calls are waiting. Try again later, or at another node.
+    /// Too many calls are waiting; try again later, or at another node.
     package static let overloaded = Self(rawValue: "OVERLOADED")
-    /// The node is stopping. Use another one.
+    /// The node is stopping; use another one.
     package static let shuttingDown = Self(rawValue: "SHUTTING_DOWN")
     /// The node is closing the connection, and did not start the call.
     package static let goaway = Self(rawValue: "GOAWAY")
@@ -129,7 +129,7 @@ extension ErrorReason {
     package static let recordsClosed = Self(rawValue: "RECORDS_CLOSED")
     /// The event engine did not answer.
     package static let engineFailed = Self(rawValue: "ENGINE_FAILED")
-    /// The relay does not serve this method, token or environment. Ask a node.
+    /// The relay does not serve this method, token or environment; ask a node.
     package static let notRelayed = Self(rawValue: "NOT_RELAYED")
     /// The relay cannot reach the cluster.
     package static let noUpstream = Self(rawValue: "NO_UPSTREAM")

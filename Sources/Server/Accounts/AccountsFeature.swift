@@ -52,11 +52,9 @@ package struct AccountsFeature: Feature {
     ) async throws(Status) -> String {
         try self.guesses.beginCheck()
         defer { self.guesses.endCheck() }
-        // A visitor who leaves must not free the limit while the work goes on.
-        let key = try await host.runtime.shielded {
-            // No organization has this name, and all its jobs take turns on one thread.
-            try await host.compute(.plan(of: "@passwords")) { password.key(salt: salt) }
-        }
+
+        // No organization has this name, and all its jobs take turns on one thread.
+        let key = try await host.compute(.plan(of: "@passwords")) { password.key(salt: salt) }
         guard let key else { throw Status(code: .unavailable) }
         return key
     }

@@ -20,7 +20,7 @@ package struct ChangesFeature: Feature {
         self.waiters = ConcurrencyLimit(
             perOrganization: ChangeLimits.waitersPerOrganizationMax * clientThreads,
             total: ChangeLimits.waitersMax * clientThreads,
-            refusal: .overloaded(
+            refusal: .busy(
                 .untranslated(
                     "too many calls wait for releases on this node; try again, or ask another node"
                 ),
@@ -31,11 +31,11 @@ package struct ChangesFeature: Feature {
 
     package func addMethods(to methods: inout MethodTable) {
         methods.add(WriteRequest.self) { try await self.answer($0, in: $1) }
-        methods.add(ChangeRequest.self) { try await self.answer($0, in: $1) }
-        methods.add(PromoteRequest.self) { try await self.answer($0, in: $1) }
-        methods.add(CloneFlagRequest.self) { try await self.answer($0, in: $1) }
-        methods.add(UndoRequest.self) { try await self.answer($0, in: $1) }
-        methods.add(ApplyRequest.self) { try await self.answer($0, in: $1) }
+        methods.add(ChangeRequest.self, readsState: false) { try await self.answer($0, in: $1) }
+        methods.add(PromoteRequest.self, readsState: false) { try await self.answer($0, in: $1) }
+        methods.add(CloneFlagRequest.self, readsState: false) { try await self.answer($0, in: $1) }
+        methods.add(UndoRequest.self, readsState: false) { try await self.answer($0, in: $1) }
+        methods.add(ApplyRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(ExportRequest.self, readsState: false)
         methods.add(CompareRequest.self)
         methods.add(ChangeSetsRequest.self)

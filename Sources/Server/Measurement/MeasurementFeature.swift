@@ -13,7 +13,7 @@ package final class MeasurementFeature: Feature {
     /// The writes that wait for the first results of their queries.
     private let queryChecks = ConcurrencyLimit(
         perOrganization: SteeringLimits.queriesMax,
-        refusal: .overloaded(.tooManyQueryChecks)
+        refusal: .busy(.tooManyQueryChecks)
     )
 
     package init(usage: UsageCounter, events: EventService, signals: SignalCollector) {

@@ -192,6 +192,7 @@ extension VirtualCluster {
         let node = try self.node(id)
         try self.run {
             await node.handOver()
+            node.windDown()
             await node.flush()
         }
         try self.kill(id)

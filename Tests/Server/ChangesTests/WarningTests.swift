@@ -4,7 +4,7 @@ import Testing
 struct WarningTests {
     private let rule: JSON = [
         "id": "r", "clauses": [["attribute": "tenant", "operator": "in", "values": ["21"]]],
-        "variation": "on",
+        "serve": ["variation": "on"],
     ]
 
     private func count(in text: String) -> Int { text.ranges(of: "write 21 without quotes").count }

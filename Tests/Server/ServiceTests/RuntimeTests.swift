@@ -46,6 +46,24 @@ struct RuntimeTests {
         }
     }
 
+    @Test func aCancelledTaskWaitsForItsRunningJob() async throws {
+        let pool = self.runtime.makePool(threads: 1)
+        let (started, start) = AsyncStream.makeStream(of: Void.self)
+        let mayEnd = Atomic(false)
+        let task = self.runtime.spawn {
+            try? await pool.run {
+                start.finish()
+                while !mayEnd.load(ordering: .acquiring) {}
+                return "ended"
+            }
+        }
+        for await _ in started {}
+        task.cancel()
+        mayEnd.store(true, ordering: .releasing)
+        #expect(await task.value == "ended")
+        await pool.drain()
+    }
+
     @Test func aStoppedPoolRefusesWork() async {
         let pool = self.runtime.makePool(threads: 1)
         await pool.drain()

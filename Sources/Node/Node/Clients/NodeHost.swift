@@ -65,7 +65,7 @@ struct NodeHost: FeatureHost {
         atLeast revision: Revision,
         _ read: @escaping @Sendable (Ledger) throws(Status) -> Found
     ) async throws(Status) -> Found {
-        try await Promise.wait { promise in
+        try await Promise.wait(endsOnCancel: false) { promise in
             let job = LedgerThread.Read(atLeast: revision) { ledger in
                 promise.fulfill { () throws(Status) in
                     guard let ledger else { throw .recordsClosed }

@@ -73,7 +73,7 @@ final class StorageFeature: Feature {
             return true
         }
         guard hasRoom else {
-            var refusal = Status.overloaded(.tooManyComparisons)
+            var refusal = Status.busy(.tooManyComparisons)
             refusal.code = .resourceExhausted
             throw refusal
         }

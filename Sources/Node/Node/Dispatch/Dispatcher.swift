@@ -187,8 +187,7 @@ extension Dispatcher {
         self.spawn(for: call) { () async throws -> PackedAnswer in
             defer { context.leaveLimit() }
             let answer = try await handler.answer(asked.request, context)
-            guard context.hasLargeAnswer else { return packer.pack(answer) }
-            return try await context.host.compute(.encoding) { packer.pack(answer) }
+            return try await context.encode(answer, with: packer)
         } then: { result in
             // The result of a write does not come from this node's copy of the state.
             if context.hasSubmitted { call.isStale = false }

@@ -28,22 +28,15 @@ package final class Workers: Sendable {
         case .encoding: return try await self.encoders.run(work)
         case .io: return try await self.readers.run(work)
         case .plan(let organization):
-            return try await Promise.wait { promise in
-                let index = self.assignPlanner(to: organization)
-                // The assignment lasts as long as the job, even if the caller leaves earlier.
-                self.planners[index].submit { isActive in
-                    if isActive {
-                        promise.fulfill(work)
-                    } else {
-                        promise.resolve(.failure(.shuttingDown))
-                    }
-                    self.plans.withLock { plans in
-                        if let own = plans[index].firstIndex(of: organization) {
-                            plans[index].remove(at: own)
-                        }
+            let index = self.assignPlanner(to: organization)
+            defer {
+                self.plans.withLock { plans in
+                    if let own = plans[index].firstIndex(of: organization) {
+                        plans[index].remove(at: own)
                     }
                 }
             }
+            return try await self.planners[index].run(work)
         }
     }
 

@@ -111,13 +111,9 @@ struct PanelBridge: PanelBackend {
         // Open pages all read after the same commit, so they wait for their turn instead of failing.
         try await self.shared.pageReads.take(of: environment.organization) {
             () async throws(Status) in
-            guard !Task.isCancelled else { throw Status(code: .cancelled) }
-            // The turn lasts as long as the read, even if the browser leaves.
-            return try await self.runtime.shielded {
-                // Waits for no revision, so that pages are shown while the recording is stopped.
-                try await self.node.records(atLeast: .zero) { ledger throws(Status) in
-                    try read(EnvironmentRecords(ledger, of: environment, for: view))
-                }
+            // Waits for no revision, so that pages are shown while the recording is stopped.
+            try await self.node.records(atLeast: .zero) { ledger throws(Status) in
+                try read(EnvironmentRecords(ledger, of: environment, for: view))
             }
         }
     }

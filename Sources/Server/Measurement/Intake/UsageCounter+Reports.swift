@@ -25,10 +25,13 @@ extension UsageCounter {
         }
         let permit = try context.enter(self.waitingReports, for: organization)
         let (results, committed) = AsyncStream.makeStream(of: Result<UsageReceipt, Status>.self)
-        _ = try await context.host.compute(.query) { () throws(Status) in
-            try self.add(report, from: sender, context.store, now: context.now) { result in
-                committed.yield(result)
-                extendLifetime(permit)
+        // The report counts even if its sender stops waiting.
+        _ = try await context.host.runtime.shielded {
+            try await context.host.compute(.query) { () throws(Status) in
+                try self.add(report, from: sender, context.store, now: context.now) { result in
+                    committed.yield(result)
+                    extendLifetime(permit)
+                }
             }
         }
         for await result in results { return try result.get() }

@@ -35,7 +35,9 @@ package final class EngineResults: Sendable {
         }.prefix(Self.experimentsMax)
         for experiment in full { self.refresh(experiment, compute) }
         let deadline = ContinuousClock.now + Self.patience
-        while .now < deadline, full.contains(where: { self.entry(for: $0) == nil }) {
+        while .now < deadline, !Task.isCancelled,
+            full.contains(where: { self.entry(for: $0) == nil })
+        {
             try? await Task.sleep(for: .milliseconds(50))
         }
         return experiments.map { experiment in

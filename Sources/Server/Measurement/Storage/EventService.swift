@@ -61,7 +61,7 @@ package final class EventService: Sendable {
             members: members
         )
         let permit = try context.enter(self.calls, for: organization)
-        context.hasLargeAnswer = true
+        context.encodeAnswer(on: self.readers)
         return try await context.host.runtime.inBackground {
             defer { extendLifetime(permit) }
             return try await find(source)
@@ -74,7 +74,7 @@ package final class EventService: Sendable {
         in context: ServiceContext
     ) async throws(Status) -> LocalEventsResponse {
         try context.enter(self.peerCalls, for: "")
-        context.hasLargeAnswer = true
+        context.encodeAnswer(on: self.readers)
         return try await self.read(request, following: context.store)
     }
 
@@ -126,5 +126,5 @@ extension Status {
         code: .unavailable,
         message: "its file of events is damaged, and an operator must replace it"
     )
-    static let tooManyEventQueries = Status.overloaded(.tooManyEventQueries, retryAfter: 1_000)
+    static let tooManyEventQueries = Status.busy(.tooManyEventQueries, retryAfter: 1_000)
 }

@@ -11,6 +11,7 @@ package final class ServiceContext: Sendable {
     private struct Progress {
         var permit: ConcurrencyLimit.Permit?
         var hasLargeAnswer = false
+        var encoder: (any ThreadPool)?
         var hasSubmitted = false
     }
 
@@ -73,6 +74,23 @@ package final class ServiceContext: Sendable {
         set { self.progress.withLock { $0.hasLargeAnswer = newValue } }
     }
 
+    /// Has the answer encoded on a feature's own threads, so that it delays no other.
+    package func encodeAnswer(on pool: any ThreadPool) {
+        self.progress.withLock { $0.encoder = pool }
+    }
+
+    /// Encodes the answer on the threads for its size.
+    package func encode(
+        _ answer: any WireMessage & Sendable,
+        with packer: any AnswerPacker
+    ) async throws(Status) -> PackedAnswer {
+        if let pool = self.progress.withLock({ $0.encoder }) {
+            return try await pool.run { packer.pack(answer) }
+        }
+        guard self.hasLargeAnswer else { return packer.pack(answer) }
+        return try await self.host.compute(.encoding) { packer.pack(answer) }
+    }
+
     /// Whether the call has submitted a write.
     package var hasSubmitted: Bool { self.progress.withLock { $0.hasSubmitted } }
 
@@ -101,12 +119,9 @@ package final class ServiceContext: Sendable {
         isPlan: Bool = false,
         _ work: @escaping @Sendable () throws(Status) -> Found
     ) async throws(Status) -> Found {
-        let permit = try self.enter(self.node.computations, for: organization)
+        try self.enter(self.node.computations, for: organization)
         self.hasLargeAnswer = true
-        return try await self.host.compute(isPlan ? .plan(of: organization) : .query) {
-            () throws(Status) in
-            try withExtendedLifetime(permit, work)
-        }
+        return try await self.host.compute(isPlan ? .plan(of: organization) : .query, work)
     }
 
     /// Reads the records once they contain `store`, within the limit of an organization.
@@ -114,12 +129,9 @@ package final class ServiceContext: Sendable {
         of organization: String,
         _ read: @escaping @Sendable (Ledger) throws(Status) -> Found
     ) async throws(Status) -> Found {
-        let permit = try self.enter(self.node.recordReads, for: organization)
+        try self.enter(self.node.recordReads, for: organization)
         self.hasLargeAnswer = true
-        return try await self.host.records(atLeast: self.store.applied) { ledger throws(Status) in
-            defer { extendLifetime(permit) }
-            return try read(ledger)
-        }
+        return try await self.host.records(atLeast: self.store.applied, read)
     }
 
     /// Commits a write in the caller's name, and returns its revision.

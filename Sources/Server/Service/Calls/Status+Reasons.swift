@@ -44,7 +44,7 @@ extension Status {
     )
 
     /// Too many calls of one kind are waiting.
-    package static func overloaded(
+    package static func busy(
         _ message: Phrase,
         retryAfter milliseconds: UInt32 = ServiceLimits.overloadRetryMilliseconds
     ) -> Status {

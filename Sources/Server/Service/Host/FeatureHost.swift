@@ -7,7 +7,7 @@ internal import Logging
 
 /// The node or relay behind a feature.
 ///
-/// Any task can use it. Each function throws as soon as the task is cancelled, and after the host has stopped.
+/// Any task can use it. Each function throws if the task is cancelled, and after the host has stopped.
 package protocol FeatureHost: Sendable {
     var node: NodeProfile { get }
     var runtime: any Runtime { get }

@@ -19,9 +19,9 @@ package final class NodeProfile: Sendable {
 
     let computations = ConcurrencyLimit(
         perOrganization: ServiceLimits.computationsPerOrganizationMax,
-        refusal: .overloaded(.tooManyLists)
+        refusal: .busy(.tooManyLists)
     )
-    let recordReads = ConcurrencyLimit(refusal: .overloaded(.tooManyRecordReads))
+    let recordReads = ConcurrencyLimit(refusal: .busy(.tooManyRecordReads))
 
     package init(
         cluster: String,

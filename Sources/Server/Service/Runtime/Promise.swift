@@ -3,7 +3,7 @@ internal import Synchronization
 
 /// A result that a task waits for, and that a callback or another thread delivers.
 ///
-/// The first result counts. If the task is cancelled, the wait ends at once with the code `cancelled`.
+/// The first result counts.
 package final class Promise<Found: Sendable>: Sendable {
     private struct State {
         var continuation: CheckedContinuation<Result<Found, Status>, Never>?
@@ -12,17 +12,30 @@ package final class Promise<Found: Sendable>: Sendable {
     }
 
     private let state = Mutex(State())
+    private let endsOnCancel: Bool
+
+    private init(endsOnCancel: Bool) { self.endsOnCancel = endsOnCancel }
 
     /// Calls `start`, unless the task is already cancelled, and waits for the result.
-    package static func wait(_ start: (Promise) -> Void) async throws(Status) -> Found {
-        let promise = Promise()
+    ///
+    /// - Parameter endsOnCancel: whether a cancellation ends the wait at once. Queued work is awaited instead, so
+    ///   that its caller cannot get around a limit by leaving.
+    package static func wait(
+        endsOnCancel: Bool = true,
+        _ start: (Promise) -> Void
+    ) async throws(Status) -> Found {
+        let promise = Promise(endsOnCancel: endsOnCancel)
         let result: Result<Found, Status> = await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
                 let isCancelled = promise.state.withLock { state in
                     state.continuation = continuation
                     return state.isCancelled
                 }
-                if isCancelled { promise.cancel() } else { start(promise) }
+                if isCancelled {
+                    promise.resolve(.failure(Status(code: .cancelled)))
+                } else {
+                    start(promise)
+                }
             }
         } onCancel: {
             promise.cancel()
@@ -39,10 +52,10 @@ package final class Promise<Found: Sendable>: Sendable {
         continuation?.resume(returning: result)
     }
 
-    /// Ends the wait with the result of `work`; skips `work` if the wait has ended.
+    /// Ends the wait with the result of `work`; skips `work` if the task was cancelled.
     package func fulfill(_ work: () throws(Status) -> Found) {
-        guard self.state.withLock({ $0.continuation != nil }) else { return }
-        self.resolve(Result(catching: work))
+        let isWanted = self.state.withLock { $0.continuation != nil && !$0.isCancelled }
+        self.resolve(isWanted ? Result(catching: work) : .failure(Status(code: .cancelled)))
     }
 
     /// Calls `handler` if the task is cancelled before there is a result.
@@ -60,6 +73,6 @@ package final class Promise<Found: Sendable>: Sendable {
             return state.onCancel.take()
         }
         handler?()
-        self.resolve(.failure(Status(code: .cancelled)))
+        if self.endsOnCancel { self.resolve(.failure(Status(code: .cancelled))) }
     }
 }

@@ -11,11 +11,11 @@ package protocol ThreadPool: Sendable {
 }
 
 extension ThreadPool {
-    /// Runs `work` on the pool, unless the task is cancelled first.
+    /// Runs `work` on the pool, unless the task is cancelled first; returns only when its turn has passed.
     package func run<Found: Sendable>(
         _ work: @escaping @Sendable () throws(Status) -> Found
     ) async throws(Status) -> Found {
-        try await Promise.wait { promise in
+        try await Promise.wait(endsOnCancel: false) { promise in
             self.submit { isActive in
                 if isActive {
                     promise.fulfill(work)

@@ -18,7 +18,7 @@ final class Invocation: Sendable {
     init(sandbox: CommandSandbox?) { self.sandbox = sandbox }
 }
 
-/// Replaces the process for a command: its variables, streams, clock and connections. It has no terminal.
+/// Replaces the process for a command: its variables, streams, clock and connections, without a terminal.
 package final class CommandSandbox: Sendable {
     let variables: [String: String]
     let input: [UInt8]
