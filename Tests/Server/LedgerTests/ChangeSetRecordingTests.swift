@@ -99,7 +99,7 @@ struct ChangeSetRecordingTests {
         let approval = TenancyCommand(
             kind: .decideProposal(Self.production, proposed, isApproved: true)
         )
-        try twin.apply(.tenancy(approval), actor: "bob")
+        try twin.apply(.tenancy(approval), actor: "operator/bob")
         let states = [now, later, cancelled, stopped, proposed].map(twin.state)
         #expect(states == [.applied, .applied, .cancelled, .failed, .applied])
         #expect(try twin.portionCount() == 0)
