@@ -18,4 +18,14 @@ struct WarningTests {
         let file: JSON = ["flags": [["key": "by_file", "rules": [self.rule]], ["key": "other"]]]
         #expect(self.count(in: try admin.outcome("apply -f -", input: file.description).error) == 1)
     }
+
+    /// The command line compares such a file itself, and the node then plans each organization.
+    @Test func aFileOfSeveralOrganizationsWarnsOnce() throws {
+        let file: JSON = [
+            "organizations": [["id": "other", "name": "Other"]],
+            "flags": [["key": "by_file", "rules": [self.rule]], ["key": "other"]],
+        ]
+        let outcome = try Acme.start().outcome("apply -f -", input: file.description)
+        #expect(outcome.status == 0 && self.count(in: outcome.error) == 1, "\(outcome.error)")
+    }
 }

@@ -61,7 +61,7 @@ struct ApplyRun: Sendable {
             let response = try await self.send(set, after: sets[..<done], in: session, &shown)
             guard let response else {
                 if !isJudged { try await self.judge(sets, in: session, shown: &shown) }
-                try await self.writeSingly(set, into: &outcome, in: session, shown: shown)
+                try await self.writeSingly(set, into: &outcome, in: session)
                 continue
             }
             outcome.add(response, of: set)
@@ -102,7 +102,8 @@ struct ApplyRun: Sendable {
         terms.isDryRun = isTrial
         do throws(BanderaError) {
             let response = try await session.client.call(set.request(self.source, on: terms))
-            response.warnings.filter { shown.insert($0).inserted }.forEach(StandardStreams.warn)
+            response.warnings.forEach(StandardStreams.warnOnce)
+            shown.formUnion(response.warnings)
             return response
         } catch {
             if error.reason == .formatLevel {
@@ -134,8 +135,7 @@ struct ApplyRun: Sendable {
     private func writeSingly(
         _ set: StepSet,
         into outcome: inout ApplyOutcome,
-        in session: ClusterSession,
-        shown: Set<String>
+        in session: ClusterSession
     ) async throws(CommandFailure) {
         StandardStreams.warn(
             "change sets need all nodes upgraded: the changes in \(set.organization) are made one "
@@ -144,6 +144,6 @@ struct ApplyRun: Sendable {
         let effects = self.current.effects(of: set.steps, now: SystemClock.now, isAtomic: false)
         let told = Set(self.effects.losses)
         effects.losses.filter { !told.contains($0) }.forEach(StandardStreams.warn)
-        outcome.add(try await self.singleWrites(set).make(in: session, shown: shown), of: set)
+        outcome.add(try await self.singleWrites(set).make(in: session), of: set)
     }
 }

@@ -63,7 +63,7 @@ extension ClusterSession {
 
     /// Prints warnings, and tells a person who reads JSON what the files are about; tables contain it.
     func announce(_ warnings: [String], about subject: String) {
-        warnings.forEach(StandardStreams.warn)
+        warnings.forEach(StandardStreams.warnOnce)
         guard self.format == .json, StandardStreams.isErrorTerminal else { return }
         StandardStreams.error("comparing the file with \(subject)\n")
     }

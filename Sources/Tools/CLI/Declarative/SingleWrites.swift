@@ -25,10 +25,7 @@ struct SingleWrites: Sendable {
     }
 
     /// Makes the changes; returns the last revision of each step.
-    func make(
-        in session: ClusterSession,
-        shown: Set<String>
-    ) async throws(CommandFailure) -> [Revision] {
+    func make(in session: ClusterSession) async throws(CommandFailure) -> [Revision] {
         Interruption.endsCommand()
         defer { Interruption.endsProgram() }
         var revisions = [Revision](repeating: .zero, count: self.steps.count)
@@ -42,7 +39,7 @@ struct SingleWrites: Sendable {
                     progress.show(done + count)
                     return !Interruption.isRequested
                 },
-                { index in try await self.make(self.steps[index], in: session, shown: shown) }
+                { index in try await self.make(self.steps[index], in: session) }
             )
             for (index, revision) in outcome.results { revisions[index] = revision }
             done += outcome.results.count
@@ -82,11 +79,7 @@ struct SingleWrites: Sendable {
         return Set(outcome.results.flatMap { $0.1 })
     }
 
-    private func make(
-        _ step: ApplyStep,
-        in session: ClusterSession,
-        shown: Set<String>
-    ) async throws -> Revision {
+    private func make(_ step: ApplyStep, in session: ClusterSession) async throws -> Revision {
         var basis = step.basis
         for command in step.commands {
             let terms = WriteTerms(
@@ -94,9 +87,7 @@ struct SingleWrites: Sendable {
                 basedOn: basis,
                 choosesClientSide: step.choosesClientSide
             )
-            var mutation = step.mutation(command)
-            mutation.shownWarnings = shown
-            basis = try await mutation.write(in: session, on: terms).revision
+            basis = try await step.mutation(command).write(in: session, on: terms).revision
         }
         return basis
     }

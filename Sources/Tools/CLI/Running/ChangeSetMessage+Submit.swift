@@ -14,15 +14,13 @@ extension ChangeSetMessage {
         (request.terms.reason, request.terms.at) = (terms.reason, terms.at)
         (request.terms.isDryRun, request.terms.isProposal) = (terms.isDryRun, terms.isProposal)
         let mayLose = terms.asksBeforeLoss && !terms.isDryRun && !terms.isProposal
-        var shown: Set<String> = []
         if mayLose, Confirmation.isPossible {
             var trial = request
             trial.terms.isDryRun = true
             let plan = try await session.client.call(trial)
             // The write itself reports missing approvals.
             if plan.approvals == 0 {
-                plan.warnings.forEach(StandardStreams.warn)
-                shown.formUnion(plan.warnings)
+                plan.warnings.forEach(StandardStreams.warnOnce)
                 try Confirmation.confirm(plan.effects)
                 request.terms.digest = plan.digest
                 // A duration would count from the answer.
@@ -30,7 +28,7 @@ extension ChangeSetMessage {
             }
         }
         let response = try await session.client.call(request)
-        response.warnings.filter { !shown.contains($0) }.forEach(StandardStreams.warn)
+        response.warnings.forEach(StandardStreams.warnOnce)
         if mayLose, !Confirmation.isPossible {
             response.effects.losses.forEach(StandardStreams.warn)
         }

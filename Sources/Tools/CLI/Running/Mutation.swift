@@ -24,8 +24,6 @@ struct Mutation: Sendable {
     var basis: Revision?
     /// Whether the caller tries again when the object was changed meanwhile.
     var isTriedAgain = false
-    /// The warnings that a trial has already printed.
-    var shownWarnings: Set<String> = []
 
     /// A change of an environment's flag, segment or release.
     init(
@@ -119,20 +117,18 @@ struct Mutation: Sendable {
         terms.basedOn = terms.basedOn ?? self.basis
         let mayLose =
             terms.asksBeforeLoss && !terms.isDryRun && !terms.isProposal && self.environment != nil
-        var shown = self.shownWarnings
         if mayLose, Confirmation.isPossible {
             var trial = terms
             trial.isDryRun = true
             // The write itself reports a refusal.
             if let response = try? await session.client.write(self.command, on: trial) {
-                response.warnings.forEach(StandardStreams.warn)
-                shown.formUnion(response.warnings)
+                response.warnings.forEach(StandardStreams.warnOnce)
                 try Confirmation.confirm(response.effects)
             }
         }
         do throws(BanderaError) {
             let response = try await session.client.write(self.command, on: terms)
-            response.warnings.filter { !shown.contains($0) }.forEach(StandardStreams.warn)
+            response.warnings.forEach(StandardStreams.warnOnce)
             if mayLose, !Confirmation.isPossible {
                 response.effects.losses.forEach(StandardStreams.warn)
             }
