@@ -5034,7 +5034,8 @@ static const cgrpc_file files[] = {
         "bandera.v1.WriteResponse "
         "bandera.v1.UserEffect "
         "bandera.v1.WritePreview "
-        "bandera.v1.RemoveCodeScan ",
+        "bandera.v1.RemoveCodeScan "
+        "bandera.v1.RequiredRight ",
         "\012"
         " bandera/client/v1/commands.proto\022\012"
         "bandera.v1\032!bandera/flags/v1/deliveries.proto\032\042bandera/flags/v1/experiments.proto\032\034bandera/flags/v1/flags.proto\032 bandera/flags/v1/resources.proto\042\315\024\012"
@@ -5284,14 +5285,17 @@ static const cgrpc_file files[] = {
         "\004flag\030\001 \001(\0132\030.bandera.flags.v1.FlagIdR\004flag\022\032\012"
         "\007release\030\002 \001(\004B\000R\007release\022\024\012"
         "\004step\030\003 \001(\015"
-        "B\000R\004step:\000\042\327\001\012"
+        "B\000R\004step:\000\042\254\002\012"
         "\015"
         "WriteResponse\022\034\012"
         "\010revision\030\001 \001(\004B\000R\010revision\0226\012"
         "\010previews\030\002 \003(\0132\030.bandera.v1.WritePreviewB\000R\010previews\022\034\012"
         "\010warnings\030\003 \003(\011B\000R\010warnings\0222\012"
         "\007effects\030Z \003(\0132\026.bandera.v1.UserEffectB\000R\007effects\022\034\012"
-        "\010replayed\030[ \001(\010B\000R\010replayed:\000\042T\012"
+        "\010replayed\030[ \001(\010B\000R\010replayed\0223\012"
+        "\006rights\030\134 \003(\0132\031.bandera.v1.RequiredRightB\000R\006rights\022\036\012"
+        "\011approvals\030] \001(\015"
+        "B\000R\011approvals:\000\042T\012"
         "\012"
         "UserEffect\022\022\012"
         "\004kind\030\001 \001(\011R\004kind\022\024\012"
@@ -5306,7 +5310,14 @@ static const cgrpc_file files[] = {
         "\013environment\030\001 \001(\0132\037.bandera.flags.v1.EnvironmentIdR\013environment\022\036\012"
         "\012"
         "repository\030\002 \001(\011R\012"
-        "repository:\000*\263\001\012"
+        "repository:\000\042i\012"
+        "\015"
+        "RequiredRight\022\036\012"
+        "\012"
+        "permission\030\001 \001(\011R\012"
+        "permission\022\042\012"
+        "\013environment\030\002 \001(\011B\000R\013environment\022\022\012"
+        "\004role\030\003 \001(\011R\004role:\000*\263\001\012"
         "\015"
         "ReleaseAction\022\036\012"
         "\032RELEASE_ACTION_UNSPECIFIED\020\000\022\032\012"
@@ -5322,7 +5333,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "CommandsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\326Z\012"
+        "Bandera.V1J\323]\012"
         "Y\012"
         "\001\014\022\003\000\000\000\032O The messages of `Flags/Write`: the commands that change the replicated state.\012"
         "\012"
@@ -5805,6 +5816,12 @@ static const cgrpc_file files[] = {
         "o\012"
         "\004\004(\002\004\022\003\000\000\000\032b Whether this repeats the answer to an earlier request with the same idempotency key or sequence.\012"
         "\012"
+        "G\012"
+        "\004\004(\002\005\022\003\000\000\000\032: For a dry run: the permissions that the change requires.\012"
+        "\012"
+        "O\012"
+        "\004\004(\002\006\022\003\000\000\000\032B For a dry run: the number of approvals that the change requires.\012"
+        "\012"
         "C\012"
         "\002\004)\022\003\000\000\000\0328 An effect of a write on the values that users receive.\012"
         "\012"
@@ -5834,8 +5851,20 @@ static const cgrpc_file files[] = {
         "\012"
         "9\012"
         "\002\004+\022\003\000\000\000\032. Removes the code references of a repository.\012"
+        "\012"
+        "5\012"
+        "\002\004,\022\003\000\000\000\032* A permission that a change set requires.\012"
+        "\012"
+        "1\012"
+        "\004\004,\002\000\022\003\000\000\000\032$ The permission, such as `release`.\012"
+        "\012"
+        "K\012"
+        "\004\004,\002\001\022\003\000\000\000\032> Such as `acme/production`; empty for the whole organization.\012"
+        "\012"
+        "*\012"
+        "\004\004,\002\002\022\003\000\000\000\032\035 The least role that has it.\012"
         "b\006proto3",
-        21121,
+        21694,
     },
     {
         "bandera/client/v1/drills.proto",
@@ -8184,6 +8213,7 @@ static const cgrpc_file files[] = {
     {
         "bandera/client/v1/changes.proto",
         "bandera/client/v1/client.proto "
+        "bandera/client/v1/commands.proto "
         "bandera/flags/v1/changesets.proto "
         "bandera/flags/v1/flags.proto ",
         "bandera.v1.Changes ",
@@ -8216,11 +8246,10 @@ static const cgrpc_file files[] = {
         "bandera.v1.ChangeTerms "
         "bandera.v1.ChangeRequest "
         "bandera.v1.ChangeResponse "
-        "bandera.v1.ObjectChange "
-        "bandera.v1.RequiredRight ",
+        "bandera.v1.ObjectChange ",
         "\012"
         "\037bandera/client/v1/changes.proto\022\012"
-        "bandera.v1\032\036bandera/client/v1/client.proto\032!bandera/flags/v1/changesets.proto\032\034bandera/flags/v1/flags.proto\042\204\002\012"
+        "bandera.v1\032\036bandera/client/v1/client.proto\032 bandera/client/v1/commands.proto\032!bandera/flags/v1/changesets.proto\032\034bandera/flags/v1/flags.proto\042\204\002\012"
         "\016PromoteRequest\022\042\012"
         "\014organization\030\001 \001(\011R\014organization\022\022\012"
         "\004from\030\002 \001(\011R\004from\022\016\012"
@@ -8370,14 +8399,7 @@ static const cgrpc_file files[] = {
         "\007subject\030\004 \001(\011R\007subject\0221\012"
         "\006before\030\005 \001(\0132\027.bandera.flags.v1.ValueB\000R\006before\022/\012"
         "\005after\030\006 \001(\0132\027.bandera.flags.v1.ValueB\000R\005after\022\034\012"
-        "\010revision\030\007 \001(\004B\000R\010revision:\000\042i\012"
-        "\015"
-        "RequiredRight\022\036\012"
-        "\012"
-        "permission\030\001 \001(\011R\012"
-        "permission\022\042\012"
-        "\013environment\030\002 \001(\011B\000R\013environment\022\022\012"
-        "\004role\030\003 \001(\011R\004role:\0002\265\005\012"
+        "\010revision\030\007 \001(\004B\000R\010revision:\0002\265\005\012"
         "\007Changes\022A\012"
         "\006Change\022\031.bandera.v1.ChangeRequest\032\032.bandera.v1.ChangeResponse\042\000\022C\012"
         "\007Promote\022\032.bandera.v1.PromoteRequest\032\032.bandera.v1.ChangeResponse\042\000\022G\012"
@@ -8391,7 +8413,7 @@ static const cgrpc_file files[] = {
         "\010Transfer\022\033.bandera.v1.TransferRequest\032\034.bandera.v1.TransferResponse\042\000B\134\012"
         "\012"
         "bandera.v1B\014ChangesProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\242O\012"
+        "Bandera.V1J\277M\012"
         "N\012"
         "\001\014\022\003\000\000\000\032D Change sets: planned, and then made, proposed or scheduled as one.\012"
         "\012"
@@ -8833,20 +8855,8 @@ static const cgrpc_file files[] = {
         "\012"
         "M\012"
         "\004\004\022\002\006\022\003\000\000\000\032@ The object's revision after the change; 0 until it is applied.\012"
-        "\012"
-        "5\012"
-        "\002\004\023\022\003\000\000\000\032* A permission that a change set requires.\012"
-        "\012"
-        "1\012"
-        "\004\004\023\002\000\022\003\000\000\000\032$ The permission, such as `release`.\012"
-        "\012"
-        "K\012"
-        "\004\004\023\002\001\022\003\000\000\000\032> Such as `acme/production`; empty for the whole organization.\012"
-        "\012"
-        "*\012"
-        "\004\004\023\002\002\022\003\000\000\000\032\035 The least role that has it.\012"
-        "b\006proto3",
-        15179,
+        "P\001b\006proto3",
+        14881,
     },
     {
         "bandera/client/v1/notifications.proto",

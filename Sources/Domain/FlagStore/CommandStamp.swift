@@ -33,7 +33,7 @@ package struct CommandStamp: Hashable, Sendable {
     /// The revision of the thing that the command was based on; `nil` when it does not matter.
     package internal(set) var basedOn: Revision?
     /// Whether the change is proposed, to be made when others have approved it.
-    package let isProposal: Bool
+    package internal(set) var isProposal: Bool
     /// `nil` for a command that is not retried.
     package let session: SessionStamp?
 

@@ -69,12 +69,12 @@ extension FlagStore {
     }
 
     /// A judgement with what it changed.
-    private struct Judgement {
+    struct Judgement {
         let outcome: Outcome
         let effects: [Effect]
     }
 
-    private mutating func perform(_ command: Command, _ stamp: CommandStamp) -> Judgement {
+    mutating func perform(_ command: Command, _ stamp: CommandStamp) -> Judgement {
         // Counted even when the command is refused: a client that is always wrong uses it up too.
         var window: Effect?
         do {

@@ -199,13 +199,13 @@ extension FlagStore {
 
 extension Proposal {
     /// The change of a proposal that is not a change set.
-    fileprivate enum SingleChange {
+    package enum SingleChange {
         case command(Command)
         /// The new state of an existing flag, which no command describes.
         case definition(FlagDefinition)
     }
 
-    fileprivate var change: SingleChange {
+    package var change: SingleChange {
         let key = FlagKey(self.subject)
         if let command = self.experimentCommand { return .command(.tenancy(command)) }
         if let plan = self.plan { return .command(.startRelease(self.environment, key, plan)) }

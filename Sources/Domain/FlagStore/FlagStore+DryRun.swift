@@ -3,24 +3,43 @@ package import Flags
 
 /// Changes on a copy of the state, without sessions, quotas and approvals.
 extension FlagStore {
-    /// The state after a command, and its effects; none if it is refused.
-    package func dryRun(
+    /// Applies a command as if it were approved.
+    ///
+    /// - Returns: its effects, and the environment that takes it only as a proposal.
+    package mutating func dryRun(
         _ command: Command,
         _ stamp: CommandStamp
-    ) -> (store: FlagStore, effects: [Effect]) {
-        var copy = self
-        copy.time = max(self.time, stamp.time)
+    ) throws(Refusal) -> (effects: [Effect], environmentToAsk: EnvironmentID?) {
+        guard command != .openSession else { return ([], nil) }
+        let before = self
         var stamp = stamp
+        stamp.isProposal = false
         stamp.reserved = self.revisionsToReserve(for: command)
-        let effects = (try? copy.effects(of: command, stamp)) ?? []
-        return (copy, effects)
+        self.applied = stamp.revision
+        self.time = max(self.time, stamp.time)
+        self.guardedCount = 0
+        self.writeQuotaCount = 0
+        let judgement = self.perform(command, stamp)
+        self.guardedCount += before.guardedCount
+        self.writeQuotaCount += before.writeQuotaCount
+        if case .refused(let refusal) = judgement.outcome { throw refusal }
+        let effects = judgement.effects
+        guard before.mayNeedApproval(command),
+            let environment = before.environmentToAsk(before: effects, stamp)
+        else { return (effects, nil) }
+        guard before.proposal(of: command, effects, stamp) != nil else {
+            throw before.approvalRefusal(of: command, in: environment)
+        }
+        return (effects, environment)
     }
 
-    /// The effects of a proposal's change; none if it is refused.
-    package func dryRun(_ proposal: Proposal, _ stamp: CommandStamp) -> [Effect] {
-        var copy = self
-        copy.time = max(self.time, stamp.time)
-        return (try? copy.perform(proposal, as: stamp)) ?? []
+    /// Applies the proposal of a single change.
+    package mutating func dryRun(
+        _ proposal: Proposal,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        self.time = max(self.time, stamp.time)
+        return try self.perform(proposal, as: stamp)
     }
 
     /// The state without a waiting set, so that its plan does not conflict with itself.

@@ -27,13 +27,18 @@ extension FlagStore {
             self = trial
             return effects
         }
+        throw self.approvalRefusal(of: command, in: environment)
+    }
+
+    /// The refusal of a command that needs approvals.
+    func approvalRefusal(of command: Command, in environment: EnvironmentID) -> Refusal {
         if case .controlRelease = command {
-            throw Refusal(code: .illegalTransition, message: .skipNeedsApproval(environment))
+            return Refusal(code: .illegalTransition, message: .skipNeedsApproval(environment))
         }
         if case .tenancy(let command) = command, case .removeEnvironment = command.kind {
-            throw Refusal(code: .illegalTransition, message: .removalNeedsOperator(environment))
+            return Refusal(code: .illegalTransition, message: .removalNeedsOperator(environment))
         }
-        throw self.approvalRefusal(in: environment)
+        return self.approvalRefusal(in: environment)
     }
 
     /// The refusal of a change that must be proposed.
@@ -44,14 +49,6 @@ extension FlagStore {
         let phrase: Phrase =
             self.rules.hasLevel3Refusals ? .changeMustBeProposed : .changeNeedsApproval
         return Refusal(code: .illegalTransition, message: phrase(environment, approvals))
-    }
-
-    /// Applies a command as if it were approved: for dry runs on a copy of the state.
-    package mutating func applyAsApproved(_ command: Command, stamp: CommandStamp) -> Applied {
-        let guarded = self.guardedCount
-        self.guardedCount = 0
-        defer { self.guardedCount += guarded }
-        return self.apply(command, stamp: stamp)
     }
 
     /// How many must approve a change of what users get.
@@ -153,7 +150,7 @@ extension FlagStore {
     }
 
     /// What is to be approved: the thing as the command would leave it.
-    private func proposal(
+    func proposal(
         of command: Command,
         _ effects: [Effect],
         _ stamp: CommandStamp

@@ -43,14 +43,14 @@ extension ProposalsRequest: ServedRequest {
             hasMore: page.hasMore
         )
         let store = context.store
-        let now = context.now
+        let planning = PlanningContext(context)
         let authority = context.caller.authority
         guard let proposal = proposals.first(where: { $0.id == self.effectsOf }),
             store.places(of: proposal).allSatisfy({ authority.permits(.readReleases, in: $0) })
         else { return answer }
         let explained = { @Sendable () -> ProposalsResponse in
             var answer = answer
-            answer.effects = store.impact(of: proposal, now: now).effects
+            answer.effects = ChangePlan(proposal, in: planning).impact.onceApproved.effects
             return answer
         }
         guard store.changeSet(of: proposal) != nil else { return explained() }

@@ -22,7 +22,7 @@ package struct FileFailure: Error, Equatable, Sendable {
         FileFailure(isConflict: false, what: what, next: next)
     }
 
-    static func conflict(_ what: String, next: String = "") -> FileFailure {
+    package static func conflict(_ what: String, next: String = "") -> FileFailure {
         FileFailure(isConflict: true, what: what, next: next)
     }
 

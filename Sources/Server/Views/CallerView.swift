@@ -1,5 +1,5 @@
 package import Accounts
-package import Advice
+internal import Advice
 package import BanderaClientProtocol
 package import BanderaReleases
 package import BanderaUsage
@@ -66,48 +66,37 @@ extension CallerView {
         try self.node.access.check(self.caller, makes: call, in: self.store)
     }
 
-    /// Applies a write to this view alone, with the caller's permissions.
-    ///
-    /// - Parameter show: writes the times in warnings.
-    package mutating func rehearse(
-        _ write: WriteRequest,
-        show: (Timestamp) -> String = { $0.rfc3339 }
-    ) throws(Status) -> WriteRehearsal {
-        try write.checkCommand(at: self.format)
-        return try (write.completed(on: self.store) ?? write)
-            .rehearse(
-                on: &self.store,
-                by: self.caller,
-                at: self.now,
-                clients: self.node.clientLevels,
-                show: show
-            )
+    /// The plan of writes that are made one by one, with the caller's permissions.
+    package func plan(_ writes: [WriteRequest]) throws(Status) -> PlanView {
+        let completed = try writes.map { write throws(Status) in
+            try write.checkCommand(at: self.format)
+            return try write.completed(on: self.store) ?? write
+        }
+        return self.view(of: try ChangePlan(writes: completed, in: self.planning))
     }
 
-    /// The plan of a request, with the caller's permissions, and the view after it.
+    /// The plan of a request, with the caller's permissions.
     package func plan(
         _ request: some ChangeSetRequest,
         records: EnvironmentRecords? = nil
-    ) throws(Status) -> (plan: ChangeSetPlan, after: CallerView) {
-        var context = PlanningContext(
-            store: self.store,
-            caller: self.caller,
-            now: self.now,
-            on: self.node
-        )
+    ) throws(Status) -> PlanView {
+        var context = self.planning
         context.ledger = records?.ledger
         let draft = try request.draft(in: context)
-        let plan = try ChangeSetPlan(draft, of: request.organization, request.terms, in: context)
-        var after = self
-        after.store = plan.after
-        return (plan, after)
+        let plan = try ChangePlan(draft, of: request.organization, request.terms, in: context)
+        return self.view(of: plan)
     }
 
-    /// The view that a plan starts from.
-    package func before(_ plan: ChangeSetPlan) -> CallerView {
-        var before = self
-        before.store = plan.before
-        return before
+    var planning: PlanningContext {
+        PlanningContext(store: self.store, caller: self.caller, now: self.now, on: self.node)
+    }
+
+    func view(of plan: ChangePlan) -> PlanView {
+        PlanView(
+            plan: plan,
+            before: CallerView(of: plan.before, for: self.caller, on: self.node, now: self.now),
+            after: CallerView(of: plan.after, for: self.caller, on: self.node, now: self.now)
+        )
     }
 
     /// The command that replaces a member, and removes the environment roles that it omits.
@@ -256,33 +245,6 @@ extension CallerView {
 
     package func flags(affectedBy changes: [Change], in environment: EnvironmentID) -> [FlagKey] {
         self.store(.readFlags, in: environment)?.flags(affectedBy: changes, in: environment) ?? []
-    }
-
-    /// The impact on users of the writes that were rehearsed on this view since it was `before`.
-    package func impact(
-        of previews: [WritePreview],
-        since before: CallerView,
-        in environment: EnvironmentID
-    ) -> ChangeImpact {
-        guard let old = before.view(of: environment), let new = self.view(of: environment) else {
-            return ChangeImpact()
-        }
-        return self.store.impact(
-            flags: previews.filter { $0.kind == "flag" }.map { FlagKey($0.subject) },
-            segments: previews.filter { $0.kind == "segment" }.map(\.subject),
-            releases: previews.filter { $0.kind == "release" }.compactMap {
-                UInt64($0.subject).map { Revision($0) }
-            },
-            in: environment,
-            from: FlagSource(old, at: self.now),
-            to: FlagSource(new, at: self.now)
-        )
-    }
-
-    /// The impact that a proposal has on users once it is approved.
-    package func impact(of proposal: Proposal) -> ChangeImpact {
-        self.store(.readReleases, in: proposal.environment)?.impact(of: proposal, now: self.now)
-            ?? ChangeImpact()
     }
 
     /// Whether restoring a revision undoes the completion of a flag.

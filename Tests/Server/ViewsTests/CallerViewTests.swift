@@ -119,7 +119,11 @@ struct CallerViewTests {
             ("change set", .readReleases, { $0.changeSet(self.sets[$1] ?? .zero, in: $1) != nil }),
             (
                 "preview", .readReleases,
-                { !$0.preview(of: self.sets[$1] ?? .zero, in: $1, parts: 0..<9).previews.isEmpty }
+                {
+                    $0.plan(ofSet: self.sets[$1] ?? .zero, in: $1, parts: 0..<9)?.previews(
+                        seenFrom: $1
+                    ).isEmpty == false
+                }
             ),
             (
                 "approvals needed", .readReleases,
@@ -229,7 +233,9 @@ struct CallerViewTests {
     @Test func aPreviewShowsOnlyItsRangeOfParts() throws {
         let id = try #require(self.sets[Self.own])
         let kinds = [0..<1, 1..<2, 2..<3].map { range in
-            self.view(.platform).preview(of: id, in: Self.own, parts: range).previews.map(\.kind)
+            self.view(.platform).plan(ofSet: id, in: Self.own, parts: range)?.previews(
+                seenFrom: Self.own
+            ).map(\.kind)
         }
         #expect(kinds == [["flag"], ["environment"], []])
     }
@@ -282,17 +288,15 @@ struct CallerViewTests {
 
     @Test func aDryRunChangesOnlyItsCopyAndKeepsTheLimits() throws {
         let before = self.view(Authority(role: .developer, organization: "acme"))
-        var view = before
         let draft = FlagDefinition(key: FlagKey("new"), status: .draft)
-        #expect(
-            try view.rehearse(WriteRequest(command: .createFlag(Self.own, draft))).previews.count
-                == 1
-        )
+        let run = try before.plan([WriteRequest(command: .createFlag(Self.own, draft))])
+        #expect(run.previews(seenFrom: Self.own).count == 1)
+        let view = run.after
         #expect(view.flag(Self.own, draft.key) != nil && before.flag(Self.own, draft.key) == nil)
         self.expect(view, in: Self.foreign, has: [])
         for id in [Self.foreign, Self.missing] {
             let error = #expect(throws: Status.self) {
-                try view.rehearse(WriteRequest(command: .createFlag(id, draft)))
+                try view.plan([WriteRequest(command: .createFlag(id, draft))])
             }
             #expect(error?.code == .permissionDenied)
         }

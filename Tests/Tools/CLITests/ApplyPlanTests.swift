@@ -128,7 +128,7 @@ import Testing
                 == removals + [.updateFlag(place, key, patch), .setOverride(place, key, successor)]
         )
         // What needs the removals cannot be judged without them.
-        #expect(step.judgedAlone == removals)
+        #expect(step.checkedAlone == removals)
     }
 
     @Test("What a running release sets stays as the release has it")
@@ -168,7 +168,7 @@ import Testing
     }
 
     @Test("A cluster judges what needs nothing that is still to be made")
-    func judgeableSteps() throws {
+    func checkableSteps() throws {
         let steps = try Self.steps(
             """
             environments: [{id: acme/new}]
@@ -180,7 +180,7 @@ import Testing
             """
         )
         #expect(
-            steps.judgeable.map(\.fullName) == [
+            steps.checkable.map(\.fullName) == [
                 "environment acme/new", "flag acme/production/alone",
                 "flag acme/production/needed",
             ]

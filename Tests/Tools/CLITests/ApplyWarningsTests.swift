@@ -14,7 +14,10 @@ import Testing
         }
         let current = CurrentState(holding: try desired(present))
         let steps = try ApplyPlan.steps(from: current, to: try desired(text), isPruning: false)
-        return ApplyWarnings.all(about: steps, from: current)
+        return ApplyWarnings.foreseen(about: steps, from: current)
+            + steps.flatMap(\.commands).compactMap {
+                ApplyWarnings.missingLogo(in: $0, from: current)
+            }
     }
 
     @Test func aLogoThatTheClusterLacksIsReported() throws {

@@ -76,17 +76,16 @@ import Testing
         )
         let failure = LaterChanges(items: [item]).failure(
             "flags.yaml",
-            origin,
-            line: AuditRendering.line
+            origin
         )
         #expect(failure?.what.contains("\nflag acme/production/a\n  revision 57, ") == true)
         #expect(failure?.next.hasSuffix("in the file to 57") == true)
         #expect(
-            LaterChanges(items: []).failure("flags.yaml", origin, line: AuditRendering.line) == nil
+            LaterChanges(items: []).failure("flags.yaml", origin) == nil
         )
         let many = [LaterChanges.Item](repeating: item, count: 25)
         let text =
-            LaterChanges(items: many).failure("flags.yaml", origin, line: AuditRendering.line)?.what
+            LaterChanges(items: many).failure("flags.yaml", origin)?.what
             ?? ""
         #expect(text.contains("25 objects") && text.hasSuffix("\nand 5 more"))
     }

@@ -90,7 +90,7 @@ import Testing
                 to: try Self.desired(file, text),
                 isPruning: false
             )
-            return ApplyWarnings.all(about: steps, from: present)
+            return ApplyWarnings.foreseen(about: steps, from: present)
         }
         let found = try warnings(flag, Self.composed)
         #expect(found.count == 1)

@@ -116,7 +116,7 @@ extension Phrase {
         en: "\"{0}\" is not a duration such as 90s, 30m, 1h30m or 2d",
         es: "«{0}» no es una duración como 90s, 30m, 1h30m o 2d"
     )
-    static let inMember = Phrase(en: "{0}: {1}", es: "{0}: {1}")
+    package static let inMember = Phrase(en: "{0}: {1}", es: "{0}: {1}")
     static let invalidUTF8 = Phrase(
         en: "the string that starts here is not valid UTF-8",
         es: "el texto que empieza aquí no es UTF-8 válido"

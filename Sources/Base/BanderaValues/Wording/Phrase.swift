@@ -70,6 +70,23 @@ package struct Phrase: Sendable {
             ? arguments : arguments.compactMap { $0.arguments(of: entry) }.first
     }
 
+    /// The arguments, if this is the entry itself.
+    package func arguments(if entry: Phrase) -> [Phrase]? {
+        self.id == entry.id ? self.arguments(of: entry) : nil
+    }
+
+    /// The name or number, if this is one.
+    package var literal: String? {
+        if case .verbatim(let text) = self.content { text } else { nil }
+    }
+
+    /// The phrase with some parts replaced; the arguments of a part are visited if it stays.
+    package func replacing(_ replacement: (Phrase) -> Phrase?) -> Phrase {
+        if let other = replacement(self) { return other }
+        guard case .filled(let entry, let arguments) = self.content else { return self }
+        return Phrase(.filled(entry, arguments: arguments.map { $0.replacing(replacement) }))
+    }
+
     /// The English text, which every phrase has.
     package var english: String { self[.english] ?? "" }
 

@@ -96,7 +96,7 @@ package struct ChangeImpact: Hashable, Sendable {
     }
 
     /// Adds the impact in another environment; its sentences name that, if it is given.
-    mutating func add(_ other: ChangeImpact, in environment: EnvironmentID?) {
+    package mutating func add(_ other: ChangeImpact, in environment: EnvironmentID?) {
         self.impacts += other.impacts
         self.skippedCount += other.skippedCount
         self.allNotes += other.allNotes.map { note in

@@ -1,58 +1,53 @@
-package import BanderaReleases
+internal import BanderaReleases
 package import FlagStore
 package import Flags
 
 extension FlagStore {
-    /// The impact that a command has on users if it succeeds, as if it were approved.
+    /// The impact on users of the effects that led from `before` to this state.
     ///
-    /// The cost depends on the flags that the command affects, and not on the size of the store.
-    package func impact(of command: Command, stamp: CommandStamp) -> ChangeImpact {
-        let now = max(self.time, stamp.time)
-        guard let environment = command.place else { return ChangeImpact() }
-        if self.changeSet(approvedBy: command) != nil {
-            let (trial, effects) = self.dryRun(command, stamp)
-            return trial.impact(of: effects, since: self, at: now)
-        }
-        return self.impact(of: self.result(of: command, stamp, at: now), in: environment, at: now)
-    }
-
-    /// The impact that a proposal has on users once it is approved; none unless it can still be.
-    package func impact(of proposal: Proposal, now: Timestamp) -> ChangeImpact {
-        guard self.current(proposal).state == .open else { return ChangeImpact() }
-        let stamp = CommandStamp(
-            revision: Revision(self.applied.rawValue + 1),
-            time: max(self.time, now),
-            actor: proposal.proposedBy
-        )
-        if let stored = self.changeSet(of: proposal) {
-            return self.impact(of: stored, stamp).onceApproved
-        }
-        // Not with the author's rights, which may return before the last approval.
-        let effects = self.dryRun(proposal, stamp)
-        return self.impact(of: effects.result, in: proposal.environment, at: stamp.time)
-            .onceApproved
-    }
-
-    private func impact(
-        of result: (Change.Item?, Release?),
-        in environment: EnvironmentID,
-        at now: Timestamp
+    /// - Parameters:
+    ///   - command: their cause, if it is one. A patch that changes nothing still says who has its flag.
+    ///   - limit: the number of flags of each environment that are analyzed.
+    package func impact(
+        of effects: [Effect],
+        causedBy command: Command? = nil,
+        since before: FlagStore,
+        at now: Timestamp,
+        limit: Int = ChangeImpact.flagsMax
     ) -> ChangeImpact {
-        guard let view = self.view(of: environment) else { return ChangeImpact() }
-        let before = FlagSource(view, at: now)
-        var after = before
-        var impact = ChangeImpact()
-        let (item, release) = result
-        switch item {
-        case .flag(let flag):
-            after = before.replacing(flag)
-            impact = self.impact(flags: [flag.key], in: environment, from: before, to: after)
-        case .segment(let segment):
-            after.segment = { $0 == segment.key ? segment.definition : before.segment($0) }
-            impact = self.impact(segments: [segment.key], in: environment, from: before, to: after)
-        case .segmentRemoved, nil: break
+        var edits:
+            [EnvironmentID: (flags: Set<FlagKey>, segments: Set<String>, releases: Set<Revision>)] =
+                [:]
+        if case .updateFlag(let place, let key, _) = command { edits[place] = ([key], [], []) }
+        for effect in effects {
+            switch effect {
+            case .flag(let row):
+                edits[row.environment, default: ([], [], [])].flags.insert(row.after.key)
+            case .segment(let place, let segment):
+                edits[place, default: ([], [], [])].segments.insert(segment.key)
+            case .release(let release):
+                edits[release.environment, default: ([], [], [])].releases.insert(release.id)
+            default: continue
+            }
         }
-        if let release { self.addLaterLosses(of: release, in: after, to: &impact) }
+        var impact = ChangeImpact()
+        for (environment, edit) in edits.sorted(by: { $0.key < $1.key }) {
+            guard let view = self.view(of: environment) else { continue }
+            let old = before.view(of: environment).map { FlagSource($0, at: now) }
+            // Only the first flags are analyzed: those that users already have can lose something.
+            let flags = edit.flags.sorted()
+            let isServed = { (key: FlagKey) in old?.flag(key)?.isServing == true }
+            let own = self.impact(
+                flags: flags.filter(isServed) + flags.filter { !isServed($0) },
+                segments: edit.segments.sorted(),
+                releases: edit.releases.sorted(),
+                in: environment,
+                from: old ?? FlagSource(at: now, flag: { _ in nil }, segment: { _ in nil }),
+                to: FlagSource(view, at: now),
+                limit: limit
+            )
+            impact.add(own, in: edits.count > 1 ? environment : nil)
+        }
         return impact
     }
 
@@ -65,7 +60,8 @@ extension FlagStore {
         releases: [Revision] = [],
         in environment: EnvironmentID,
         from before: FlagSource,
-        to after: FlagSource
+        to after: FlagSource,
+        limit: Int = ChangeImpact.flagsMax
     ) -> ChangeImpact {
         let edited = flags.map { SegmentUser.flag($0.rawValue) } + segments.map { .segment($0) }
         var impact = ChangeImpact(
@@ -73,7 +69,8 @@ extension FlagStore {
             segments: segments,
             dependents: self.flags(reachedFrom: edited, in: environment),
             from: before,
-            to: after
+            to: after,
+            limit: limit
         )
         for id in releases {
             guard let release = self.release(id, of: environment.organization) else { continue }
@@ -94,52 +91,6 @@ extension FlagStore {
         impact.addLaterLosses(of: release, dependents: reached, in: source)
     }
 
-    /// The flag or segment, and the release, as a command would leave them.
-    private func result(
-        of command: Command,
-        _ stamp: CommandStamp,
-        at now: Timestamp
-    ) -> (Change.Item?, Release?) {
-        switch command {
-        case .createFlag(_, let definition):
-            guard let valid = try? definition.validated() else { return (nil, nil) }
-            let flag = Flag(
-                creating: valid,
-                time: now,
-                actor: stamp.actor,
-                revision: stamp.revision
-            )
-            return (.flag(flag), nil)
-        case .updateFlag(let environment, let key, let patch):
-            guard var flag = self.flag(environment, key)?.flag else { return (nil, nil) }
-            patch.fill(&flag.definition)
-            return (.flag(flag), nil)
-        default:
-            guard command.mayAffectUsers else { return (nil, nil) }
-            // The other commands are rare, and their result takes the state machine.
-            return self.dryRun(command, stamp).effects.result
-        }
-    }
-}
-
-extension [Effect] {
-    fileprivate var result: (Change.Item?, Release?) {
-        (self.compactMap(\.item).first, self.compactMap(\.changedRelease).first)
-    }
-}
-
-extension Effect {
-    fileprivate var changedRelease: Release? {
-        if case .release(let release) = self { release } else { nil }
-    }
-
-    fileprivate var item: Change.Item? {
-        switch self {
-        case .flag(let row): .flag(row.after)
-        case .segment(_, let segment): .segment(segment)
-        default: nil
-        }
-    }
 }
 
 extension Command {

@@ -5,7 +5,7 @@ extension FlagStore {
     /// The warning that a command changes the type of a flag's values.
     func typeWarnings(about command: Command) -> [Phrase] {
         guard let (before, after) = self.typedFlag(of: command), let before else { return [] }
-        return after.typeWarning(since: before).map { [$0] } ?? []
+        return after.typeWarnings(since: before)
     }
 
     /// The command whose author wrote floats, with the number type that makes clients receive them.
@@ -48,5 +48,18 @@ extension FlagStore {
             return (before, after)
         default: return nil
         }
+    }
+}
+
+extension FlagDefinition {
+    /// The warning that the values get another type, with a hint if they are YAML's old words for Booleans.
+    package func typeWarnings(since before: FlagDefinition) -> [Phrase] {
+        guard let warning = self.typeWarning(since: before) else { return [] }
+        let words = self.variations.compactMap { variation -> String? in
+            guard case .string(let text) = variation.value else { return nil }
+            return ["yes", "no", "on", "off"].contains(text.lowercased()) ? text : nil
+        }
+        guard before.servedType == .boolean, words.count > 1 else { return [warning] }
+        return [.wordsAreStrings(warning, words[0], words[1])]
     }
 }

@@ -2,7 +2,7 @@ package import FlagStore
 package import Flags
 
 /// A change that somebody is about to make, as far as the change sets that wait are concerned.
-package struct IntendedChange {
+package struct IntendedChange: Sendable {
     /// All its commands, also those that change nothing today.
     let parts: [ChangePart]
     let effects: [Effect]
@@ -26,7 +26,7 @@ extension FlagStore {
     package func warnings(
         about change: IntendedChange,
         in organization: String,
-        show: (Timestamp) -> String
+        show: (Timestamp) -> Phrase
     ) -> [Phrase] {
         guard let waiting = self.claims(of: organization) else { return [] }
         let own = Claims(of: change.parts.lazy.filter(\.isAllowed))
@@ -72,28 +72,19 @@ extension FlagStore {
         }
     }
 
-    /// The same for one command, which is tried only if a set waits.
-    package func waitingWarnings(
+    /// Warnings about the schedules that were planned on a set that a command cancels or rejects.
+    package func dependentWarnings(
         about command: Command,
-        stamp: CommandStamp,
-        show: (Timestamp) -> String
+        to reader: Authority,
+        show: (Timestamp) -> Phrase
     ) -> [Phrase] {
-        if let ended = self.changeSet(endedBy: command),
-            ended.set.places.allSatisfy({ stamp.authority.permits(.readFlags, in: $0) })
-        {
-            return self.dependents(of: ended).map {
-                ($0.mustStop ? Phrase.stopsSchedule : .plannedOnIt)(
-                    $0.set.name(show: show),
-                    $0.object.phrase
-                )
-            }
-        }
-        guard self.claims(of: command.organization) != nil, !stamp.isProposal,
-            command.place != nil || ChangePart(command).isAllowed
+        guard let ended = self.changeSet(endedBy: command),
+            ended.set.places.allSatisfy({ reader.permits(.readFlags, in: $0) })
         else { return [] }
-        let (trial, effects) = self.dryRun(command, stamp)
-        let change = IntendedChange([ChangePart(command)], effects: effects)
-        return trial.warnings(about: change, in: command.organization, show: show)
+        return self.dependents(of: ended).map {
+            let warning: Phrase = $0.mustStop ? .stopsSchedule : .plannedOnIt
+            return warning($0.set.name(show: show), $0.object.phrase)
+        }
     }
 
     /// A draft that one set activates, so that the changes of another need an approval.
@@ -113,7 +104,7 @@ extension FlagStore {
     }
 
     /// The waiting set that a command cancels or rejects.
-    private func changeSet(endedBy command: Command) -> StoredChangeSet? {
+    package func changeSet(endedBy command: Command) -> StoredChangeSet? {
         guard case .tenancy(let tenancy) = command else { return nil }
         switch tenancy.kind {
         case .cancelChangeSet(_, let id), .decideProposal(_, let id, isApproved: false):
@@ -126,7 +117,7 @@ extension FlagStore {
 }
 
 extension ChangeSet {
-    fileprivate func name(show: (Timestamp) -> String) -> Phrase {
+    fileprivate func name(show: (Timestamp) -> Phrase) -> Phrase {
         self.at.map { .scheduledSet(self.id, self.author, show($0)) }
             ?? .proposedSet(self.id, self.author)
     }

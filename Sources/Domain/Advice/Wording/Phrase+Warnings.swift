@@ -20,6 +20,24 @@ extension Phrase {
         es:
             "{0} compara {1} con strings como \"{2}\": el número {3} de un contexto no coincide. Si tus programas envían números, escribe {4} sin comillas"
     )
+    static let spelledDifferently = Phrase(
+        en:
+            "'{0}' in {1} looks like a name in {2}, but its accents are encoded differently, so one does not match the other: copy the name from one place to the other",
+        es:
+            "«{0}» en {1} se ve igual que un nombre en {2}, pero sus acentos tienen otra codificación y no coinciden: copia el nombre de un lugar al otro"
+    )
+    static let wordsAreStrings = Phrase(
+        en: "{0}; {1} and {2} are strings: write true and false",
+        es: "{0}; {1} y {2} son strings: escribe true y false"
+    )
+    static let endDatePassed = Phrase(
+        en: "the end date of flag {0} has passed",
+        es: "la fecha de fin del flag {0} ya pasó"
+    )
+    static let experimentEndsToo = Phrase(
+        en: "the experiment on flag {0} ends, and cannot be resumed; its report stays",
+        es: "el experimento del flag {0} termina y no se puede reanudar; su informe se conserva"
+    )
     static let requiresRole = Phrase(
         en: "{0}; this requires the role {1}",
         es: "{0}; se requiere el rol {1}"

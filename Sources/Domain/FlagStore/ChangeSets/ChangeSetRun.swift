@@ -97,7 +97,8 @@ extension ChangePart {
         return self.command.place.map { .objectIn(object, $0) } ?? object
     }
 
-    func check(belongsTo organization: String) throws(Refusal) {
+    /// Refuses a part that the change sets of an organization cannot contain.
+    package func check(belongsTo organization: String) throws(Refusal) {
         guard self.isAllowed else {
             let (action, kind, _) = self.command.summary
             throw Refusal(code: .invalid, message: .notInChangeSet("\(action) \(kind)"))

@@ -127,7 +127,7 @@ extension FlagStore {
         ]
     }
 
-    package func trial(
+    private func trial(
         of stored: StoredChangeSet,
         _ stamp: CommandStamp,
         checksBases: Bool

@@ -117,3 +117,8 @@ extension Refusal {
         Refusal(code: .illegalTransition, message: .experimentRuns(id, key))
     }
 }
+
+extension Flag {
+    /// The running experiment; `nil` also for a guarded release.
+    package var experiment: Revision? { self.release == nil ? self.phase?.experiment : nil }
+}

@@ -815,26 +815,35 @@ package struct WriteResponse: Hashable, Sendable {
     /// Whether this repeats the answer to an earlier request with the same idempotency key or
     /// sequence.
     package var isReplayed: Bool
+    /// For a dry run: the permissions that the change requires.
+    package var rights: [RequiredRight]
+    /// For a dry run: the number of approvals that the change requires.
+    package var approvals: UInt32
 
     package init(
         revision: Revision,
         previews: [WritePreview] = [],
         warnings: [String] = [],
         effects: [UserEffect] = [],
-        isReplayed: Bool = false
+        isReplayed: Bool = false,
+        rights: [RequiredRight] = [],
+        approvals: UInt32 = 0
     ) {
         self.revision = revision
         self.previews = previews
         self.warnings = warnings
         self.effects = effects
         self.isReplayed = isReplayed
+        self.rights = rights
+        self.approvals = approvals
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.revision == rhs.revision && lhs.previews == rhs.previews
             && lhs.warnings.isSame(as: rhs.warnings) && lhs.effects == rhs.effects
-            && lhs.isReplayed == rhs.isReplayed
+            && lhs.isReplayed == rhs.isReplayed && lhs.rights == rhs.rights
+            && lhs.approvals == rhs.approvals
     }
 }
 
@@ -852,6 +861,9 @@ extension WriteResponse: WireStruct {
         message.n_effects = self.effects.count
         message.effects = arena.messages(self.effects)
         message.replayed = self.isReplayed ? 1 : 0
+        message.n_rights = self.rights.count
+        message.rights = arena.messages(self.rights)
+        message.approvals = self.approvals
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__WriteResponse>) throws(WireError) {
@@ -871,7 +883,14 @@ extension WriteResponse: WireStruct {
                 max: ListMax.userEffect,
                 "effects"
             ),
-            isReplayed: raw.replayed != 0
+            isReplayed: raw.replayed != 0,
+            rights: try readMessages(
+                raw.n_rights,
+                raw.rights,
+                max: ListMax.requiredRight,
+                "rights"
+            ),
+            approvals: raw.approvals
         )
     }
 }
@@ -982,6 +1001,49 @@ extension WritePreview: WireStruct {
             subject: try raw.subject.identifier("subject"),
             before: try Value(document: raw.before),
             after: try Value(document: raw.after)
+        )
+    }
+}
+
+/// A permission that a change set requires.
+package struct RequiredRight: Hashable, Sendable {
+    /// The permission, such as `release`.
+    package var permission: String
+    /// Such as `acme/production`; empty for the whole organization.
+    package var environment: String
+    /// The least role that has it.
+    package var role: String
+
+    package init(permission: String, environment: String = "", role: String) {
+        self.permission = permission
+        self.environment = environment
+        self.role = role
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.permission.isSame(as: rhs.permission) && lhs.environment.isSame(as: rhs.environment)
+            && lhs.role.isSame(as: rhs.role)
+    }
+}
+
+extension RequiredRight: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__RequiredRight>?) {
+        bandera__v1__required_right__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__RequiredRight, in arena: Arena) {
+        message.permission = arena.bytes(self.permission)
+        message.environment = arena.bytes(self.environment)
+        message.role = arena.bytes(self.role)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__RequiredRight>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            permission: try raw.permission.identifier("permission"),
+            environment: try raw.environment.identifier("environment"),
+            role: try raw.role.identifier("role")
         )
     }
 }

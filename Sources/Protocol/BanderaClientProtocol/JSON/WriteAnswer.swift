@@ -22,6 +22,9 @@ package struct WriteAnswer: JSONAnswer {
     /// Whether the change waits for approvals: the revision is the proposal's ID.
     package let isProposal: Bool
     package let effects: [UserEffect]
+    /// The requirements that a dry run has found.
+    private var rights: [RequiredRight] = []
+    package private(set) var approvals: UInt32 = 0
 
     package init(
         _ command: Command,
@@ -34,6 +37,8 @@ package struct WriteAnswer: JSONAnswer {
         self.environment = command.place
         self.revision = response.revision
         self.effects = response.effects
+        self.rights = response.rights
+        self.approvals = response.approvals
         self.differences = isDryRun ? response.differences : nil
     }
 
@@ -66,6 +71,8 @@ package struct WriteAnswer: JSONAnswer {
             json.member("revision", self.revision.rawValue)
             json.member("changes", differences)
             self.effects.writeMember(to: &json)
+            if !self.rights.isEmpty { json.member("rights", self.rights) }
+            if self.approvals > 0 { json.member("approvals", self.approvals) }
         } else {
             self.writeMembers(to: &json)
         }

@@ -79,6 +79,7 @@ package enum ListMax {
     package static let changePart = 4_096
     package static let userEffect = 64
     package static let writePreview = 4_096
+    package static let requiredRight = 1_024
     package static let auditRow = 4_096
     package static let hourlyCalls = 4_096
     package static let tokenUse = 262_144
@@ -86,7 +87,6 @@ package enum ListMax {
     package static let changeTally = 64
     package static let fileText = 1_000
     package static let objectChange = 125_000
-    package static let requiredRight = 1_024
     package static let channelSummary = 1_024
     package static let silentNode = 256
     package static let savedMetric = 1_024

@@ -128,16 +128,3 @@ extension FlagStore {
         return approvers.warning.map { [$0] } ?? []
     }
 }
-
-extension WriteRequest {
-    /// The warning that too few members could approve the write, if it is a proposal.
-    func approverWarnings(in context: PlanningContext) -> [Phrase] {
-        guard self.isProposal, let place = ChangePart(self.command).place else { return [] }
-        return context.store.approverWarnings(
-            for: context.caller,
-            in: [place],
-            providers: context.providers,
-            now: context.now
-        )
-    }
-}

@@ -57,47 +57,21 @@ extension ChangeSetsRequest: ServedRequest {
             authority.permits(.readTenancy, organization: set.organization)
                 || stored.parts.allSatisfy({ $0.place != nil })
         else { return answer }
-        do throws(Status) {
-            answer.plans = [try self.plan(of: stored, in: context)]
-        } catch {
-            answer.problem = error.message
+        let plan = ChangePlan(waiting: stored, in: context)
+        if let problem = plan.problem {
+            answer.problem = problem.english
+        } else {
+            var shown = ChangeResponse(
+                plan,
+                ChangeTerms(isProposal: set.state == .proposed, listed: self.listed)
+            )
+            shown.complete(with: set)
+            answer.plans = [shown]
         }
         if let conflict = set.conflict { answer.problem = conflict.phrase.english }
         return answer
     }
 
-    /// Plans a set as it would run now, with its author's rights.
-    private func plan(
-        of stored: StoredChangeSet,
-        in context: PlanningContext
-    ) throws(Status) -> ChangeResponse {
-        let set = stored.set
-        let store = context.store
-        let stamp = CommandStamp(revision: store.applied, time: context.now, actor: set.author)
-        let author = try Status.refusing { () throws(Refusal) in
-            try store.authorStamp(of: set, reason: set.reason, stamp)
-        }
-        let own = PlanningContext(
-            store: store.without(set),
-            caller: Caller(actor: author.actor, authority: author.authority),
-            now: context.now,
-            on: context.node
-        )
-        var terms = ChangeTerms()
-        terms.reason = set.reason
-        terms.listed = self.listed
-        terms.isProposal = set.state == .proposed
-        if let at = set.at, at > own.now { terms.at = at.rfc3339 }
-        let writes = stored.parts.map {
-            WriteRequest(command: $0.command, basedOn: $0.basedOn, choosesClientSide: true)
-        }
-        var draft = ChangeDraft(writes, source: set.source)
-        draft.isWaiting = true
-        let plan = try ChangeSetPlan(draft, of: set.organization, terms, in: own)
-        var answer = ChangeResponse(plan, terms)
-        answer.complete(with: set)
-        return answer
-    }
 }
 
 extension ChangeSet {

@@ -37,7 +37,7 @@ extension ChangeSetRequest {
             var planning = PlanningContext(context)
             planning.ledger = ledger
             let draft = try self.draft(in: planning)
-            let plan = try ChangeSetPlan(draft, of: self.organization, self.terms, in: planning)
+            let plan = try ChangePlan(draft, of: self.organization, self.terms, in: planning)
             return .planned(try PreparedChangeSet(plan, self.terms))
         }
         if self.readsRecords { return try await context.records(of: self.organization, plan) }
@@ -76,8 +76,6 @@ package struct ChangeDraft: Sendable {
     package var warnings: [Phrase] = []
     /// As in `ChangeSet`.
     package var undoes = Revision.zero
-    /// Whether the changes are those of a waiting set, whose bases were checked when it was submitted.
-    var isWaiting = false
 
     package init(_ writes: [WriteRequest], source: String = "") {
         self.writes = writes

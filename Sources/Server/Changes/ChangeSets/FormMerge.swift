@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaCrypto
 package import Flags
 
@@ -71,4 +72,12 @@ package struct MergeConflict: Error {
     /// Who saved last; may be empty.
     package let actor: String
     package let fields: [Field]
+}
+
+extension Documented {
+    /// Reads the object that has these members.
+    init(members: [String: Value]) throws {
+        let fields = members.sorted { $0.key < $1.key }.map { Value.Field(name: $0, value: $1) }
+        try self.init(document: .object(fields))
+    }
 }

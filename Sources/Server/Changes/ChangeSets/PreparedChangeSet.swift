@@ -21,25 +21,23 @@ package struct PreparedChangeSet: Sendable {
     private var listedParts: [Int]
 
     /// Prepares a plan; refuses it if the state machine is sure to.
-    package init(_ plan: ChangeSetPlan, _ terms: ChangeTerms) throws(Status) {
+    package init(_ plan: ChangePlan, _ terms: ChangeTerms) throws(Status) {
         self.terms = terms
         self.listedParts = plan.listed(terms).map(\.part)
-        self.queried = plan.parts.filter { !$0.command.queries.isEmpty }.map {
-            WriteRequest(command: $0.command)
-        }
+        self.queried = plan.writes.filter { !$0.command.queries.isEmpty }
         self.submission = ChangeSubmission(
             organization: plan.organization,
             portion: ChangeSetPortion(organization: plan.organization),
             home: plan.home?.environment ?? "",
             at: plan.at,
-            source: plan.draft.source,
-            undoes: plan.draft.undoes
+            source: plan.source,
+            undoes: plan.undoes
         )
         self.answer = ChangeResponse(plan, terms)
         let packed = self.cut(plan.parts)
         self.answer.digest = SHA256.hex(packed)
         try Status.refusing { () throws(Refusal) in
-            try FlagStore.checkSize(parts: plan.parts.count, bytes: UInt64(packed.count))
+            try FlagStore.checkSize(parts: plan.writes.count, bytes: UInt64(packed.count))
             guard terms.digest.isEmpty || terms.digest == self.answer.digest else {
                 throw Refusal(code: .stale, message: .planOutdated)
             }
@@ -138,23 +136,16 @@ package struct PreparedChangeSet: Sendable {
 
 extension ChangeResponse {
     /// The answer for a plan that is not committed.
-    package init(_ plan: ChangeSetPlan, _ terms: ChangeTerms) {
+    package init(_ plan: ChangePlan, _ terms: ChangeTerms) {
         self.init(
             revision: plan.before.applied,
-            state: plan.parts.isEmpty ? Self.unchanged : Self.planned,
+            state: plan.writes.isEmpty ? Self.unchanged : Self.planned,
             at: plan.at,
             counts: plan.objects.counts,
             changes: plan.listed(terms).map(\.change),
-            warnings: plan.warnings.prefix(ChangeLimits.planWarningsMax).map(\.english),
+            warnings: plan.warnings.map(\.english),
             effects: (terms.isProposal ? plan.impact.onceApproved : plan.impact).effects,
-            rights: plan.rights.map { right in
-                RequiredRight(
-                    permission: right.action.rawValue,
-                    environment: right.environment.isEmpty
-                        ? "" : "\(right.organization)/\(right.environment)",
-                    role: right.action.leastRole.rawValue
-                )
-            },
+            rights: plan.requiredRights,
             approvals: UInt32(plan.approvals)
         )
     }

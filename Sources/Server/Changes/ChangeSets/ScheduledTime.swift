@@ -83,15 +83,3 @@ struct ScheduledTime {
 extension Timestamp {
     fileprivate var wholeSeconds: Timestamp { self.advanced(by: -(self.milliseconds % 1_000)) }
 }
-
-extension FlagStore {
-    /// A time in an organization's zone, for messages; in UTC if the node lacks the zone.
-    func text(
-        _ time: Timestamp,
-        of organization: String,
-        _ timeZone: (String) -> TimeZoneRules?
-    ) -> String {
-        let name = self.organization(organization)?.timeZone ?? ""
-        return (name.isEmpty ? .utc : timeZone(name) ?? .utc).text(time)
-    }
-}

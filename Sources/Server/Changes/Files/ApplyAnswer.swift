@@ -135,7 +135,7 @@ extension ApplyRequest: ChangeSetRequest {
     ) -> ChangeResponse {
         // The plan of the change set has exact warnings of its own.
         let foretold =
-            self.comparesOnly ? plan.refusals + plan.overlaps(of: owner, in: context) : []
+            self.comparesOnly ? plan.forecast + plan.overlaps(of: owner, in: context) : []
         let warnings =
             report + foretold + plan.supersededSets(of: owner, in: context) + plan.warnings
         let shown = warnings.prefix(ChangeLimits.fileWarningsMax)
@@ -151,7 +151,9 @@ extension ApplyRequest: ChangeSetRequest {
         .map { ChangeTally(action: $0.key[0], kind: $0.key[1], count: .init($0.value.count)) }
         answer.changes = plan.steps.prefix(self.terms.listedCount).map(\.change)
         answer.warnings = Array(shown) + (rest > 0 ? ["there are \(rest) more warnings"] : [])
-        answer.effects = plan.current.effects(of: plan.steps, now: context.now)
+        if self.comparesOnly {
+            answer.effects = plan.current.effects(of: plan.steps, now: context.now)
+        }
         answer.subject = plan.files.merged.subject
         return answer
     }
@@ -197,10 +199,14 @@ extension ApplyRequest: ChangeSetRequest {
                 guard room < 0 else { continue }
                 throw Status(
                     code: .failedPrecondition,
-                    message: "the history after the export is too long to check: export again"
+                    message: "the history after the export is too long to check: export again",
+                    detail: ErrorDetail(
+                        reason: .unspecified,
+                        metadata: [RefusalCause.longHistory.field]
+                    )
                 )
             }
-            try Status.declaring { () throws(FileFailure) in try search.check(line: \.line) }
+            try Status.declaring { () throws(FileFailure) in try search.check() }
         }
     }
 }
@@ -220,23 +226,17 @@ private struct FileComparison: Sendable {
         let draft = ChangeDraft(self.steps.flatMap(\.writes), source: FilePlan.source)
         var terms = self.terms
         terms.listed = 1
-        let plan = try ChangeSetPlan(draft, of: self.owner, terms, in: context)
+        let plan = try ChangePlan(draft, of: self.owner, terms, in: context)
         var prepared = try PreparedChangeSet(plan, terms)
         // If the plan has left out parts that change nothing, all steps get its last revision.
-        let isWhole = plan.parts.count == draft.writes.count
+        let isWhole = plan.writes.count == draft.writes.count
         var end = -1
         let parts = self.steps.prefix(self.answer.changes.count).map { step in
             end += step.commands.count
-            return isWhole ? end : plan.parts.count - 1
+            return isWhole ? end : plan.writes.count - 1
         }
         prepared.list(self.answer.changes, endingAt: parts)
-        // The comparison has found some of the plan's warnings already.
-        let known = Set(self.answer.warnings)
-        let more = plan.warnings.prefix(ChangeLimits.planWarningsMax).filter {
-            !known.contains(($0.arguments(of: .aboutObject)?.last ?? $0).english)
-        }
-        prepared.answer.warnings = self.answer.warnings + more.map(\.english)
-        prepared.answer.effects = self.answer.effects
+        prepared.answer.warnings = self.answer.warnings + prepared.answer.warnings
         prepared.answer.subject = self.answer.subject
         return prepared
     }
@@ -254,7 +254,7 @@ extension FilePlan {
                 else { return nil }
                 return
                     "change set \(stored.set.id) is scheduled to change \(object.phrase.english) "
-                    + "at \(store.text(at, of: owner, context.timeZone)); a change of the same fields stops it"
+                    + "at \(context.scheduledTime(at, of: owner)); a change of the same fields stops it"
             }
     }
 
@@ -284,15 +284,5 @@ extension FilePlan {
                 + "\(object.kind.rawValue) \(object.subject), which these files leave as it is; "
                 + "to withdraw it: bandera \(command) \(set.id)"
         }
-    }
-}
-
-extension AuditRow {
-    /// The row as a line of an error message.
-    fileprivate var line: String {
-        let fields = (try? Difference(self))?.entries.map(\.path).filter { !$0.isEmpty } ?? []
-        return
-            "  revision \(self.revision), \(self.time.rfc3339), \(RecordedActor(self.actor).words), \(self.action)"
-            + (fields.isEmpty ? "" : ": " + FileTexts.printable(fields.joined(separator: ", ")))
     }
 }

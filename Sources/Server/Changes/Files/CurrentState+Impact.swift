@@ -5,7 +5,7 @@ internal import FlagStore
 package import Flags
 
 extension CurrentState {
-    /// The effects that all steps together have on users; the cluster analyzes only the first flags.
+    /// The effects that all steps together have on users, for comparisons, which have no `ChangePlan`.
     ///
     /// Unless they are atomic, users can also lose a feature between two writes.
     package func effects(
@@ -14,16 +14,13 @@ extension CurrentState {
         isAtomic: Bool = true
     ) -> [UserEffect] {
         let places = Dictionary(grouping: steps, by: \.environment)
-        return places.keys.compactMap(\.self).sorted().flatMap { place in
-            self.impact(of: places[place] ?? [], in: place, now: now, isAtomic: isAtomic).effects
-                .map { effect in
-                    var effect = effect
-                    if places.keys.count(where: { $0 != nil }) > 1 {
-                        effect.message += " (\(place))"
-                    }
-                    return effect
-                }
+        let all = places.keys.compactMap(\.self).sorted()
+        var impact = ChangeImpact()
+        for place in all {
+            let own = self.impact(of: places[place] ?? [], in: place, now: now, isAtomic: isAtomic)
+            impact.add(own, in: all.count > 1 ? place : nil)
         }
+        return impact.effects
     }
 
     private func impact(

@@ -66,22 +66,3 @@ extension PlanningContext {
         ) ? self.cluster : nil
     }
 }
-
-extension Status {
-    /// Runs a step of the module `Declarative`, and words its failure.
-    static func declaring<Found>(_ step: () throws(FileFailure) -> Found) throws(Status) -> Found {
-        do {
-            return try step()
-        } catch {
-            let all = error.next.isEmpty ? error.what : "\(error.what)\nnext: \(error.next)"
-            let start = all.utf8.prefix(WireLimits.statusMessageBytesMax - 8)
-            let message =
-                String(decoding: start, as: UTF8.self) + (start.count < all.utf8.count ? "…" : "")
-            throw Status(
-                code: error.isConflict ? .failedPrecondition : .invalidArgument,
-                message: message,
-                detail: ErrorDetail(reason: error.isConflict ? .fileConflict : .invalidFile)
-            )
-        }
-    }
-}

@@ -1,7 +1,13 @@
-internal import Flags
+package import Flags
 
 /// Changes that wait for a time or for approvals.
 extension Phrase {
+    /// A time as the organization reads it; the second argument has it in RFC 3339, for other formats.
+    package static let scheduledTime = Phrase(en: "{0}", es: "{0}")
+    static let proposeOneAtATime = Phrase(
+        en: "this environment requires approvals: propose one change of {0} at a time",
+        es: "este entorno requiere aprobaciones: propón un solo cambio de {0} a la vez"
+    )
     static let offUntilStart = Phrase(
         en:
             "flag {0} is on now, and this start date turns it off until {1}: to make a change later instead, schedule it (with “At…” in the panel, or --at in the command line)",

@@ -100,7 +100,7 @@ extension ChangesFeature {
         return try write.completed(on: context.store, restoring: flag) ?? write
     }
 
-    /// Finds the warnings of a write and its effects on users, as far as this node's state tells.
+    /// Plans a write, as far as this node's state tells.
     private func plan(
         _ request: WriteRequest,
         completed: WriteRequest?,
@@ -118,24 +118,26 @@ extension ChangesFeature {
         } else {
             try write.checkQuota(in: context.store, now: context.now)
         }
-        let stamp = write.stamp(after: context.store, by: context.caller, at: context.now)
-        var warnings = write.warnings(
-            in: context.store,
-            at: context.now,
-            clients: context.clientLevels,
-            signals: self.measurement.signals
-        )
+        var context = context
+        context.signals = self.measurement.signals
+        var warnings: [Phrase]
+        // Only the log refuses a write: this node's state can be behind it.
+        if write.needsPlan(in: context.store),
+            let plan = try? ChangePlan(writes: [write], in: context)
+        {
+            warnings = plan.warnings + write.repetitionWarnings(in: context)
+            if write.isDryRun || write.command.mayAffectUsers {
+                answer.effects = (write.isProposal ? plan.impact.onceApproved : plan.impact).effects
+            }
+            if write.isDryRun {
+                answer.rights = plan.requiredRights
+                answer.approvals = UInt32(plan.approvals)
+            }
+        } else {
+            warnings = write.warnings(on: context.store, at: context.now, in: context)
+        }
         warnings += queryWarnings
-        warnings += write.repetitionWarnings(in: context)
-        warnings += write.approverWarnings(in: context)
-        warnings += context.store.waitingWarnings(about: write.command, stamp: stamp) { time in
-            context.store.text(time, of: write.command.organization, context.timeZone)
-        }
         answer.warnings = warnings.map(\.english)
-        if write.isDryRun || write.command.mayAffectUsers {
-            let impact = context.store.impact(of: write.command, stamp: stamp)
-            answer.effects = (write.isProposal ? impact.onceApproved : impact).effects
-        }
         let canReplay = write.session != .zero && !write.isProposal
         return PreparedWrite(
             completed: completed,
@@ -178,6 +180,14 @@ extension Command {
 }
 
 extension WriteRequest {
+    /// Whether a plan can find more than the warnings about the command; frequent writes stay cheap without one.
+    fileprivate func needsPlan(in store: FlagStore) -> Bool {
+        if self.isDryRun || self.isProposal || self.command.mayAffectUsers { return true }
+        if case .putCompany = self.command, SpellingCheck([self.command]) != nil { return true }
+        guard store.claims(of: self.command.organization) != nil else { return false }
+        return self.command.place != nil || self.part.isAllowed
+            || store.changeSet(endedBy: self.command) != nil
+    }
 
     /// Refuses commands that no caller may send, or not at this format level.
     package func checkCommand(at format: UInt32) throws(Status) {

@@ -56,7 +56,7 @@ extension ApplyPlan {
             in: place,
             basis: known.revision,
             commands,
-            judgedAlone: self.independent(commands, of: present),
+            checkedAlone: self.independent(commands, of: present),
             needs: self.needs(of: wanted, in: place)
         )
         step.referred = self.needs(of: present, in: place)

@@ -247,7 +247,7 @@ package enum ApplyPlan {
 
 extension [ApplyStep] {
     /// The steps that the cluster can check now, because they do not depend on other steps.
-    package var judgeable: [ApplyStep] {
+    package var checkable: [ApplyStep] {
         var touched: Set<String> = []
         return self.filter { step in
             defer { touched.insert(step.fullName) }

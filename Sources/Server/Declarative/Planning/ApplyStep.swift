@@ -21,7 +21,7 @@ package struct ApplyStep: Sendable {
     package let basis: Revision
     package let commands: [Command]
     /// The commands that the cluster can check without making the earlier ones.
-    package let judgedAlone: [Command]
+    package let checkedAlone: [Command]
     /// The full names of the objects that must exist before.
     let needs: [String]
     /// The full names of the objects that it refers to before the change.
@@ -40,7 +40,7 @@ package struct ApplyStep: Sendable {
         in environment: EnvironmentID? = nil,
         basis: Revision,
         _ commands: [Command],
-        judgedAlone: [Command]? = nil,
+        checkedAlone: [Command]? = nil,
         needs: [String]
     ) {
         self.action = action
@@ -49,7 +49,7 @@ package struct ApplyStep: Sendable {
         self.environment = environment
         self.basis = basis
         self.commands = commands
-        self.judgedAlone = judgedAlone ?? Array(commands.prefix(1))
+        self.checkedAlone = checkedAlone ?? Array(commands.prefix(1))
         self.needs = needs
     }
 

@@ -4,13 +4,13 @@ internal import Flags
 
 /// What the author of a file may not have meant, though it is valid.
 package enum ApplyWarnings {
-    /// The warnings about the steps of a plan, in their order.
-    package static func all(about steps: [ApplyStep], from current: CurrentState) -> [String] {
-        steps.flatMap { step in
-            self.typeChange(in: step) + step.commands.flatMap(ClauseWarnings.all).map(\.english)
-                + step.commands.compactMap { self.missingLogo(in: $0, from: current) }
+    /// The warnings of a change's plan that need no node, for a comparison.
+    package static func foreseen(about steps: [ApplyStep], from current: CurrentState) -> [String] {
+        var warnings = steps.flatMap { step in
+            self.typeChange(in: step, from: current) + step.commands.flatMap(ClauseWarnings.all)
         }
-            + self.spellings(in: steps, from: current)
+        warnings += self.spellings(in: steps, from: current)
+        return warnings.map(\.english)
     }
 
     /// The fields in a file that a running release or experiment decides, so that they are not applied.
@@ -75,7 +75,7 @@ package enum ApplyWarnings {
     ]
 
     /// An export contains only the placeholder of an uploaded logo.
-    private static func missingLogo(in command: Command, from current: CurrentState) -> String? {
+    static func missingLogo(in command: Command, from current: CurrentState) -> String? {
         guard case .putOrganization(let item) = command, item.hasLogoPlaceholder,
             item.branding.logo != current.organizations[item.id]?.branding.logo
         else { return nil }
@@ -83,50 +83,30 @@ package enum ApplyWarnings {
             + "remove branding.logo, and upload the image in the panel"
     }
 
-    /// Says that the values of a flag become those of another type.
-    private static func typeChange(in step: ApplyStep) -> [String] {
-        guard step.difference.kind == "flag",
-            let before = try? FlagDefinition(document: step.difference.before),
-            let after = try? FlagDefinition(document: step.difference.after),
-            let warning = after.typeWarning(since: before)
+    private static func typeChange(in step: ApplyStep, from current: CurrentState) -> [Phrase] {
+        guard let after = step.definition, let place = step.environment,
+            let before = current.flags[place]?[after.key]
         else { return [] }
-        let words = after.variations.compactMap { variation -> String? in
-            guard case .string(let text) = variation.value else { return nil }
-            return ["yes", "no", "on", "off"].contains(text.lowercased()) ? text : nil
-        }
-        let hint =
-            before.servedType == .boolean && !words.isEmpty
-            ? "; \(words.joined(separator: " and ")) are strings: write true and false" : ""
-        return [warning.english + hint]
+        return after.typeWarnings(since: before.definition)
     }
 
-    /// Names that would look the same as others and have other bytes.
-    private static func spellings(
-        in steps: [ApplyStep],
-        from current: CurrentState
-    ) -> [String] {
-        let companies = steps.filter { $0.difference.kind == "company" }
-        return Set(steps.compactMap(\.environment)).sorted().flatMap { place in
-            let changed = steps.filter { $0.environment == place }
-            let typed = changed + companies.filter { $0.organization == place.organization }
-            guard typed.contains(where: { SpellingIndex.isWorthwhile($0.difference.after) }) else {
-                return [String]()
-            }
-            var rest = current
-            for step in changed {
-                let subject = step.difference.subject
-                if step.difference.kind == "flag" {
-                    rest.flags[place]?[FlagKey(subject)] = nil
-                } else {
-                    rest.segments[place]?[subject] = nil
+    private static func spellings(in steps: [ApplyStep], from current: CurrentState) -> [Phrase] {
+        guard var check = SpellingCheck(steps.flatMap(\.commands)) else { return [] }
+        for case (let place?, let steps) in Dictionary(grouping: steps, by: \.environment) {
+            var flags = (current.flags[place] ?? [:]).filter { !$1.isArchived }.mapValues(
+                \.definition
+            )
+            var segments = (current.segments[place] ?? [:]).mapValues(\.definition)
+            for step in steps {
+                switch step.commands.first {
+                case .putSegment(_, let segment): segments[segment.key] = segment
+                case .removeSegment(_, let key): segments[key] = nil
+                default: flags[FlagKey(step.difference.subject)] = step.definition
                 }
             }
-            var names = rest.names(in: place)
-            for step in typed { names.add(step.difference.after, at: step.subject) }
-            return typed.flatMap {
-                names.warnings(about: $0.difference.after, at: $0.subject)
-            }
+            check.compare(flags: flags.values, segments: segments.values)
         }
+        return check.warnings
     }
 }
 

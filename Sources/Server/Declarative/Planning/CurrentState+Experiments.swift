@@ -1,5 +1,5 @@
 internal import FlagStore
-package import Flags
+internal import Flags
 
 extension Flag {
     /// The fields that an experiment sets while it runs.
@@ -7,8 +7,6 @@ extension Flag {
         .rollout, .weights, .prerequisites, .salt, .bucketBy, .hashing, .weightsHashing,
     ]
 
-    /// The running experiment; `nil` also for a guarded release.
-    package var experiment: Revision? { self.release == nil ? self.phase?.experiment : nil }
 }
 
 extension CurrentState {

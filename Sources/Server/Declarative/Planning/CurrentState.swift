@@ -50,16 +50,4 @@ package struct CurrentState: Sendable {
         (self.flags[place], self.segments[place]) = (flags, segments)
     }
 
-    /// The names in an environment.
-    package func names(in environment: EnvironmentID) -> SpellingIndex {
-        var index = SpellingIndex()
-        for segment in (self.segments[environment] ?? [:]).values.sorted(by: { $0.key < $1.key }) {
-            index.add(segment.definition.document, at: "segment \(segment.key)")
-        }
-        for flag in (self.flags[environment] ?? [:]).values.sorted(by: { $0.key < $1.key })
-        where !flag.isArchived {
-            index.add(FlagDefinition(flag).document, at: "flag \(flag.key)")
-        }
-        return index
-    }
 }

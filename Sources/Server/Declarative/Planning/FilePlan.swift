@@ -9,6 +9,7 @@ package struct FilePlan: Sendable {
     package let files: DesiredFiles
     package let current: CurrentState
     package let steps: [ApplyStep]
+    /// The warnings that concern files; the plan of the change set has all others.
     package let warnings: [String]
 
     package init(
@@ -23,20 +24,25 @@ package struct FilePlan: Sendable {
         if request.isImport {
             steps = try ImportMerge.detaching(before: steps, in: current) + steps
         }
-        (self.files, self.current, self.steps) = (files, current, steps)
+        self.files = files
+        self.current = current
+        self.steps = steps
         self.warnings =
             files.warnings + kept + ApplyWarnings.missing(in: steps, from: current)
             + ApplyWarnings.ignored(desired, current) + ApplyWarnings.lostFloats(desired, current)
-            + ApplyWarnings.all(about: steps, from: current)
+            + steps.flatMap(\.commands).compactMap {
+                ApplyWarnings.missingLogo(in: $0, from: current)
+            }
     }
 
-    /// Warnings about the steps that `apply` will refuse, for a comparison.
-    package var refusals: [String] {
+    /// The refusal and the warnings that `apply` will give, for a comparison.
+    package var forecast: [String] {
+        let warnings = ApplyWarnings.foreseen(about: self.steps, from: self.current)
         do {
             try ApplyPlan.checkRollbacks(in: self.steps, from: self.current)
-            return []
+            return warnings
         } catch {
-            return [Self.warning(ofRefusal: error.what)]
+            return [Self.warning(ofRefusal: error.what)] + warnings
         }
     }
 
@@ -81,7 +87,7 @@ package struct FilePlan: Sendable {
                 let steps = own.filter { $0.environment == place && $0.action != .create }
                 searches.append(
                     HistorySearch(steps, since: .zero, by: caller) {
-                        $0.failure(file.path, from: source, to: place, line: $1)
+                        $0.failure(file.path, from: source, to: place)
                     }
                 )
                 own.removeAll { $0.environment == place }
@@ -92,7 +98,7 @@ package struct FilePlan: Sendable {
             }
             searches.append(
                 HistorySearch(own, since: origin.revision, by: caller) {
-                    $0.failure(file.path, origin, line: $1)
+                    $0.failure(file.path, origin)
                 }
             )
         }

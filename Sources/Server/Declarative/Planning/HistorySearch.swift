@@ -7,8 +7,8 @@ internal import Flags
 /// The caller's own changes do not count, nor do changes of fields that the file leaves as they
 /// are: a file is often applied, edited and applied again.
 package struct HistorySearch: Sendable {
-    /// Words the changes that were found, with a function that writes a row as a line.
-    typealias Wording = @Sendable (LaterChanges, (AuditRow) -> String) -> FileFailure?
+    /// Words the changes that were found.
+    typealias Wording = @Sendable (LaterChanges) -> FileFailure?
 
     private let steps: [ApplyStep]
     private let caller: String
@@ -70,11 +70,11 @@ package struct HistorySearch: Sendable {
     }
 
     /// Refuses the steps if changes were found.
-    package func check(line: (AuditRow) -> String) throws(FileFailure) {
+    package func check() throws(FileFailure) {
         let items = self.found.sorted { $0.key < $1.key }.map {
             LaterChanges.Item(name: self.steps[$0.key].fullName, rows: $0.value)
         }
-        if let failure = self.wording(LaterChanges(items: items), line) { throw failure }
+        if let failure = self.wording(LaterChanges(items: items)) { throw failure }
     }
 }
 

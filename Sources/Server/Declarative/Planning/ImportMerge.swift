@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import Flags
 
@@ -115,9 +116,18 @@ struct ImportMerge {
         locks: [ImportedPart: String] = [:]
     ) -> Item? {
         guard var mark = wanted.mark else { return wanted }
-        let (earlier, own) = (present.mark?.fingerprints, present.fingerprints)
-        var (merged, isChanged) = (present, false)
-        var (conflict, isEdited) = (String?.none, false)
+        let earlier = present.mark?.fingerprints
+        let own = present.fingerprints
+        let parts = { (prints: [Substring]) in
+            Dictionary(uniqueKeysWithValues: zip(ImportedPart.allCases, prints))
+        }
+        let merge = ThreeWayMerge(mine: parts(mark.fingerprints), theirs: parts(own)) {
+            earlier?[$0.rawValue] == $1
+        }
+        var merged = present
+        var isChanged = false
+        var isEdited = false
+        var conflict: String?
         for part in ImportedPart.allCases
         where own[part.rawValue] != mark.fingerprints[part.rawValue] {
             let base = earlier?[part.rawValue]
@@ -125,10 +135,11 @@ struct ImportMerge {
                 mark.fingerprints[part.rawValue] = base ?? own[part.rawValue]
                 continue
             }
-            if locks[part] == nil, base == own[part.rawValue] || self.overwrites && part != .words {
+            let isOnlyInSource = merge.merged[part] != own[part.rawValue]
+            if locks[part] == nil, isOnlyInSource || self.overwrites && part != .words {
                 merged.take(part, from: wanted)
                 isChanged = true
-            } else if part != .words, base == mark.fingerprints[part.rawValue] {
+            } else if part != .words, !isOnlyInSource, !merge.conflicts.contains(part) {
                 isEdited = true
             } else if part != .words {
                 let cause =

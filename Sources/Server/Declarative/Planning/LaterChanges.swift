@@ -15,15 +15,14 @@ struct LaterChanges: Equatable, Sendable {
     /// The error that lists the changes; `nil` if there are none.
     func failure(
         _ path: String,
-        _ origin: ExportOrigin?,
-        line: (AuditRow) -> String
+        _ origin: ExportOrigin?
     ) -> FileFailure? {
         guard let origin, let last = self.items.flatMap(\.rows).map(\.revision).max() else {
             return nil
         }
         return .conflict(
             "cannot apply \(path): since it was exported at revision \(origin.revision), others "
-                + self.listing(line),
+                + self.listing,
             next: "export again and repeat your edits; to overwrite these changes, set 'revision' "
                 + "under 'exported' in the file to \(last)"
         )
@@ -33,22 +32,21 @@ struct LaterChanges: Equatable, Sendable {
     func failure(
         _ path: String,
         from source: EnvironmentID?,
-        to target: EnvironmentID,
-        line: (AuditRow) -> String
+        to target: EnvironmentID
     ) -> FileFailure? {
         guard !self.items.isEmpty else { return nil }
         return .conflict(
             "cannot apply \(path): it was exported from \(source?.description ?? "another environment"), "
-                + "and in \(target) others " + self.listing(line),
+                + "and in \(target) others " + self.listing,
             next:
                 "\(FileTexts.promotion(from: source, to: target)); to overwrite these changes, remove "
                 + "'exported' from the file"
         )
     }
 
-    private func listing(_ line: (AuditRow) -> String) -> String {
+    private var listing: String {
         let listed = self.items.prefix(Int(FileLimits.staleRowsMax))
-        let lines = listed.flatMap { [$0.name] + $0.rows.map(line) }
+        let lines = listed.flatMap { [$0.name] + $0.rows.map(\.line) }
         let rest = self.items.count - listed.count
         let objects = self.items.count == 1 ? "1 object" : "\(self.items.count) objects"
         return "changed \(objects) that it would change back; nothing was changed\n"

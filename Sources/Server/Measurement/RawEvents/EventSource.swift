@@ -42,7 +42,7 @@ struct EventSource: Sendable {
         {
             return page
         }
-        if end.status.message == Status.damagedEvents.message { throw .damagedEvents }
+        if end.status.cause == .damagedEvents { throw .damagedEvents }
         // Tenants read the cause, so it names no address.
         self.host.node.logger.warning(
             "cannot read the raw events of a node",

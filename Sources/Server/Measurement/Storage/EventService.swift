@@ -124,7 +124,8 @@ extension ThreadPool {
 extension Status {
     static let damagedEvents = Status(
         code: .unavailable,
-        message: "its file of events is damaged, and an operator must replace it"
+        message: "its file of events is damaged, and an operator must replace it",
+        detail: ErrorDetail(reason: .unspecified, metadata: [RefusalCause.damagedEvents.field])
     )
     static let tooManyEventQueries = Status.busy(.tooManyEventQueries, retryAfter: 1_000)
 }

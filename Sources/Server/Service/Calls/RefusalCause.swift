@@ -14,6 +14,10 @@ package enum RefusalCause: String, CaseIterable, Sendable {
     case flagArchived = "flag_archived"
     /// The flag can only become a draft.
     case mustReopen = "must_reopen"
+    /// The history after an export is longer than a node searches.
+    case longHistory = "long_history"
+    /// A node's file of raw events is damaged.
+    case damagedEvents = "damaged_events"
 
     /// Finds the cause by the entries that the refusal is made of.
     init?(_ refusal: Refusal) {

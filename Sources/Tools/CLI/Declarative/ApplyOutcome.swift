@@ -32,21 +32,6 @@ struct ApplyOutcome: Sendable {
         self.sets = self.revisions
     }
 
-    /// The result of `count` steps that a node has planned and made.
-    init(_ response: ChangeResponse, count: Int) {
-        self.init(count: count)
-        guard response.state != ChangeResponse.unchanged else { return }
-        (self.state, self.isRepeated) = (response.state, response.isRepeated)
-        self.times = [(response.id, response.at)]
-        self.sets = Array(repeating: response.id, count: count)
-        if count == 0 { self.unlisted = response.counts.reduce(0) { $0 + Int($1.count) } }
-        guard response.state == Self.applied else { return }
-        let isListed = response.changes.count == count
-        self.revisions = (0..<count).map {
-            isListed ? response.changes[$0].revision : response.revision
-        }
-    }
-
     var isDryRun: Bool { self.state == ChangeResponse.planned }
 
     /// Whether the changes wait for approvals or for their time.
@@ -63,7 +48,9 @@ struct ApplyOutcome: Sendable {
     /// Adds the answer to a change set.
     mutating func add(_ response: ChangeResponse, of set: StepSet) {
         guard response.state != ChangeResponse.unchanged else { return }
-        (self.state, self.isRepeated) = (response.state, response.isRepeated)
+        self.state = response.state
+        self.isRepeated = response.isRepeated
+        if set.steps.isEmpty { self.unlisted = response.counts.reduce(0) { $0 + Int($1.count) } }
         self.times.append((response.id, response.at))
         for index in set.indices { self.sets[index] = response.id }
         if response.state == Self.applied { self.add(set.revisions(in: response), of: set) }

@@ -6,126 +6,190 @@ internal import Changes
 internal import Declarative
 internal import Flags
 
-/// Makes the steps of a plan as one change set for each organization.
-struct ApplyRun: Sendable {
+/// Shows, confirms and makes the steps of files, as one change set for each organization.
+///
+/// Warnings, effects and approvals come from the node's plan, whoever has compared the files with the state.
+struct ApplyRun {
     let steps: [ApplyStep]
-    /// The `source` of the change sets.
-    let source: String
-    let terms: WriteTerms
-    /// The state that the steps start from.
-    let current: CurrentState
-    /// The effects of all steps on users.
-    var effects: [UserEffect] = []
-    /// Whether a person is going to be asked, who must see refusals and warnings first.
-    var isJudgedFirst = false
+    /// The environments or the organization of the steps.
+    let subject: String
+    private let terms: WriteTerms
+    private var sets: [StepSet]
+    /// The state that the steps start from, for clusters without change sets.
+    private var current = CurrentState()
+    /// The effects of writes that are made one by one, by organization.
+    private var singleEffects: [String: [UserEffect]] = [:]
+    private var warnings: [String] = []
+    /// A refusal that follows the list of the steps.
+    var refusal: (any Error)?
+
+    /// Steps that the command line has found.
+    init(
+        _ steps: [ApplyStep],
+        in subject: String,
+        from current: CurrentState,
+        source: String,
+        on terms: WriteTerms
+    ) {
+        self.steps = steps
+        self.subject = subject
+        self.terms = terms
+        self.current = current
+        self.sets = StepSet.all(of: steps, source: source, on: terms)
+    }
+
+    /// Steps that a node has found, and may have made already.
+    init(
+        _ answer: ChangeResponse,
+        to request: ApplyRequest,
+        in subject: String,
+        on terms: WriteTerms
+    ) {
+        let steps = answer.steps
+        self.steps = steps
+        self.subject = subject
+        self.terms = terms
+        self.warnings = answer.warnings
+        self.sets = [
+            StepSet(
+                organization: steps.first?.organization ?? subject,
+                steps: steps,
+                indices: Array(steps.indices),
+                request: request,
+                answer: answer
+            )
+        ]
+    }
+
+    /// The effects on users, as far as the sets are planned.
+    var effects: [UserEffect] {
+        self.sets.flatMap { self.singleEffects[$0.organization] ?? $0.answer?.effects ?? [] }
+    }
 
     /// Prints the changes and makes them; for a dry run, only has the cluster check them.
     ///
-    /// `check` refuses the changes as a whole, and `confirm` asks once they are printed.
-    func carryOut(
+    /// - Parameter confirm: asks a person, who has seen the plan; `nil` if nobody is asked.
+    mutating func carryOut(
         in session: ClusterSession,
-        on subject: String,
         isVerbose: Bool,
-        check: () async throws -> Void = {},
-        confirm: () throws -> Void = {}
+        confirm: ((ApplyRun) throws -> Void)? = nil
     ) async throws {
-        var shown: Set<String> = []
-        func answer(_ outcome: ApplyOutcome) {
-            session.answer(
-                ApplyRendering.document(
-                    self.steps,
-                    outcome,
-                    in: subject,
-                    effects: self.effects,
-                    warnings: shown.sorted(),
-                    isVerbose: isVerbose
-                )
-            )
-        }
-        let sets = StepSet.all(of: self.steps)
         guard !self.terms.isDryRun else {
-            answer(ApplyOutcome())
-            try await check()
-            return try await self.judge(sets, in: session, shown: &shown)
+            defer { self.print(ApplyOutcome(), in: session, isVerbose: isVerbose) }
+            return try await self.plan(in: session)
         }
-        try await check()
         if session.format == .table, !self.steps.isEmpty {
             session.answer(ApplyRendering.changes(self.steps, isVerbose: isVerbose))
         }
-        // A single set needs no trial: the cluster refuses it as a whole.
-        let isJudged = self.isJudgedFirst || sets.count > 1
-        if isJudged { try await self.judge(sets, in: session, shown: &shown) }
-        try confirm()
+        // A single set needs no dry run: the cluster refuses it as a whole.
+        let isPlanned = confirm != nil || self.sets.count > 1 || self.refusal != nil
+        if isPlanned { try await self.plan(in: session) }
+        try confirm?(self)
         var outcome = ApplyOutcome(count: self.steps.count)
-        for (done, set) in sets.enumerated() {
-            let response = try await self.send(set, after: sets[..<done], in: session, &shown)
-            guard let response else {
-                if !isJudged { try await self.judge(sets, in: session, shown: &shown) }
-                try await self.writeSingly(set, into: &outcome, in: session)
-                continue
+        for (index, set) in self.sets.enumerated() {
+            if let answer = set.answer, answer.state != ChangeResponse.planned {
+                outcome.add(answer, of: set)
+            } else if let answer = try await self.send(index, isDryRun: false, in: session) {
+                outcome.add(answer, of: set)
+            } else {
+                if !isPlanned { try await self.plan(in: session) }
+                outcome.add(try await self.writeSingly(set, in: session), of: set)
             }
-            outcome.add(response, of: set)
         }
         await outcome.findZone(of: self.steps, in: session)
-        answer(outcome)
+        self.print(outcome, in: session, isVerbose: isVerbose)
     }
 
-    /// Has the cluster check the sets, and prints their warnings.
-    private func judge(
-        _ sets: [StepSet],
-        in session: ClusterSession,
-        shown: inout Set<String>
-    ) async throws {
+    /// The failure of a set that the cluster has refused; `done` are the organizations whose sets it has accepted.
+    func failure(
+        _ error: BanderaError,
+        ofSet index: Int,
+        after done: [String] = []
+    ) -> CommandFailure {
+        if let conflict = error.status?.fileConflict { return CommandFailure(conflict) }
+        let failure = CommandFailure(error, doing: self.sets[index].failure)
+        let others = done.joined(separator: ", ")
+        return CommandFailure(
+            failure.status,
+            code: failure.code,
+            failure.what + (done.isEmpty ? "" : "; the change sets of \(others) were accepted"),
+            next: error.code == .stale
+                ? "somebody changed the object meanwhile: check it, and run the command again"
+                : failure.next
+        )
+    }
+
+    private func print(_ outcome: ApplyOutcome, in session: ClusterSession, isVerbose: Bool) {
+        session.answer(
+            ApplyRendering.document(
+                self.steps,
+                outcome,
+                in: self.subject,
+                effects: self.effects,
+                warnings: self.warnings,
+                isVerbose: isVerbose
+            )
+        )
+    }
+
+    /// Has the cluster plan the sets.
+    private mutating func plan(in session: ClusterSession) async throws {
+        if let refusal { throw refusal }
         var claims: Set<String> = []
-        for set in sets {
+        for (index, set) in self.sets.enumerated() {
             // A host is only free once an earlier organization has given it up.
             let own = set.steps.flatMap(\.claims)
             defer { claims.formUnion(own) }
             guard claims.isDisjoint(with: own) else { continue }
-            guard let plan = try await self.send(set, isTrial: true, in: session, &shown) else {
-                shown.formUnion(try await self.singleWrites(set).judge(in: session))
-                continue
+            if set.answer == nil { _ = try await self.send(index, isDryRun: true, in: session) }
+            if let plan = self.sets[index].answer {
+                if !self.terms.isProposal { try set.checkApprovals(of: plan) }
+            } else {
+                self.singleEffects[set.organization] = self.current.effects(
+                    of: set.steps,
+                    now: SystemClock.now
+                )
+                self.warn(try await self.singleWrites(set).check(in: session).sorted())
             }
-            if !self.terms.isProposal { try set.checkApprovals(of: plan) }
         }
     }
 
-    /// Sends a set and prints its new warnings; `nil` if the cluster can only take single writes.
-    private func send(
-        _ set: StepSet,
-        isTrial: Bool = false,
-        after done: ArraySlice<StepSet> = [],
-        in session: ClusterSession,
-        _ shown: inout Set<String>
+    /// Sends a set; `nil` if the cluster can only take single writes.
+    private mutating func send(
+        _ index: Int,
+        isDryRun: Bool,
+        in session: ClusterSession
     ) async throws(CommandFailure) -> ChangeResponse? {
-        var terms = self.terms
-        terms.isDryRun = isTrial
+        var request = self.sets[index].request
+        request.terms.isDryRun = isDryRun
+        if let plan = self.sets[index].answer { request.terms.confirm(plan) }
         do throws(BanderaError) {
-            let response = try await session.client.call(set.request(self.source, on: terms))
-            response.warnings.forEach(StandardStreams.warnOnce)
-            shown.formUnion(response.warnings)
-            return response
+            let answer = try await request.send(in: session)
+            self.sets[index].answer = answer
+            self.warn(answer.warnings)
+            return answer
         } catch {
-            if error.reason == .formatLevel {
-                guard terms.isProposal || !terms.at.isEmpty else { return nil }
-                throw CommandFailure(
-                    .failed,
-                    code: .formatLevel,
-                    "\(set.failure): --propose and --at need change sets, which some nodes lack",
-                    next: "upgrade all nodes first"
+            guard error.reason == .formatLevel, request is ChangeRequest else {
+                throw self.failure(
+                    error,
+                    ofSet: index,
+                    after: isDryRun ? [] : self.sets[..<index].map(\.organization)
                 )
             }
-            let failure = CommandFailure(error, doing: set.failure)
-            let others = done.map(\.organization).joined(separator: ", ")
+            guard self.terms.isProposal || !self.terms.at.isEmpty else { return nil }
             throw CommandFailure(
-                failure.status,
-                code: failure.code,
-                failure.what + (done.isEmpty ? "" : "; the change sets of \(others) were accepted"),
-                next: error.code == .stale
-                    ? "somebody changed the object meanwhile: check it, and run the command again"
-                    : failure.next
+                .failed,
+                code: .formatLevel,
+                "\(self.sets[index].failure): --propose and --at need change sets, which some nodes lack",
+                next: "upgrade all nodes first"
             )
         }
+    }
+
+    private mutating func warn(_ warnings: [String]) {
+        warnings.forEach(StandardStreams.warnOnce)
+        let known = Set(self.warnings)
+        self.warnings += warnings.filter { !known.contains($0) }
     }
 
     private func singleWrites(_ set: StepSet) -> SingleWrites {
@@ -134,9 +198,8 @@ struct ApplyRun: Sendable {
 
     private func writeSingly(
         _ set: StepSet,
-        into outcome: inout ApplyOutcome,
         in session: ClusterSession
-    ) async throws(CommandFailure) {
+    ) async throws(CommandFailure) -> [Revision] {
         StandardStreams.warn(
             "change sets need all nodes upgraded: the changes in \(set.organization) are made one "
                 + "by one, and a failure leaves a part of them applied"
@@ -144,6 +207,12 @@ struct ApplyRun: Sendable {
         let effects = self.current.effects(of: set.steps, now: SystemClock.now, isAtomic: false)
         let told = Set(self.effects.losses)
         effects.losses.filter { !told.contains($0) }.forEach(StandardStreams.warn)
-        outcome.add(try await self.singleWrites(set).make(in: session), of: set)
+        return try await self.singleWrites(set).make(in: session)
+    }
+}
+
+extension ChangeSetMessage {
+    fileprivate func send(in session: ClusterSession) async throws(BanderaError) -> ChangeResponse {
+        try await session.client.call(self)
     }
 }

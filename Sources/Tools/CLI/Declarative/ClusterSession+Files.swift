@@ -4,14 +4,15 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Declarative
 internal import Flags
+internal import Service
 internal import TimeZones
 
 /// Files are planned by a node. The command line plans them itself, with the same module, if the node declines.
 extension ClusterSession {
     /// The node's answer; `nil` if it declines, so that nothing has changed.
     ///
-    /// That happens during an upgrade, with several organizations, beyond a node's limits, and for a
-    /// refusal, which the command line then reports with all errors and the whole plan.
+    /// That happens during an upgrade, and for files that a node does not read: those of several organizations,
+    /// beyond its limits, or with errors, of which the command line then lists all. Other refusals are final.
     func served<Request: MethodRequest>(
         _ request: Request
     ) async throws(BanderaError) -> Request.Answer? {
@@ -21,12 +22,10 @@ extension ClusterSession {
         do {
             return try await self.client.call(request)
         } catch {
-            let refusals: [BanderaError.Code] = [
-                .refused, .unauthorized, .notFound, .alreadyExists,
-            ]
-            guard error.reason == .formatLevel || refusals.contains(error.code) else {
-                throw error
-            }
+            guard
+                [.formatLevel, .invalidFile].contains(error.reason)
+                    || error.status?.cause == .longHistory
+            else { throw error }
             return nil
         }
     }
@@ -57,7 +56,7 @@ extension ClusterSession {
             while let request = search.next {
                 search.take(try await self.client.audit(request).rows)
             }
-            try search.check(line: AuditRendering.line)
+            try search.check()
         }
     }
 

@@ -2,6 +2,7 @@ internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Declarative
+internal import FlagStore
 internal import Flags
 
 extension CurrentState {

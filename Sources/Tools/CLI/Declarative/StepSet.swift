@@ -10,13 +10,34 @@ struct StepSet: Sendable {
     let steps: [ApplyStep]
     /// The positions of the steps among all steps of the plan.
     let indices: [Int]
+    /// The request that makes the steps.
+    var request: any ChangeSetMessage
+    /// The node's last answer to it: a plan, or the result.
+    var answer: ChangeResponse?
 
     /// The sets of a plan, in the order of their first steps.
-    static func all(of steps: [ApplyStep]) -> [StepSet] {
+    static func all(
+        of steps: [ApplyStep],
+        source: String = "",
+        on terms: WriteTerms = WriteTerms()
+    ) -> [StepSet] {
         Dictionary(grouping: steps.indices) { steps[$0].organization }
             .sorted { $0.value[0] < $1.value[0] }
-            .map {
-                StepSet(organization: $0.key, steps: $0.value.map { steps[$0] }, indices: $0.value)
+            .map { organization, indices in
+                let own = indices.map { steps[$0] }
+                var request = ChangeRequest(
+                    organization: organization,
+                    changes: own.flatMap(\.writes),
+                    terms: ChangeTerms(listed: 1),
+                    source: source
+                )
+                request.terms.take(terms)
+                return StepSet(
+                    organization: organization,
+                    steps: own,
+                    indices: indices,
+                    request: request
+                )
             }
     }
 
@@ -37,26 +58,16 @@ struct StepSet: Sendable {
         )
     }
 
-    func request(_ source: String, on terms: WriteTerms) -> ChangeRequest {
-        ChangeRequest(
-            organization: self.organization,
-            changes: self.steps.flatMap(\.writes),
-            terms: ChangeTerms(
-                reason: terms.reason,
-                isDryRun: terms.isDryRun,
-                isProposal: terms.isProposal,
-                at: terms.at,
-                listed: 1
-            ),
-            source: source
-        )
-    }
-
     /// The revision of each step in an applied set, whose parts have consecutive revisions.
     ///
     /// The cluster leaves out parts that change nothing. The first step's revision reveals that, and
     /// all steps then get the last revision of the set.
     func revisions(in response: ChangeResponse) -> [Revision] {
+        if self.request is ApplyRequest {
+            let isListed = response.changes.count == self.steps.count
+            return isListed
+                ? response.changes.map(\.revision) : self.steps.map { _ in response.revision }
+        }
         var next = response.revision.rawValue
         var revisions: [Revision] = []
         for step in self.steps.reversed() {

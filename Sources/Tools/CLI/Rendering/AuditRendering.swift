@@ -3,15 +3,6 @@ internal import Flags
 
 /// Prints rows of the history and the results of verifying it.
 enum AuditRendering {
-    /// A row as one line of text.
-    static func line(_ row: AuditRow) -> String {
-        var text =
-            "  revision \(row.revision), \(row.time.rfc3339), \(RecordedActor(row.actor).words), \(row.action)"
-        let changes = self.changes(row)
-        if !changes.isEmpty { text += ": \(Table.printable(changes))" }
-        if !row.reason.isEmpty { text += " (\(Table.printable(row.reason)))" }
-        return text
-    }
 
     /// What a row changed, in one line.
     static func changes(_ row: AuditRow) -> String {

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// Prints differences between objects.
@@ -32,9 +33,7 @@ enum DifferenceRendering {
 
     /// What a change changed, in one line.
     static func sentence(_ before: Value, _ after: Value) -> String {
-        Difference(kind: "", subject: "", before: before, after: after).entries.map { entry in
-            entry.path.isEmpty ? "" : "\(entry.path) \(self.text(entry))"
-        }.filter { !$0.isEmpty }.joined(separator: "; ")
+        Difference(kind: "", subject: "", before: before, after: after).sentence
     }
 
     private static func lines(_ entry: DocumentDiff.Entry) -> [String] {
@@ -42,11 +41,7 @@ enum DifferenceRendering {
         if entry.path.isEmpty, entry.before == .null, case .object(let fields) = entry.after {
             return fields.map { "    \($0.name): \(self.json($0.value))" }
         }
-        return ["    \(entry.path): \(self.text(entry))"]
-    }
-
-    private static func text(_ entry: DocumentDiff.Entry) -> String {
-        "\(self.json(entry.before)) -> \(self.json(entry.after))"
+        return ["    \(entry.path): \(entry.transition)"]
     }
 
     private static func json(_ value: Value) -> String {

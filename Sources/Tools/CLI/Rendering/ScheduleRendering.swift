@@ -104,10 +104,11 @@ struct ScheduleRendering {
         case .some(let state): return "change set \(id) is \(state.rawValue)"
         case nil:
             guard response.state == ChangeResponse.planned else { return "nothing to change" }
-            let count = response.approvals
-            let needs = count == 0 ? "" : "; needs \(count) approval\(count == 1 ? "" : "s")"
-            return "dry run: nothing was changed; checked at revision \(response.revision)\(time)"
-                + needs
+            return WriteRendering.dryRunNote(
+                at: response.revision,
+                time: time,
+                approvals: response.approvals
+            )
         }
     }
 

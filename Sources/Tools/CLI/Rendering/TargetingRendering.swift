@@ -1,4 +1,5 @@
 internal import Declarative
+internal import FlagStore
 internal import Flags
 
 /// Prints the targeting of a flag.

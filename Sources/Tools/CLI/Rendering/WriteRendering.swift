@@ -10,9 +10,16 @@ enum WriteRendering {
         guard let differences = answer.differences else {
             return Document(text: self.sentence(answer) + answer.effects.lines, json: answer)
         }
-        let note = "dry run: nothing was changed; checked at revision \(answer.revision)"
+        let note = self.dryRunNote(at: answer.revision, approvals: answer.approvals)
         let text = DifferenceRendering.text(differences) + answer.effects.lines
         return Document(text: "\(text)\n\(note)", json: answer)
+    }
+
+    /// The last line of a dry run; `time` is that of a schedule.
+    static func dryRunNote(at revision: Revision, time: String = "", approvals: UInt32) -> String {
+        let needs =
+            approvals == 0 ? "" : "; needs \(approvals) approval\(approvals == 1 ? "" : "s")"
+        return "dry run: nothing was changed; checked at revision \(revision)\(time)\(needs)"
     }
 
     /// A new token and its secret.

@@ -11,8 +11,7 @@ extension ChangeSetMessage {
     @discardableResult
     func submit(in session: ClusterSession, on terms: WriteTerms) async throws -> ChangeResponse {
         var request = self
-        (request.terms.reason, request.terms.at) = (terms.reason, terms.at)
-        (request.terms.isDryRun, request.terms.isProposal) = (terms.isDryRun, terms.isProposal)
+        request.terms.take(terms)
         let mayLose = terms.asksBeforeLoss && !terms.isDryRun && !terms.isProposal
         if mayLose, Confirmation.isPossible {
             var trial = request
@@ -22,9 +21,7 @@ extension ChangeSetMessage {
             if plan.approvals == 0 {
                 plan.warnings.forEach(StandardStreams.warnOnce)
                 try Confirmation.confirm(plan.effects)
-                request.terms.digest = plan.digest
-                // A duration would count from the answer.
-                request.terms.at = plan.at?.rfc3339 ?? terms.at
+                request.terms.confirm(plan)
             }
         }
         let response = try await session.client.call(request)
@@ -35,6 +32,23 @@ extension ChangeSetMessage {
         let zone = response.at == nil ? .utc : await session.displayZone(of: self.organization)
         session.answer(ScheduleRendering(zone: zone).document(response))
         return response
+    }
+}
+
+extension ChangeTerms {
+    /// Takes the options of a command.
+    mutating func take(_ terms: WriteTerms) {
+        self.reason = terms.reason
+        self.at = terms.at
+        self.isDryRun = terms.isDryRun
+        self.isProposal = terms.isProposal
+    }
+
+    /// Asks for exactly the changes and the time of a plan.
+    mutating func confirm(_ plan: ChangeResponse) {
+        self.digest = plan.digest
+        // A duration would count from the answer.
+        self.at = plan.at?.rfc3339 ?? self.at
     }
 }
 

@@ -13,7 +13,7 @@ final class Invocation: Sendable {
     let hasOutput = Atomic(false)
     let hasWarnedOfStaleness = Atomic(false)
     let hasWarnedOfExposure = Atomic(false)
-    let warnings = Mutex<Set<Substring>>([])
+    let warnings = Mutex<Set<String>>([])
     let timeLimit = Mutex<(milliseconds: Int64, deadline: Moment)?>(nil)
 
     init(sandbox: CommandSandbox?) { self.sandbox = sandbox }

@@ -60,7 +60,7 @@ struct Mutation: Sendable {
     /// Makes the change, or only checks it for a dry run, and prints the result.
     @discardableResult
     func run(in session: ClusterSession, on terms: WriteTerms) async throws -> Revision {
-        await self.warnAboutSpelling(in: session)
+
         guard !self.needsChangeSet(on: terms) else {
             var terms = terms
             terms.basedOn = terms.basedOn ?? self.basis
@@ -142,7 +142,7 @@ struct Mutation: Sendable {
                 .failed,
                 code: FailureCode(error),
                 "cannot \(self.action) \(self.kind) \(self.name): \(error.message)"
-                    + rows.map { "\n" + AuditRendering.line($0) }.joined(),
+                    + rows.map { "\n" + $0.line }.joined(),
                 next:
                     "check the \(self.recordedKind) again, and repeat the command with its current revision"
             )

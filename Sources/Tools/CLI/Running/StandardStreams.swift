@@ -29,13 +29,9 @@ enum StandardStreams {
     /// Prints a warning to standard error: the command goes on.
     static func warn(_ text: String) { self.error("warning: \(text)\n") }
 
-    /// Prints a warning about a change unless this command has: the comparison, the dry run and the write repeat them.
+    /// Prints a warning about a change unless this command has: the write repeats those of its dry run.
     static func warnOnce(_ text: String) {
-        // The plan of several changes puts the object before each warning.
-        let bare = text.firstRange(of: ": ").map { text[$0.upperBound...] } ?? text[...]
-        let isNew = Invocation.current.warnings.withLock {
-            !$0.contains(bare) && $0.insert(text[...]).inserted
-        }
+        let isNew = Invocation.current.warnings.withLock { $0.insert(text).inserted }
         if isNew { self.warn(text) }
     }
 

@@ -3,6 +3,7 @@ internal import BanderaWire
 internal import Changes
 internal import Flags
 internal import Service
+internal import Views
 
 /// Sends a change to the cluster: as one change set, or write by write with its progress.
 struct ChangeCommit: Sendable {
@@ -19,16 +20,17 @@ struct ChangeCommit: Sendable {
     let reason: String
 
     /// Commits the change set of a dry run.
-    func send(_ request: some ChangeSetRequest, after run: DryRun) async throws -> ChangeResponse {
+    func send(_ request: some ChangeSetRequest, after run: PlanView) async throws -> ChangeResponse
+    {
         var request = request
         request.terms.reason = self.reason
         request.terms.isProposal = run.needsApproval
         request.terms.listed = 1
         // The node drafts such a request again, and must not commit other changes than those reviewed.
-        if !(request is ChangeRequest), let plan = run.plan {
-            request.terms.digest = try PreparedChangeSet(plan, request.terms).answer.digest
+        if !(request is ChangeRequest) {
+            request.terms.digest = try PreparedChangeSet(run.plan, request.terms).answer.digest
         }
-        if run.writes.count > PanelLimits.concurrentWritesMax, self.context.wantsFragment {
+        if run.plan.writes.count > PanelLimits.concurrentWritesMax, self.context.wantsFragment {
             await self.context.report(progress: 0)
         }
         return try await self.ask(request, isRepeatable: false)

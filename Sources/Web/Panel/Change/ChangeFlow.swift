@@ -6,6 +6,7 @@ internal import Flags
 internal import Gateway
 internal import Markup
 internal import Service
+internal import Views
 
 /// The steps of every change: merge, dry run, review, commit.
 ///
@@ -61,32 +62,32 @@ struct ChangeFlow: PanelView {
 
     private func review(_ change: PanelChange, _ form: PanelForm) async throws -> ChangeStep {
         var request: (any ChangeSetRequest)? = change.request ?? self.changeSet(of: change.writes)
-        var run: DryRun
+        var run: PlanView
         if let request, change.writes.count != 1 {
-            run = try await DryRun(request, in: self.context)
+            run = try await self.context.plan(request)
         } else {
-            run = try DryRun(change.writes, in: self.context)
+            run = try self.context.plan(change.writes)
         }
         // A change that has no effect today can still take back a scheduled one.
         let last = self.lastSchedule(of: change.writes.compactMap(\.command.changedFlag))
-        let mustWait = run.writes.isEmpty && last != nil
+        let mustWait = run.plan.writes.isEmpty && last != nil
         let form = mustWait ? form.adding("_when", "later") : form
         var timeProblem: PanelFailure?
         if mustWait || self.canSchedule(change, run) {
             timeProblem = await ScheduleField(context: self.context)
                 .plan(&request, &run, at: form, orAfter: last)
         }
-        try await run.checkQueries(in: self.context)
-        let review = ChangeReview(self.context, change, run, form)
+        let warnings = try await self.context.checkQueries(of: run.plan.writes)
+        let review = ChangeReview(self.context, change, run, form, queryWarnings: warnings)
         // A button of a summary named `_again` asks for the review with its new inputs.
-        guard form.has("_seen"), !form.has("_again"), !run.writes.isEmpty else {
+        guard form.has("_seen"), !form.has("_again"), !run.plan.writes.isEmpty else {
             return review.step()
         }
         if let timeProblem { return review.step(timeProblem: timeProblem) }
         if self.context.wantsFragment, let mistake = review.typingMistake { throw mistake }
         if let objection = review.objection { return review.step(objection: objection) }
-        guard let request, run.plan != nil else {
-            return await self.commit(change, run.writes, form)
+        guard let request, run.plan.isAtomic else {
+            return await self.commit(change, run.plan.writes, form)
         }
         return await self.commit(request, of: change, after: run, form)
     }
@@ -94,7 +95,7 @@ struct ChangeFlow: PanelView {
     private func commit(
         _ request: some ChangeSetRequest,
         of change: PanelChange,
-        after run: DryRun,
+        after run: PlanView,
         _ form: PanelForm
     ) async -> ChangeStep {
         let outcome = ChangeOutcome(context: self.context)
@@ -106,7 +107,7 @@ struct ChangeFlow: PanelView {
         do {
             return outcome.step(change, run, try await task.value)
         } catch {
-            return outcome.failure(error, of: run.writes.count)
+            return outcome.failure(error, of: run.plan.writes.count)
         }
     }
 

@@ -1,8 +1,10 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Views
 
 /// The last step of a change.
 struct ChangeOutcome: PanelView {
@@ -39,13 +41,13 @@ struct ChangeOutcome: PanelView {
     }
 
     /// The outcome of a change set.
-    func step(_ change: PanelChange, _ run: DryRun, _ answer: ChangeResponse) -> ChangeStep {
+    func step(_ change: PanelChange, _ run: PlanView, _ answer: ChangeResponse) -> ChangeStep {
         let state = ChangeSet.State(rawValue: answer.state)
         if state == .proposed { return self.proposed(at: answer.at) }
         if state == .scheduled, let time = answer.at { return self.scheduled(at: time) }
         var change = change
-        let isEdit = run.previews.allSatisfy {
-            ["flag", "segment", "company", "plan"].contains($0.kind) && $0.after != .null
+        let isEdit = run.plan.objects.items.allSatisfy {
+            ["flag", "segment", "company", "plan"].contains($0.kind) && $0.action != "remove"
         }
         change.undo = nil
         if state == .applied, isEdit {

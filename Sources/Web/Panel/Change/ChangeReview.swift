@@ -12,28 +12,30 @@ internal import Views
 struct ChangeReview: PanelView {
     let context: PanelContext
     private let change: PanelChange
-    private let run: DryRun
+    private let run: PlanView
     private let form: PanelForm
     private let difference: HTML
-    private let impact: ChangeImpact
+    private let previews: [WritePreview]
+    private let queryWarnings: [Phrase]
 
-    init(_ context: PanelContext, _ change: PanelChange, _ run: DryRun, _ form: PanelForm) {
+    init(
+        _ context: PanelContext,
+        _ change: PanelChange,
+        _ run: PlanView,
+        _ form: PanelForm,
+        queryWarnings: [Phrase]
+    ) {
         self.context = context
         self.change = change
         self.run = run
         self.form = form
-        self.difference = change.summary ?? DifferenceView(context: context).html(run.previews)
-        self.impact =
-            run.plan?.impact
-            ?? run.store.impact(
-                of: run.previews,
-                since: context.store,
-                in: context.environment
-            )
+        self.queryWarnings = queryWarnings
+        self.previews = run.previews(seenFrom: context.environment)
+        self.difference = change.summary ?? DifferenceView(context: context).html(self.previews)
     }
 
     private var losses: [String] {
-        self.impact.notes.filter { $0.kind == .loss }.map(\.text.english)
+        self.run.plan.impact.notes.filter { $0.kind == .loss }.map(\.text.english)
     }
 
     /// Whether the reader can choose a time for the change.
@@ -43,7 +45,7 @@ struct ChangeReview: PanelView {
     private var fingerprint: String {
         SHA256.hex(
             Array(
-                "\(self.run.needsApproval) \(self.run.writes.count) \(self.difference.text)\(self.change.effect)\(self.losses)"
+                "\(self.run.needsApproval) \(self.run.plan.writes.count) \(self.difference.text)\(self.change.effect)\(self.losses)"
                     .utf8
             )
         )
@@ -74,7 +76,7 @@ struct ChangeReview: PanelView {
 
     func step(objection: String = "", timeProblem: PanelFailure? = nil) -> ChangeStep {
         let back = self.backButton(self.say("Back", "Volver"))
-        guard !self.run.writes.isEmpty || self.change.summary != nil else {
+        guard !self.run.plan.writes.isEmpty || self.change.summary != nil else {
             let text = self.say("This would change nothing.", "Esto no cambiaría nada.")
             return ChangeStep(
                 title: self.change.title,
@@ -101,38 +103,47 @@ struct ChangeReview: PanelView {
                 \(if: !objection.isEmpty, .notice(.warn, "\(objection)"))
                 <div data-effect>\(self.effects)</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
-                \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
+                \(if: !self.run.plan.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
                 \(if: self.isSchedulable, ScheduleField(context: self.context).html(self.form, problem: timeProblem?.detail))
                 <div data-approvers>\(ApproversView(context: self.context).notice(for: self.run))</div>
                 \(if: self.needsRenewal(for: self.change), self.renewalNotice)
                 <progress hidden aria-label="\(self.say("Saving", "Guardando"))"></progress>
-                <div class="acts">\(back)\(if: !self.run.writes.isEmpty, button)</div></form>
+                <div class="acts">\(back)\(if: !self.run.plan.writes.isEmpty, button)</div></form>
                 """
         )
     }
 
     /// The harm first, and then the details.
     private var effects: HTML {
-        let reach = ReachView(context: self.context).effect(of: self.run)
+        let reach = ReachView(context: self.context).effect(of: self.run, self.previews)
         // A long difference would push the affected users out of view.
         let isLong = self.difference.text.utf8.count > PanelLimits.differenceLettersMax
         let notes = self.consequences(
-            self.impact,
+            self.run.plan.impact,
             isProposed: self.run.needsApproval,
-            isScheduled: self.run.plan?.at != nil
+            isScheduled: self.run.plan.at != nil
         )
         return """
             \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")\(self.change.preface)
             \(notes)
-            \(each: FlagCautions(context: self.context, run: self.run).all, { .notice(.warn, "\($0)") })
+            \(each: self.startHints, { .notice(.warn, "\($0)") })
             \(self.warnings)
             \(isLong ? [reach, self.difference] : [self.difference, reach])\(self.sentences)
             \(each: self.change.advice, { "<p class=\"any\">\($0)</p>" })
             """
     }
 
-    private var warnings: HTML {
-        "\(each: self.run.warnings, { .notice(.warn, self.clusterMessage($0)) })"
+    private var warnings: HTML { self.notices(self.run.plan.warnings + self.queryWarnings) }
+
+    /// The hint of a flag's page, for flags that get a start date.
+    private var startHints: [String] {
+        self.previews.prefix(PanelLimits.differencesMax).compactMap { preview in
+            let key = FlagKey(preview.subject)
+            guard preview.kind == "flag", let before = self.store.flag(self.environment, key),
+                let after = self.run.after.flag(self.environment, key), after.start != before.start
+            else { return nil }
+            return self.startAdvice(for: after)
+        }
     }
 
     private var sentences: HTML {
@@ -145,6 +156,11 @@ struct ChangeReview: PanelView {
 }
 
 extension PanelView {
+    /// The first warnings of a plan.
+    func notices(_ warnings: [Phrase]) -> HTML {
+        "\(each: warnings.prefix(PanelLimits.differencesMax), { .notice(.warn, self.clusterMessage($0)) })"
+    }
+
     /// The sentences about who gains and loses a flag, and when.
     func consequences(_ impact: ChangeImpact, isProposed: Bool, isScheduled: Bool) -> HTML {
         let notes = (isProposed && !isScheduled ? impact.onceApproved : impact).notes

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Markup
@@ -66,33 +67,39 @@ struct ChangeSetView: PanelView {
         showsEffects: Bool = false,
         page: Range<Int>? = nil
     ) -> HTML {
-        let preview = self.store.preview(
-            of: self.set.id,
+        let run = self.store.plan(
+            ofSet: self.set.id,
             in: self.environment,
             changing: only,
             parts: page ?? 0..<PanelLimits.previewPartsMax
         )
-        let objects = preview.previews.filter { !DifferenceView.sideEffects.contains($0.kind) }
+        guard let run else { return "" }
+        let plan = run.plan
+        let omitted = only == nil ? self.set.count - plan.writes.count : 0
+        let objects = run.previews(seenFrom: self.environment).filter {
+            !DifferenceView.sideEffects.contains($0.kind)
+        }
         let shown = objects.prefix(page == nil ? PanelLimits.differencesMax : .max)
         let isNamed =
             objects.count > 1 || objects.contains { $0.kind != "flag" || $0.subject != self.title }
         let lines = shown.map { self.part($0, isNamed: isNamed) }
-        let hidden = page == nil ? objects.count - shown.count + preview.omitted : 0
+        let hidden = page == nil ? objects.count - shown.count + omitted : 0
         let effects: HTML =
-            showsEffects
+            showsEffects && only == nil && omitted == 0
             ? self.consequences(
-                preview.impact,
+                plan.impact,
                 isProposed: self.set.state == .proposed,
                 isScheduled: self.set.at != nil
             ) : ""
-        let problem = preview.problem.map { HTML.notice(.warn, self.clusterMessage($0)) }
+        var warnings = only == nil ? plan.problem.map { [$0] } ?? [] : []
+        if showsEffects { warnings += plan.conflicts + plan.advice }
         let assumption = self.tell(
             "<p class=\"any\">If the changes that are scheduled earlier run:</p>",
             "<p class=\"any\">Si se ejecutan los cambios programados antes:</p>"
         )
         return """
-            \(if: preview.assumesEarlierSets, assumption)\(lines)\(each: preview.commands, self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden)) \(self.allChanges)</p>")\
-            \(effects)\(if: self.set.conflict == nil, problem ?? "")
+            \(if: plan.followsSchedules, assumption)\(lines)\(each: plan.writes.map(\.command), self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden)) \(self.allChanges)</p>")\
+            \(effects)\(if: self.set.conflict == nil, self.notices(warnings))
             """
     }
 

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Views
@@ -9,8 +10,13 @@ extension PanelView {
     var hasChangeSets: Bool { self.store.format >= FormatLevel.events }
 
     /// Whether the reader can choose a time for a change.
-    func canSchedule(_ change: PanelChange, _ run: DryRun) -> Bool {
-        self.hasChangeSets && run.isAboutFlags && !change.isSensitive
+    func canSchedule(_ change: PanelChange, _ run: PlanView) -> Bool {
+        guard self.hasChangeSets, !change.isSensitive, !run.plan.writes.isEmpty else {
+            return false
+        }
+        return run.plan.writes.map(\.part).allSatisfy {
+            $0.isAllowed && [.flag, .segment].contains($0.object.kind)
+        }
     }
 
     /// The request that makes writes together; `nil` if they can only be made one by one.

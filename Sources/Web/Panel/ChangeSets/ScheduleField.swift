@@ -3,6 +3,7 @@ internal import Changes
 internal import Flags
 internal import Markup
 internal import TimeZones
+internal import Views
 
 /// The choice between making a change now and at a time of the organization's time zone.
 struct ScheduleField: PanelView {
@@ -33,19 +34,19 @@ struct ScheduleField: PanelView {
     /// - Returns: the refusal of the time; the plan is then that for an hour after `last`, or from now.
     func plan(
         _ request: inout (any ChangeSetRequest)?,
-        _ run: inout DryRun,
+        _ run: inout PlanView,
         at form: PanelForm,
         orAfter last: Timestamp?
     ) async -> PanelFailure? {
         guard form["_when"] == "later", var timed = request else { return nil }
         do {
             timed.terms.at = try self.time(in: form)
-            run = try await DryRun(timed, in: self.context)
+            run = try await self.context.plan(timed)
             request = timed
             return nil
         } catch {
             timed.terms.at = (last ?? self.context.now).advanced(by: 3_600_000).rfc3339
-            if let later = try? await DryRun(timed, in: self.context) { run = later }
+            if let later = try? await self.context.plan(timed) { run = later }
             return PanelFailure(error, language: self.format.language)
         }
     }

@@ -84,11 +84,21 @@ struct PanelContext: Sendable {
     /// The timers and tasks of the node.
     var runtime: any Runtime { self.backend.runtime }
 
-    /// The plan of a change set with the caller's rights, and the state after it.
-    func plan(
-        _ request: some ChangeSetRequest
-    ) async throws(Status) -> (plan: ChangeSetPlan, after: CallerView) {
-        let (store, backend) = (self.store, self.backend)
+    /// The plan of writes that are made one by one, with the caller's rights.
+    func plan(_ writes: [WriteRequest]) throws -> PlanView {
+        try Self.checkLimits(of: writes)
+        return try self.store.plan(writes)
+    }
+
+    /// The limits of the wire protocol apply to forms, too.
+    private static func checkLimits(of writes: [WriteRequest]) throws {
+        for write in writes { _ = try WriteRequest.decode(write.encode()) }
+    }
+
+    /// The plan of a change set, with the caller's rights.
+    func plan(_ request: some ChangeSetRequest) async throws -> PlanView {
+        try Self.checkLimits(of: (request as? ChangeRequest)?.changes ?? [])
+        let store = self.store
         guard request.readsRecords else { return try store.plan(request) }
         // Reads of pages wait for no revision, but a plan needs the records of the whole state.
         _ = try await self.ask(
@@ -100,7 +110,7 @@ struct PanelContext: Sendable {
                 newestFirst: true
             )
         )
-        return try await backend.records(of: self.environment, for: store) {
+        return try await self.backend.records(of: self.environment, for: store) {
             records throws(Status) in
             try store.plan(request, records: records)
         }
@@ -123,9 +133,11 @@ struct PanelContext: Sendable {
         )
     }
 
-    /// Runs the Prometheus queries of a write that has passed its dry run, and returns warnings about them.
-    func checkQueries(of write: WriteRequest) async throws(Status) -> [Phrase] {
-        try await self.backend.checkQueries(of: write.command)
+    /// Runs the Prometheus queries of planned writes, and returns warnings about them.
+    func checkQueries(of writes: [WriteRequest]) async throws(Status) -> [Phrase] {
+        var warnings: [Phrase] = []
+        for write in writes { warnings += try await self.backend.checkQueries(of: write.command) }
+        return warnings
     }
 
     /// The latest drill reports, or the one with a name.

@@ -137,7 +137,7 @@ struct ExperimentStopAction: PanelAction {
         let (experiment, name) = (try self.runningExperiment(of: form), form.exact("variation"))
         let stop = try self.write(stopping: experiment, winner: "")
         guard ExperimentChoices(context: self.context, experiment: experiment).canRelease(name),
-            let stopped = try DryRun([stop], in: self.context).store.flag(
+            let stopped = try self.context.plan([stop]).after.flag(
                 self.environment,
                 experiment.flag
             )

@@ -62,3 +62,24 @@ struct FlagNotices: PanelView {
         )
     }
 }
+
+extension PanelView {
+    /// The warning for a flag that is off and has a start date in the future; `nil` for any other.
+    func startAdvice(for flag: Flag) -> String? {
+        guard let start = flag.start, start > self.context.now, !flag.isOn, !flag.isArchived
+        else { return nil }
+        let time = self.format.moment(start)
+        return self.say(
+            "\(flag.key) will not start on \(time) until you turn it on. You can turn it on now: nobody gets it before that time.",
+            "\(flag.key) no comenzará el \(time) mientras no lo enciendas. Puedes encenderlo ya: nadie lo recibe antes de esa hora."
+        )
+    }
+}
+
+extension CallerView {
+    fileprivate func hasPausedRelease(_ flag: Flag, in environment: EnvironmentID) -> Bool {
+        flag.release != nil
+            && self.releases(in: environment, flag: flag.key, includeFinished: false).first?.state
+                == .paused
+    }
+}

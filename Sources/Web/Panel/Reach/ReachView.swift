@@ -56,9 +56,9 @@ struct ReachView: PanelView {
     }
 
     /// Who gets another result after a dry run; empty if it changes no existing flag.
-    func effect(of run: DryRun) -> HTML {
-        let previews = Array(run.previews.prefix(PanelLimits.differencesMax))
-        let before = run.plan.map(self.store.before) ?? self.store
+    func effect(of run: PlanView, _ previews: [WritePreview]) -> HTML {
+        let previews = Array(previews.prefix(PanelLimits.differencesMax))
+        let before = run.before
         let keys = before.flags(reachedBy: previews, in: self.environment)
         guard !keys.isEmpty else { return "" }
         let isNamed = keys.count > 1 || !previews.contains { $0.subject == keys[0].rawValue }
@@ -66,16 +66,16 @@ struct ReachView: PanelView {
             // Their results start from the present state.
             previews.contains { $0.subject == flag.key.rawValue } && previews.count == 1
                 && before.flag(self.environment, flag.key) == flag
-                ? TestUsers(context: self.context).results(of: flag, after: run.store) : nil
+                ? TestUsers(context: self.context).results(of: flag, after: run.after) : nil
         }
         return """
             <div class="affected"><h3>\(self.say("Affected users", "Usuarios afectados"))</h3>
-            \(each: keys.prefix(Self.flagsMax), { self.effect(on: $0, before, run.store, isNamed: isNamed) })
+            \(each: keys.prefix(Self.flagsMax), { self.effect(on: $0, before, run.after, isNamed: isNamed) })
             \(if: keys.count > Self.flagsMax, "<p>\(self.more(keys.count - Self.flagsMax))</p>")
             <small>\(self.say(
                 "Estimated from a sample. It omits named users, and attributes that only your application knows.",
                 "Estimado con una muestra. Omite a los usuarios nombrados y los atributos que solo conoce tu aplicación."
-            ))</small>\(self.assumptions(keys.prefix(Self.flagsMax).compactMap { run.store.flag(self.environment, $0) }, run.store))
+            ))</small>\(self.assumptions(keys.prefix(Self.flagsMax).compactMap { run.after.flag(self.environment, $0) }, run.after))
             \(testers ?? "")</div>
             """
     }

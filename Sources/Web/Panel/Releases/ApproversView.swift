@@ -12,12 +12,9 @@ struct ApproversView: PanelView {
     private static let namesMax = 5
 
     /// The notice of a review; empty if the change needs no approval.
-    func notice(for run: DryRun) -> HTML {
+    func notice(for run: PlanView) -> HTML {
         guard run.needsApproval else { return "" }
-        let places =
-            run.plan?.reviewedPlaces
-            ?? Set(run.writes.compactMap { ChangePart($0.command).place }).sorted()
-        let approvers = self.store.approvers(in: places)
+        let approvers = self.store.approvers(in: run.plan.reviewedPlaces)
         let text = self.tell(
             "<b>This change requires approval</b>, and takes effect after that.",
             "<b>Este cambio requiere aprobación</b> y se aplica después."

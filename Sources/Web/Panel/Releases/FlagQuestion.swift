@@ -25,8 +25,12 @@ struct FlagQuestion: PanelView {
             starting: .startRelease(context.environment, flag.key, plan),
             of: flag
         )
-        var store = context.store
-        for write in writes { _ = try store.rehearse(write) }
+        // As one change set, they also pass where changes need approvals.
+        if let request = ReleaseStartAction(context: context).changeSet(of: writes) {
+            _ = try context.store.plan(request)
+        } else {
+            _ = try context.plan(writes)
+        }
         return flag
     }
 

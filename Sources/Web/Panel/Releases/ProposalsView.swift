@@ -2,6 +2,7 @@ internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import BanderaWire
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Markup
@@ -133,16 +134,18 @@ struct ProposalsView: PanelView {
 
     /// The differences, effects and warnings of a proposal, as far as they are cheap unless `isDetailed`.
     func details(_ proposal: Proposal, isDetailed: Bool) -> HTML {
-        let warnings = (isDetailed ? self.store.warnings(aboutApproving: proposal) : [])
-            .prefix(PanelLimits.differencesMax).map { HTML.notice(.warn, self.clusterMessage($0)) }
         if let set = self.changeSet(of: proposal) {
-            return isDetailed
-                ? "\(self.difference(set, showsEffects: true))\(warnings)" : set.allChanges
+            return isDetailed ? self.difference(set, showsEffects: true) : set.allChanges
         }
-        let effects = (isDetailed ? self.store.impact(of: proposal).notes : []).map {
-            note -> HTML in "<p>\(self.clusterMessage(note.text)).</p>"
+        guard isDetailed, let plan = self.plan(of: proposal)?.plan else {
+            return self.difference(proposal)
         }
-        return "\(self.difference(proposal))\(effects)\(warnings)"
+        let effects = self.consequences(plan.impact, isProposed: true, isScheduled: false)
+        return "\(self.difference(proposal))\(effects)\(self.notices(plan.conflicts + plan.advice))"
+    }
+
+    fileprivate func plan(of proposal: Proposal) -> PlanView? {
+        self.store.plan(of: proposal, in: self.environment, partsMax: PanelLimits.previewPartsMax)
     }
 
     /// An open proposal; `place` names its environment in a list of several.
@@ -216,7 +219,7 @@ struct ProposalDecideAction: PanelAction {
         )
         let summary =
             form.has("approve")
-            ? await self.consequences(of: proposal, view) : view.difference(proposal)
+            ? self.consequences(of: proposal, view) : view.difference(proposal)
         return PanelChange(
             title: verb + self.say(" the change of ", " el cambio de ")
                 + self.subject(of: proposal),
@@ -229,28 +232,14 @@ struct ProposalDecideAction: PanelAction {
     }
 
     /// The summary of an approval; the review adds the effects itself if the approval applies the change.
-    private func consequences(of proposal: Proposal, _ view: ProposalsView) async -> HTML {
+    private func consequences(of proposal: Proposal, _ view: ProposalsView) -> HTML {
         let isLast = proposal.approvals.count + 1 >= self.store.approvalsNeeded(for: proposal)
         let set = self.changeSet(of: proposal)?.set
-        guard !isLast || set?.at != nil else {
-            let warnings = self.store.warnings(aboutApproving: proposal)
-                .prefix(PanelLimits.differencesMax)
-            return
-                "\(view.difference(proposal))\(each: warnings, { .notice(.warn, self.clusterMessage($0)) })"
+        guard !isLast || set?.at != nil else { return view.difference(proposal) }
+        let reach = view.plan(of: proposal).map {
+            ReachView(context: self.context).effect(of: $0, $0.previews(seenFrom: self.environment))
         }
-        let details = view.details(proposal, isDetailed: true)
-        let preview = self.store.preview(
-            of: proposal.id,
-            in: self.environment,
-            parts: 0..<PanelLimits.previewPartsMax
-        )
-        var request = self.changeSet(of: preview.commands.map { WriteRequest(command: $0) })
-        // Right before the set itself.
-        request?.terms.at = set?.at?.advanced(by: -1).rfc3339 ?? ""
-        guard let request, let run = try? await DryRun(request, in: self.context) else {
-            return details
-        }
-        return "\(details)\(ReachView(context: self.context).effect(of: run))"
+        return "\(view.details(proposal, isDetailed: true))\(reach ?? "")"
     }
 
     /// The settings of environments that a proposal would replace.

@@ -263,6 +263,13 @@ extension Log {
             time: Timestamp(milliseconds: self.time),
             actor: "ana"
         )
-        return self.store.impact(of: command, stamp: stamp)
+        var after = self.store
+        let effects = (try? after.dryRun(command, stamp).effects) ?? []
+        return after.impact(
+            of: effects,
+            causedBy: command,
+            since: self.store,
+            at: max(self.store.time, stamp.time)
+        )
     }
 }

@@ -1,4 +1,5 @@
 internal import Declarative
+internal import FlagStore
 internal import Flags
 
 /// Warnings about the flag of an experiment.

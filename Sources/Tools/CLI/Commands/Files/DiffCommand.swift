@@ -29,7 +29,8 @@ struct DiffCommand: AsyncParsableCommand {
         try await Comparison.run(self.connection, doing: doing, in: self.markdown ? .table : nil) {
             session in
             var request = try self.source.request(session, self.connection)
-            (request.comparesOnly, request.terms.isDryRun) = (true, true)
+            request.comparesOnly = true
+            request.terms.isDryRun = true
             if let answer = try await session.served(request) {
                 session.announce(answer.warnings, about: answer.subject)
                 return self.result(
@@ -39,12 +40,13 @@ struct DiffCommand: AsyncParsableCommand {
                 )
             }
             let plan = try await session.plan(request)
+            plan.forecast.forEach(StandardStreams.warnOnce)
             let effects =
                 self.markdown ? plan.current.effects(of: plan.steps, now: SystemClock.now) : []
             return self.result(
                 plan.steps,
                 in: plan.files.merged.subject,
-                notes: plan.refusals + plan.warnings + effects.losses
+                notes: plan.forecast + plan.warnings + effects.losses
             )
         }
     }

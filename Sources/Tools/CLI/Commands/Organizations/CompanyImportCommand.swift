@@ -103,13 +103,14 @@ struct CompanyImportCommand: AsyncParsableCommand {
                 return entry.changes.applied(to: known ?? Company(new: entry.id, of: owner))
             }
             let steps = try ApplyPlan.steps(from: current, to: desired, isPruning: false)
-            try await ApplyRun(
-                steps: steps,
+            var run = ApplyRun(
+                steps,
+                in: owner,
+                from: current,
                 source: "import",
-                terms: self.why.terms,
-                current: current
+                on: self.why.terms
             )
-            .carryOut(in: session, on: owner, isVerbose: self.verbose)
+            try await run.carryOut(in: session, isVerbose: self.verbose)
         }
     }
 

@@ -862,51 +862,6 @@ void   bandera__v1__object_change__free_unpacked
   assert(message->base.descriptor == &bandera__v1__object_change__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   bandera__v1__required_right__init
-                     (Bandera__V1__RequiredRight         *message)
-{
-  static const Bandera__V1__RequiredRight init_value = BANDERA__V1__REQUIRED_RIGHT__INIT;
-  *message = init_value;
-}
-size_t bandera__v1__required_right__get_packed_size
-                     (const Bandera__V1__RequiredRight *message)
-{
-  assert(message->base.descriptor == &bandera__v1__required_right__descriptor);
-  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
-}
-size_t bandera__v1__required_right__pack
-                     (const Bandera__V1__RequiredRight *message,
-                      uint8_t       *out)
-{
-  assert(message->base.descriptor == &bandera__v1__required_right__descriptor);
-  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
-}
-size_t bandera__v1__required_right__pack_to_buffer
-                     (const Bandera__V1__RequiredRight *message,
-                      ProtobufCBuffer *buffer)
-{
-  assert(message->base.descriptor == &bandera__v1__required_right__descriptor);
-  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
-}
-Bandera__V1__RequiredRight *
-       bandera__v1__required_right__unpack
-                     (ProtobufCAllocator  *allocator,
-                      size_t               len,
-                      const uint8_t       *data)
-{
-  return (Bandera__V1__RequiredRight *)
-     protobuf_c_message_unpack (&bandera__v1__required_right__descriptor,
-                                allocator, len, data);
-}
-void   bandera__v1__required_right__free_unpacked
-                     (Bandera__V1__RequiredRight *message,
-                      ProtobufCAllocator *allocator)
-{
-  if(!message)
-    return;
-  assert(message->base.descriptor == &bandera__v1__required_right__descriptor);
-  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
-}
 static const ProtobufCFieldDescriptor bandera__v1__promote_request__field_descriptors[8] =
 {
   {
@@ -2823,70 +2778,6 @@ const ProtobufCMessageDescriptor bandera__v1__object_change__descriptor =
   bandera__v1__object_change__field_indices_by_name,
   1,  bandera__v1__object_change__number_ranges,
   (ProtobufCMessageInit) bandera__v1__object_change__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
-static const ProtobufCFieldDescriptor bandera__v1__required_right__field_descriptors[3] =
-{
-  {
-    "permission",
-    1,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Bandera__V1__RequiredRight, permission),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "environment",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Bandera__V1__RequiredRight, environment),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "role",
-    3,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Bandera__V1__RequiredRight, role),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const unsigned bandera__v1__required_right__field_indices_by_name[] = {
-  1,   /* field[1] = environment */
-  0,   /* field[0] = permission */
-  2,   /* field[2] = role */
-};
-static const ProtobufCIntRange bandera__v1__required_right__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 3 }
-};
-const ProtobufCMessageDescriptor bandera__v1__required_right__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "bandera.v1.RequiredRight",
-  "RequiredRight",
-  "Bandera__V1__RequiredRight",
-  "bandera.v1",
-  sizeof(Bandera__V1__RequiredRight),
-  3,
-  bandera__v1__required_right__field_descriptors,
-  bandera__v1__required_right__field_indices_by_name,
-  1,  bandera__v1__required_right__number_ranges,
-  (ProtobufCMessageInit) bandera__v1__required_right__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[10] =

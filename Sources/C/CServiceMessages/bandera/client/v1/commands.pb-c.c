@@ -1987,6 +1987,51 @@ void   bandera__v1__remove_code_scan__free_unpacked
   assert(message->base.descriptor == &bandera__v1__remove_code_scan__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__required_right__init
+                     (Bandera__V1__RequiredRight         *message)
+{
+  static const Bandera__V1__RequiredRight init_value = BANDERA__V1__REQUIRED_RIGHT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__required_right__get_packed_size
+                     (const Bandera__V1__RequiredRight *message)
+{
+  assert(message->base.descriptor == &bandera__v1__required_right__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__required_right__pack
+                     (const Bandera__V1__RequiredRight *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__required_right__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__required_right__pack_to_buffer
+                     (const Bandera__V1__RequiredRight *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__required_right__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RequiredRight *
+       bandera__v1__required_right__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RequiredRight *)
+     protobuf_c_message_unpack (&bandera__v1__required_right__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__required_right__free_unpacked
+                     (Bandera__V1__RequiredRight *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__required_right__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descriptors[42] =
 {
   {
@@ -5019,7 +5064,7 @@ const ProtobufCMessageDescriptor bandera__v1__advance_release__descriptor =
   (ProtobufCMessageInit) bandera__v1__advance_release__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__write_response__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__write_response__field_descriptors[7] =
 {
   {
     "revision",
@@ -5081,19 +5126,45 @@ static const ProtobufCFieldDescriptor bandera__v1__write_response__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "rights",
+    92,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__WriteResponse, n_rights),
+    offsetof(Bandera__V1__WriteResponse, rights),
+    &bandera__v1__required_right__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "approvals",
+    93,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WriteResponse, approvals),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__write_response__field_indices_by_name[] = {
+  6,   /* field[6] = approvals */
   3,   /* field[3] = effects */
   1,   /* field[1] = previews */
   4,   /* field[4] = replayed */
   0,   /* field[0] = revision */
+  5,   /* field[5] = rights */
   2,   /* field[2] = warnings */
 };
 static const ProtobufCIntRange bandera__v1__write_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 90, 3 },
-  { 0, 5 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__write_response__descriptor =
 {
@@ -5103,7 +5174,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_response__descriptor =
   "Bandera__V1__WriteResponse",
   "bandera.v1",
   sizeof(Bandera__V1__WriteResponse),
-  5,
+  7,
   bandera__v1__write_response__field_descriptors,
   bandera__v1__write_response__field_indices_by_name,
   2,  bandera__v1__write_response__number_ranges,
@@ -5300,6 +5371,70 @@ const ProtobufCMessageDescriptor bandera__v1__remove_code_scan__descriptor =
   bandera__v1__remove_code_scan__field_indices_by_name,
   1,  bandera__v1__remove_code_scan__number_ranges,
   (ProtobufCMessageInit) bandera__v1__remove_code_scan__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__required_right__field_descriptors[3] =
+{
+  {
+    "permission",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RequiredRight, permission),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RequiredRight, environment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "role",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RequiredRight, role),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__required_right__field_indices_by_name[] = {
+  1,   /* field[1] = environment */
+  0,   /* field[0] = permission */
+  2,   /* field[2] = role */
+};
+static const ProtobufCIntRange bandera__v1__required_right__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__required_right__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RequiredRight",
+  "RequiredRight",
+  "Bandera__V1__RequiredRight",
+  "bandera.v1",
+  sizeof(Bandera__V1__RequiredRight),
+  3,
+  bandera__v1__required_right__field_descriptors,
+  bandera__v1__required_right__field_indices_by_name,
+  1,  bandera__v1__required_right__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__required_right__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue bandera__v1__release_action__enum_values_by_number[6] =

@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "bandera/client/v1/client.pb-c.h"
+#include "bandera/client/v1/commands.pb-c.h"
 #include "bandera/flags/v1/changesets.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"
 
@@ -37,7 +38,6 @@ typedef struct Bandera__V1__ChangeTerms Bandera__V1__ChangeTerms;
 typedef struct Bandera__V1__ChangeRequest Bandera__V1__ChangeRequest;
 typedef struct Bandera__V1__ChangeResponse Bandera__V1__ChangeResponse;
 typedef struct Bandera__V1__ObjectChange Bandera__V1__ObjectChange;
-typedef struct Bandera__V1__RequiredRight Bandera__V1__RequiredRight;
 
 
 /* --- enums --- */
@@ -745,30 +745,6 @@ struct  Bandera__V1__ObjectChange
     , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0 }
 
 
-/*
- * A permission that a change set requires.
- */
-struct  Bandera__V1__RequiredRight
-{
-  ProtobufCMessage base;
-  /*
-   * The permission, such as `release`.
-   */
-  ProtobufCBinaryData permission;
-  /*
-   * Such as `acme/production`; empty for the whole organization.
-   */
-  ProtobufCBinaryData environment;
-  /*
-   * The least role that has it.
-   */
-  ProtobufCBinaryData role;
-};
-#define BANDERA__V1__REQUIRED_RIGHT__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__required_right__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL} }
-
-
 /* Bandera__V1__PromoteRequest methods */
 void   bandera__v1__promote_request__init
                      (Bandera__V1__PromoteRequest         *message);
@@ -1130,25 +1106,6 @@ Bandera__V1__ObjectChange *
 void   bandera__v1__object_change__free_unpacked
                      (Bandera__V1__ObjectChange *message,
                       ProtobufCAllocator *allocator);
-/* Bandera__V1__RequiredRight methods */
-void   bandera__v1__required_right__init
-                     (Bandera__V1__RequiredRight         *message);
-size_t bandera__v1__required_right__get_packed_size
-                     (const Bandera__V1__RequiredRight   *message);
-size_t bandera__v1__required_right__pack
-                     (const Bandera__V1__RequiredRight   *message,
-                      uint8_t             *out);
-size_t bandera__v1__required_right__pack_to_buffer
-                     (const Bandera__V1__RequiredRight   *message,
-                      ProtobufCBuffer     *buffer);
-Bandera__V1__RequiredRight *
-       bandera__v1__required_right__unpack
-                     (ProtobufCAllocator  *allocator,
-                      size_t               len,
-                      const uint8_t       *data);
-void   bandera__v1__required_right__free_unpacked
-                     (Bandera__V1__RequiredRight *message,
-                      ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
 typedef void (*Bandera__V1__PromoteRequest_Closure)
@@ -1207,9 +1164,6 @@ typedef void (*Bandera__V1__ChangeResponse_Closure)
                   void *closure_data);
 typedef void (*Bandera__V1__ObjectChange_Closure)
                  (const Bandera__V1__ObjectChange *message,
-                  void *closure_data);
-typedef void (*Bandera__V1__RequiredRight_Closure)
-                 (const Bandera__V1__RequiredRight *message,
                   void *closure_data);
 
 /* --- services --- */
@@ -1338,7 +1292,6 @@ extern const ProtobufCMessageDescriptor bandera__v1__change_terms__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__change_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__change_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__object_change__descriptor;
-extern const ProtobufCMessageDescriptor bandera__v1__required_right__descriptor;
 extern const ProtobufCServiceDescriptor bandera__v1__changes__descriptor;
 
 PROTOBUF_C__END_DECLS

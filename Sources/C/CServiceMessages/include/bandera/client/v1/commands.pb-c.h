@@ -63,6 +63,7 @@ typedef struct Bandera__V1__WriteResponse Bandera__V1__WriteResponse;
 typedef struct Bandera__V1__UserEffect Bandera__V1__UserEffect;
 typedef struct Bandera__V1__WritePreview Bandera__V1__WritePreview;
 typedef struct Bandera__V1__RemoveCodeScan Bandera__V1__RemoveCodeScan;
+typedef struct Bandera__V1__RequiredRight Bandera__V1__RequiredRight;
 
 
 /* --- enums --- */
@@ -1171,10 +1172,19 @@ struct  Bandera__V1__WriteResponse
    * Whether this repeats the answer to an earlier request with the same idempotency key or sequence.
    */
   protobuf_c_boolean replayed;
+  /*
+   * For a dry run: the permissions that the change requires.
+   */
+  size_t n_rights;
+  Bandera__V1__RequiredRight **rights;
+  /*
+   * For a dry run: the number of approvals that the change requires.
+   */
+  uint32_t approvals;
 };
 #define BANDERA__V1__WRITE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__write_response__descriptor) \
-    , 0, 0,NULL, 0,NULL, 0,NULL, 0 }
+    , 0, 0,NULL, 0,NULL, 0,NULL, 0, 0,NULL, 0 }
 
 
 /*
@@ -1241,6 +1251,30 @@ struct  Bandera__V1__RemoveCodeScan
 #define BANDERA__V1__REMOVE_CODE_SCAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__remove_code_scan__descriptor) \
     , NULL, {0,NULL} }
+
+
+/*
+ * A permission that a change set requires.
+ */
+struct  Bandera__V1__RequiredRight
+{
+  ProtobufCMessage base;
+  /*
+   * The permission, such as `release`.
+   */
+  ProtobufCBinaryData permission;
+  /*
+   * Such as `acme/production`; empty for the whole organization.
+   */
+  ProtobufCBinaryData environment;
+  /*
+   * The least role that has it.
+   */
+  ProtobufCBinaryData role;
+};
+#define BANDERA__V1__REQUIRED_RIGHT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__required_right__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 /* Bandera__V1__WriteRequest methods */
@@ -2079,6 +2113,25 @@ Bandera__V1__RemoveCodeScan *
 void   bandera__v1__remove_code_scan__free_unpacked
                      (Bandera__V1__RemoveCodeScan *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__RequiredRight methods */
+void   bandera__v1__required_right__init
+                     (Bandera__V1__RequiredRight         *message);
+size_t bandera__v1__required_right__get_packed_size
+                     (const Bandera__V1__RequiredRight   *message);
+size_t bandera__v1__required_right__pack
+                     (const Bandera__V1__RequiredRight   *message,
+                      uint8_t             *out);
+size_t bandera__v1__required_right__pack_to_buffer
+                     (const Bandera__V1__RequiredRight   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RequiredRight *
+       bandera__v1__required_right__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__required_right__free_unpacked
+                     (Bandera__V1__RequiredRight *message,
+                      ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
 typedef void (*Bandera__V1__WriteRequest_Closure)
@@ -2213,6 +2266,9 @@ typedef void (*Bandera__V1__WritePreview_Closure)
 typedef void (*Bandera__V1__RemoveCodeScan_Closure)
                  (const Bandera__V1__RemoveCodeScan *message,
                   void *closure_data);
+typedef void (*Bandera__V1__RequiredRight_Closure)
+                 (const Bandera__V1__RequiredRight *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -2265,6 +2321,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__write_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__user_effect__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__write_preview__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_code_scan__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__required_right__descriptor;
 
 PROTOBUF_C__END_DECLS
 

@@ -23,19 +23,7 @@ package struct ChangedObjects: Sendable {
     /// Adds the effects of one part.
     package mutating func add(_ effects: [Effect], ofPart part: Int) {
         for effect in effects {
-            let (kind, environment, subject): (String, String, String)
-            switch effect {
-            case .flag(let row):
-                kind = "flag"
-                environment = row.environment.description
-                subject = row.after.key.rawValue
-            case .history(let row):
-                kind = row.kindName
-                subject = row.subject
-                environment =
-                    row.environment.isEmpty ? "" : "\(row.organization)/\(row.environment)"
-            default: continue
-            }
+            guard let (kind, environment, subject) = Self.name(of: effect) else { continue }
             if let position = self.positions[[kind, environment, subject]] {
                 self.items[position].last = effect
                 self.items[position].part = part
@@ -52,6 +40,24 @@ package struct ChangedObjects: Sendable {
                     part: part
                 )
             )
+        }
+    }
+
+    /// Whether effects change one of the objects again.
+    func containsAny(of effects: [Effect]) -> Bool {
+        effects.compactMap(Self.name).contains { self.positions[[$0, $1, $2]] != nil }
+    }
+
+    private static func name(
+        of effect: Effect
+    ) -> (kind: String, environment: String, subject: String)? {
+        switch effect {
+        case .flag(let row): return ("flag", row.environment.description, row.after.key.rawValue)
+        case .history(let row):
+            let environment =
+                row.environment.isEmpty ? "" : "\(row.organization)/\(row.environment)"
+            return (row.kindName, environment, row.subject)
+        default: return nil
         }
     }
 

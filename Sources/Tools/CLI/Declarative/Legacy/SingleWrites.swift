@@ -58,11 +58,11 @@ struct SingleWrites: Sendable {
     }
 
     /// Lets the cluster check the steps that do not depend on others; returns the warnings that it printed.
-    func judge(in session: ClusterSession) async throws(CommandFailure) -> Set<String> {
-        let steps = self.steps.judgeable
+    func check(in session: ClusterSession) async throws(CommandFailure) -> Set<String> {
+        let steps = self.steps.checkable
         let outcome = await Concurrently.run(Array(steps.indices), limit: self.inFlight) { index in
             var warnings: [String] = []
-            for command in steps[index].judgedAlone {
+            for command in steps[index].checkedAlone {
                 let terms = WriteTerms(
                     reason: self.reason,
                     basedOn: steps[index].basis,

@@ -3,6 +3,7 @@ package import BanderaWire
 package import FlagStore
 package import Flags
 package import Ledger
+internal import Measurement
 package import Service
 package import TimeZones
 
@@ -15,6 +16,8 @@ package struct PlanningContext: Sendable {
     let node: NodeProfile
     /// The records, which hold at least the state; `nil` unless the request reads them.
     package var ledger: Ledger?
+    /// The measurements of guardrails; `nil` if the caller shows them itself.
+    var signals: (any SignalSource)?
 
     package init(store: SharedStore, caller: Caller, now: Timestamp, on node: NodeProfile) {
         self.shared = store
@@ -68,6 +71,18 @@ package struct PlanningContext: Sendable {
         var context = self
         context.shared = SharedStore(Outlook(self.store, after: earlier, for: nil).store)
         return context
+    }
+
+    /// The time of a schedule in a message: in the organization's zone, or in UTC if the node lacks that.
+    func scheduledTime(_ time: Timestamp, of organization: String) -> Phrase {
+        .scheduledTime(((try? self.zone(of: organization)) ?? .utc).text(time), time.rfc3339)
+    }
+
+    /// Runs a step of the state machine; its refusal says who has a missing right.
+    func advising<Result>(_ step: () throws(Refusal) -> Result) throws(Status) -> Result {
+        do { return try step() } catch {
+            throw Status(error, to: self.caller.authority, in: self.store)
+        }
     }
 
     /// Refuses a caller who lacks a permission in an environment, and says who has it.

@@ -6,7 +6,7 @@ package import Flags
 internal import Measurement
 internal import Service
 
-/// The steps that single writes, rehearsals and the parts of change sets share.
+/// The steps that single writes and the parts of change sets share.
 extension WriteRequest {
     /// The write as a node logs it; `nil` if it stays as it is.
     ///
@@ -41,16 +41,15 @@ extension WriteRequest {
 
     /// The warnings about a completed write that is made at `time`.
     func warnings(
-        in store: FlagStore,
+        on store: FlagStore,
         at time: Timestamp,
-        clients: ClientLevels?,
-        signals: (any SignalSource)? = nil
+        in context: PlanningContext
     ) -> [Phrase] {
         var all = store.warnings(about: self.command)
         all += store.nameWarnings(about: self.command)
         all += store.startDateWarnings(about: self.command, now: time)
-        all += store.skipWarnings(about: self.command, source: signals, now: time)
-        all += clients?.warnings(about: self.command, in: store) ?? []
+        all += store.skipWarnings(about: self.command, source: context.signals, now: time)
+        all += context.clientLevels.warnings(about: self.command, in: store)
         if self.writesFloats, let lost = store.lostFloatsWarning(about: self.command) {
             all.append(lost)
         }

@@ -1,0 +1,27 @@
+internal import FlagStore
+package import Flags
+
+extension HistoryRow {
+    /// Consequences of a flag's change that its difference does not show.
+    package func warnings(causedBy command: Command, at now: Timestamp) -> [Phrase] {
+        guard let before = self.before else { return [] }
+        var warnings: [Phrase] = []
+        if let end = self.after.end, end != before.end, end <= now {
+            warnings.append(.endDatePassed(before.key))
+        }
+        if before.experiment != nil, self.after.experiment == nil, !command.stopsExperiment {
+            warnings.append(.experimentEndsToo(before.key))
+        }
+        return warnings
+    }
+}
+
+extension Command {
+    fileprivate var stopsExperiment: Bool {
+        if case .tenancy(let command) = self, case .stopExperiment = command.kind {
+            true
+        } else {
+            false
+        }
+    }
+}

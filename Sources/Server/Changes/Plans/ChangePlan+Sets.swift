@@ -1,0 +1,139 @@
+internal import Advice
+package import BanderaClientProtocol
+package import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Service
+
+extension ChangePlan {
+    /// Plans a change set; throws the refusal of the first change that would fail.
+    package init(
+        _ draft: ChangeDraft,
+        of organization: String,
+        _ terms: ChangeTerms,
+        in context: PlanningContext
+    ) throws(Status) {
+        let schedule = try ScheduledTime(terms.at, of: organization, in: context)
+        try Status.refusing { () throws(Refusal) in
+            try FlagStore.checkSize(parts: draft.writes.count, bytes: 0)
+        }
+        let writes = draft.writes.combiningOverrides()
+        let outlook = schedule?.outlook(
+            for: writes.map { ChangePart($0.write.command) },
+            of: organization,
+            in: context
+        )
+        self.init(of: organization, from: outlook ?? Outlook(context.store))
+        self.isAtomic = true
+        self.source = draft.source
+        self.undoes = draft.undoes
+        self.at = schedule?.time
+        self.warn(draft.warnings)
+        self.warnOfEarlierSets(in: context)
+
+        let stamp = WriteRequest(command: .openSession, reason: terms.reason)
+            .stamp(after: context.store, by: context.caller, at: context.now)
+        var run = ChangeSetRun(draft.writes.count, of: organization, on: self.before, stamp)
+        var changed: Set<ChangedObject> = []
+        for (write, count) in writes {
+            var write = try self.complete(write, for: run, in: context)
+            // Neither its own earlier parts are changes by somebody else, nor the schedules on which a file was planned.
+            if changed.contains(write.part.object) || self.followsSchedules && !self.source.isEmpty
+            {
+                write.basedOn = nil
+            }
+            let rights = self.inspect(
+                write,
+                on: run.store,
+                isOneOfMany: draft.writes.count > 1,
+                in: context
+            )
+            // After earlier schedules, only the state machine can compare revisions.
+            let part =
+                self.followsSchedules
+                ? self.outlook.rebased(write.part, source: self.source) : write.part
+            let effects = try context.advising { () throws(Refusal) in try run.apply(part) }
+            run.skip(count - 1)
+            // A scheduled change can matter by then, although it changes nothing today.
+            guard !effects.isEmpty || self.at != nil else { continue }
+            changed.insert(part.object)
+            self.add(write, effects, needing: rights)
+        }
+
+        self.environmentToAsk = run.environmentToAsk
+        self.at = schedule?.time(repeating: self.parts, of: organization, in: context)
+        if self.effects.isEmpty, self.followsSchedules { self.warn([.alreadySoThen]) }
+        if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
+            self.warn([.tokenExpiresFirst(context.scheduledTime(expiry, of: organization))])
+        }
+        self.conclude(
+            draft.writes.map(\.part),
+            leaving: run.store,
+            proposer: terms.isProposal ? context.caller.actor : nil,
+            in: context
+        )
+        if terms.isProposal { self.checkApprovers(in: context) }
+    }
+
+    /// Whether the plan starts from the results of earlier schedules.
+    package var followsSchedules: Bool { !self.outlook.sets.isEmpty }
+
+    /// The changed objects that an answer lists.
+    func listed(_ terms: ChangeTerms) -> ArraySlice<ChangedObjects.Item> {
+        self.objects.items.prefix(terms.listedCount)
+    }
+
+    mutating func warnOfEarlierSets(in context: PlanningContext) {
+        self.warn(self.outlook.warnings)
+        for (set, object) in self.outlook.sets {
+            guard let at = set.at else { continue }
+            self.warn([
+                .runsEarlier(
+                    set.id,
+                    object.subject,
+                    context.scheduledTime(at, of: set.organization)
+                )
+            ])
+        }
+    }
+
+    private func complete(
+        _ write: WriteRequest,
+        for run: ChangeSetRun,
+        in context: PlanningContext
+    ) throws(Status) -> WriteRequest {
+        do throws(Status) {
+            // Another tenant's records and state must not even be looked at.
+            try Status.refusing { () throws(Refusal) in
+                try write.part.check(belongsTo: self.organization)
+            }
+            try write.checkCommand(at: run.store.cluster.format)
+            let past = try context.flag(restoredBy: write.command, in: run.store)
+            return try write.completed(on: run.store, restoring: past) ?? write
+        } catch {
+            throw Status(
+                code: error.code,
+                message: run.naming(write.part, in: error.phrase),
+                detail: error.detail
+            )
+        }
+    }
+}
+
+extension ChangeTerms {
+    /// The number of changes that an answer lists at most.
+    var listedCount: Int { self.listed == 0 ? ServiceLimits.listedChanges : Int(self.listed) }
+}
+
+extension PlanningContext {
+    /// The earlier flag that a command restores; `nil` for other commands, and without records.
+    fileprivate func flag(restoredBy command: Command, in store: FlagStore) throws(Status) -> Flag?
+    {
+        guard case .restoreFlag(let environment, let key, _, let past) = command, let ledger else {
+            return nil
+        }
+        try self.demand(.release, in: environment)
+        guard past <= store.applied else { throw .notYet(past, store.applied) }
+        return try ledger.pastFlag(key, in: environment, asOf: past)
+    }
+}

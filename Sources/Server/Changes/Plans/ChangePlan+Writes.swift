@@ -1,0 +1,44 @@
+internal import Advice
+package import BanderaClientProtocol
+package import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Service
+
+extension ChangePlan {
+    /// Plans writes that are made one by one; throws the refusal of the first that would fail.
+    ///
+    /// The writes must be completed.
+    package init(writes: [WriteRequest], in context: PlanningContext) throws(Status) {
+        self.init(of: writes.first?.command.organization ?? "", from: Outlook(context.store))
+        var store = context.store
+        for var write in writes {
+            let rights = self.inspect(write, on: store, isOneOfMany: false, in: context)
+            let command = write.command
+            self.conflicts += store.dependentWarnings(about: command, to: context.caller.authority)
+            {
+                context.scheduledTime($0, of: command.organization)
+            }
+            let stamp = write.stamp(after: store, by: context.caller, at: context.now)
+            let (effects, environmentToAsk) = try context.advising { () throws(Refusal) in
+                try store.dryRun(command, stamp)
+            }
+            guard !effects.isEmpty else { continue }
+            self.environmentToAsk = self.environmentToAsk ?? environmentToAsk
+            write.isProposal = write.isProposal || environmentToAsk != nil
+            // The approval of one proposal would outdate the other.
+            if write.isProposal, self.objects.containsAny(of: effects) {
+                throw .invalid(.proposeOneAtATime(command.summary.name))
+            }
+            self.add(write, effects, needing: rights)
+        }
+        let isProposed = writes.contains(where: \.isProposal)
+        self.conclude(
+            writes.map(\.part),
+            leaving: store,
+            proposer: isProposed ? context.caller.actor : nil,
+            in: context
+        )
+        if isProposed { self.checkApprovers(in: context) }
+    }
+}

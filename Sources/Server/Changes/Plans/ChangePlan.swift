@@ -1,0 +1,202 @@
+package import Advice
+package import BanderaClientProtocol
+internal import BanderaWire
+internal import Declarative
+package import FlagStore
+package import Flags
+internal import Service
+
+/// The consequences of changes: their differences, effects on users, warnings, and required rights and approvals.
+///
+/// The state machine applies the changes to a copy of the state, as if they were approved. Every door shows this plan,
+/// whether the changes are single writes, a change set, or wait already.
+package struct ChangePlan: Sendable {
+    package let organization: String
+    /// As in `ChangeSet`.
+    var source = ""
+    var undoes = Revision.zero
+    /// Whether the changes are one change set.
+    package internal(set) var isAtomic = false
+    /// The time for which they are scheduled.
+    package internal(set) var at: Timestamp?
+    /// The state that the plan starts from; for a schedule, that after the earlier ones that it depends on.
+    package let outlook: Outlook
+    /// The state after all changes.
+    package private(set) var after: FlagStore
+    /// The writes to commit. A single write that needs approvals is a proposal.
+    package private(set) var writes: [WriteRequest] = []
+    package private(set) var objects = ChangedObjects()
+    package private(set) var impact = ChangeImpact()
+    /// The permissions that the changes require, each once.
+    package private(set) var rights: [AccessQuestion] = []
+    /// An environment that takes the changes only as a proposal; `nil` if none does.
+    package internal(set) var environmentToAsk: EnvironmentID?
+    /// The warnings about the changes themselves.
+    package private(set) var advice: [Phrase] = []
+    /// The warnings about the waiting sets that the changes stop or build on.
+    package internal(set) var conflicts: [Phrase] = []
+    /// The warning that too few members can approve.
+    private var approverWarnings: [Phrase] = []
+    /// The refusal that a waiting change would meet now.
+    package internal(set) var problem: Phrase?
+    /// Empty once the plan is concluded.
+    private(set) var effects: [Effect] = []
+
+    /// A plan without changes.
+    init(of organization: String, from outlook: Outlook) {
+        self.organization = organization
+        self.outlook = outlook
+        self.after = outlook.store
+    }
+
+    package var before: FlagStore { self.outlook.store }
+
+    /// All warnings, as answers list them.
+    package var warnings: [Phrase] {
+        let urgent = (self.conflicts + self.approverWarnings).prefix(ChangeLimits.planWarningsMax)
+        return Array(self.advice.prefix(ChangeLimits.planWarningsMax - urgent.count) + urgent)
+    }
+
+    /// The writes as the parts of a change set.
+    package var parts: [ChangePart] { self.writes.map(\.part) }
+
+    /// The number of approvals that it requires.
+    package var approvals: Int {
+        guard self.environmentToAsk != nil else { return 0 }
+        return self.places.map(self.before.approvals(of:)).max() ?? 0
+    }
+
+    /// The environments in which a reviewer needs the permission to release.
+    package var reviewedPlaces: [EnvironmentID] {
+        self.places.union(self.home.map { [$0] } ?? []).sorted()
+    }
+
+    /// The environment that lists its proposal and its alert; `nil` if the organization has none.
+    var home: EnvironmentID? {
+        self.environmentToAsk
+            ?? self.writes.lazy.compactMap(\.part.place).first {
+                self.before.environment($0) != nil
+            }
+            ?? self.before.environments(of: self.organization).first?.id
+    }
+
+    /// The rights, as answers contain them.
+    var requiredRights: [RequiredRight] {
+        self.rights.map { right in
+            RequiredRight(
+                permission: right.action.rawValue,
+                environment: right.environment.isEmpty
+                    ? "" : "\(right.organization)/\(right.environment)",
+                role: right.action.leastRole.rawValue
+            )
+        }
+    }
+
+    private var places: Set<EnvironmentID> { Set(self.writes.compactMap(\.part.place)) }
+}
+
+/// The steps of planning: `inspect` before each write is applied, `add` after it, and `conclude` at the end.
+extension ChangePlan {
+    /// Adds the warnings about a completed write, and returns the rights that it requires.
+    ///
+    /// - Parameter isOneOfMany: whether the warnings must name their object.
+    mutating func inspect(
+        _ write: WriteRequest,
+        on store: FlagStore,
+        isOneOfMany: Bool,
+        in context: PlanningContext
+    ) -> [AccessQuestion] {
+        if self.advice.count < ChangeLimits.planWarningsMax {
+            let warnings = write.warnings(on: store, at: self.at ?? context.now, in: context)
+            self.warn(isOneOfMany ? warnings.map { .aboutObject(write.part.phrase, $0) } : warnings)
+        }
+        return store.rights(for: write.part)
+    }
+
+    /// Adds a write with its effects.
+    mutating func add(_ write: WriteRequest, _ effects: [Effect], needing rights: [AccessQuestion])
+    {
+        for case .flag(let row) in effects {
+            self.warn(row.warnings(causedBy: write.command, at: self.at ?? row.after.updatedAt))
+        }
+        self.rights += rights.filter { !self.rights.contains($0) }
+        self.objects.add(effects, ofPart: self.writes.count)
+        self.effects += effects
+        self.writes.append(write)
+    }
+
+    mutating func warn(_ warnings: [Phrase]) {
+        for warning in warnings
+        where self.advice.count < ChangeLimits.planWarningsMax && !self.advice.contains(warning) {
+            self.advice.append(warning)
+        }
+    }
+
+    /// Finds the consequences of all changes together.
+    ///
+    /// - Parameters:
+    ///   - asked: all changes, also those without an effect today.
+    ///   - proposer: the author, if the changes are only proposed.
+    ///   - context: its state has the other changes that wait.
+    mutating func conclude(
+        _ asked: [ChangePart],
+        leaving after: FlagStore,
+        proposer: String?,
+        in context: PlanningContext
+    ) {
+        self.after = after
+        self.impact = after.impact(
+            of: self.effects,
+            causedBy: !self.isAtomic && asked.count == 1 ? asked[0].command : nil,
+            since: self.before,
+            at: self.at ?? context.now,
+            // A file can change any number of flags, and is planned on a thread of its own.
+            limit: self.source == FilePlan.source ? .max : ChangeImpact.flagsMax
+        )
+        self.checkSpelling(of: asked, in: context)
+        var intended = IntendedChange(asked, effects: self.effects)
+        intended.at = self.at
+        intended.source = self.source
+        intended.proposer = proposer
+        // A set that an approval applies does not conflict with itself.
+        let others = self.effects.appliedChangeSet.map(context.store.without) ?? context.store
+        self.conflicts += others.warnings(about: intended, in: self.organization) {
+            [organization] in
+            context.scheduledTime($0, of: organization)
+        }
+        self.effects = []
+    }
+
+    /// Warns if too few members could approve the caller's proposal.
+    mutating func checkApprovers(in context: PlanningContext) {
+        guard !self.writes.isEmpty else { return }
+        self.approverWarnings = self.before.approverWarnings(
+            for: context.caller,
+            in: self.reviewedPlaces,
+            providers: context.providers,
+            now: context.now
+        )
+    }
+
+    private mutating func checkSpelling(of parts: [ChangePart], in context: PlanningContext) {
+        guard var check = SpellingCheck(parts.lazy.map(\.command)) else { return }
+        let own = self.places
+        let places =
+            own.isEmpty ? self.after.environments(of: self.organization).map(\.id) : own.sorted()
+        for place in places where context.caller.authority.permits(.readFlags, in: place) {
+            guard let view = self.after.view(of: place) else { continue }
+            check.compare(
+                flags: view.unsortedFlags.lazy.map(\.flag).filter { !$0.isArchived }.map(
+                    \.definition
+                ),
+                segments: view.segments().lazy.map(\.definition)
+            )
+        }
+        self.warn(check.warnings)
+    }
+}
+
+extension WriteRequest {
+    /// The write as a part of a change set.
+    package var part: ChangePart { ChangePart(self.command, basedOn: self.basedOn) }
+}
