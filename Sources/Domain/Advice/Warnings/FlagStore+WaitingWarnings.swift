@@ -58,7 +58,9 @@ extension FlagStore {
             }
             guard let conflict = conflicts[id] else {
                 guard change.at == nil, change.proposer == nil, set.at != nil else { return nil }
-                return own.sharedObject(with: claims).map { .stillRuns(name, $0.phrase, id) }
+                return own.sharedObject(with: claims).map {
+                    .stillRuns(name, $0.phrase, Phrase.cancelCommand(id))
+                }
             }
             guard change.at != nil || change.proposer != nil else {
                 let message: Phrase = set.at == nil ? .outdatesProposal : .stopsSchedule

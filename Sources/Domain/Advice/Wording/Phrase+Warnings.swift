@@ -90,8 +90,12 @@ extension Phrase {
         es: "esto entra en conflicto por {1} con {0}: el primero que se aplique detiene al otro"
     )
     static let stillRuns = Phrase(
-        en: "{1} will still be changed by {0}; to stop it: bandera schedule cancel {2}",
-        es: "{0}, todavía cambiará {1}; para detenerlo: bandera schedule cancel {2}"
+        en: "{1} will still be changed by {0}; to stop it: {2}",
+        es: "{0}, todavía cambiará {1}; para detenerlo: {2}"
+    )
+    package static let cancelCommand = Phrase(
+        en: "bandera schedule cancel {0}",
+        es: "bandera schedule cancel {0}"
     )
     static let editsCombined = Phrase(
         en: "{1} is also edited by {0}: the additions and removals of both will be kept",

@@ -207,7 +207,7 @@ extension ChangeConflict {
             self.actor,
             object,
             self.revision,
-            self.fields.joined(separator: ", ")
+            Phrase.fieldNames(self.fields.joined(separator: ", "))
         )
     }
 }

@@ -2,15 +2,6 @@ internal import Flags
 
 /// The stored message of an alert. It is English and part of the digest, so it must not change.
 extension Alert {
-    private static let reasonSeparator = ": "
-
-    /// The start of the reason for an emergency rollback, which the alert has only in its message.
-    package var rollbackReason: String {
-        guard self.kind == .emergencyRollback else { return "" }
-        return self.message.split(separator: Self.reasonSeparator, maxSplits: 1).dropFirst()
-            .joined()
-    }
-
     static func message(
         rollingBack key: FlagKey,
         in environment: EnvironmentID,
@@ -18,8 +9,8 @@ extension Alert {
     ) -> String {
         // The whole reason is in the history.
         let reason = String(stamp.reason.unicodeScalars.prefix(100))
-        return "\(stamp.actor) rolled back flag \(key) in \(environment)"
-            + (reason.isEmpty ? "" : Self.reasonSeparator + reason)
+        let entry: Phrase = reason.isEmpty ? .alertRollback : .alertRollbackBecause
+        return entry(stamp.actor, key, environment, reason).english
     }
 
     static func message(
@@ -28,7 +19,7 @@ extension Alert {
         to revision: Revision,
         _ stamp: CommandStamp
     ) -> String {
-        "\(stamp.actor) made flag \(key) in \(environment) what it was at revision \(revision)"
+        Phrase.alertRestore(stamp.actor, key, environment, revision).english
     }
 
     static func message(
@@ -36,7 +27,25 @@ extension Alert {
         by row: HistoryRow,
         _ stamp: CommandStamp
     ) -> String {
-        "the release of flag \(row.after.key) ended at step \(step), because "
-            + "\(stamp.actor) changed the flag (\(row.action.rawValue))"
+        Phrase.alertReleaseEnded(row.after.key, step, stamp.actor, row.action.rawValue).english
     }
+}
+
+extension Phrase {
+    package static let alertRollback = Phrase(
+        en: "{0} rolled back flag {1} in {2}",
+        es: "{0} hizo rollback del flag {1} en {2}"
+    )
+    package static let alertRollbackBecause = Phrase(
+        en: "{0} rolled back flag {1} in {2}: {3}",
+        es: "{0} hizo rollback del flag {1} en {2}: {3}"
+    )
+    package static let alertRestore = Phrase(
+        en: "{0} made flag {1} in {2} what it was at revision {3}",
+        es: "{0} restauró el flag {1} en {2} a la revisión {3}"
+    )
+    package static let alertReleaseEnded = Phrase(
+        en: "the release of flag {0} ended at step {1}, because {2} changed the flag ({3})",
+        es: "el lanzamiento del flag {0} terminó en el paso {1} porque {2} cambió el flag ({3})"
+    )
 }

@@ -3,6 +3,8 @@ package import Flags
 /// Change sets.
 extension Phrase {
     package static let changeSet = Phrase(en: "change set {0}", es: "el conjunto de cambios {0}")
+    /// Marks names of fields, separated by commas, so that a page can show their labels.
+    package static let fieldNames = Phrase(en: "{0}", es: "{0}")
     package static let objectIn = Phrase(en: "{0} in {1}", es: "{0} en {1}")
     package static let inPart = Phrase(
         en: "nothing was changed, because of change {0} of {1} ({2}): {3}",

@@ -6,7 +6,11 @@ extension Phrase {
         en: "a release plan needs at least one step",
         es: "un plan de lanzamiento necesita al menos un paso"
     )
-    package static let inStep = Phrase(en: "step {0}: {1}", es: "paso {0}: {1}")
+    /// The errors whose first argument is the number of a step or a rule.
+    package static var numbered: [Phrase] {
+        [.inStep, .stepShrinks, .emptyStep, .inRule, .ruleWithoutClauses]
+    }
+    static let inStep = Phrase(en: "step {0}: {1}", es: "paso {0}: {1}")
     static let stepShrinks = Phrase(
         en: "step {0} takes the flag away again from some: {1} % after {2} %",
         es: "el paso {0} les quita el flag a algunos usuarios: {1} % después de {2} %"

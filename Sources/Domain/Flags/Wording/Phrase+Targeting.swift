@@ -109,7 +109,7 @@ extension Phrase {
         en: "rule {0} of the segment has no clauses",
         es: "la regla {0} del segmento no tiene cláusulas"
     )
-    package static let inRule = Phrase(en: "rule {0}: {1}", es: "regla {0}: {1}")
+    static let inRule = Phrase(en: "rule {0}: {1}", es: "regla {0}: {1}")
     static let segmentTooLarge = Phrase(
         en: "the segment has {0} bytes, more than {1}; divide it and name the parts in rules",
         es: "el segmento ocupa {0} bytes y el máximo es {1}; divídelo y usa las partes en reglas"

@@ -19,7 +19,8 @@ extension ChangeRequest: ChangeSetRequest {
                 guard let other = setters.updateValue(index, forKey: setting),
                     !self.changes[other].command.agrees(with: write.command, on: aspect)
                 else { continue }
-                let what: Phrase = aspect.isEmpty ? part.phrase : .fieldOf(aspect, part.phrase)
+                let what: Phrase =
+                    aspect.isEmpty ? part.phrase : .fieldOf(Phrase.fieldNames(aspect), part.phrase)
                 throw .invalid(.partsConflict(other + 1, index + 1, what))
             }
         }

@@ -91,7 +91,11 @@ private struct Promotion {
             let fields = wanted.changes(since: present.definition).inOrder.map(\.rawValue)
             guard !fields.isEmpty else { return }
             self.draft.warnings.append(
-                .prerequisiteDiffers(key, self.target, fields.joined(separator: ", "))
+                .prerequisiteDiffers(
+                    key,
+                    self.target,
+                    Phrase.fieldNames(fields.joined(separator: ", "))
+                )
             )
             return
         }
@@ -128,7 +132,11 @@ private struct Promotion {
         let held = wanted.changes(since: uncontrolled).inOrder.map(\.rawValue)
         if !held.isEmpty, self.chosen.contains(present.key) {
             self.draft.warnings.append(
-                .controlledFieldsStay(present.key, self.target, held.joined(separator: ", "))
+                .controlledFieldsStay(
+                    present.key,
+                    self.target,
+                    Phrase.fieldNames(held.joined(separator: ", "))
+                )
             )
         }
         return wanted

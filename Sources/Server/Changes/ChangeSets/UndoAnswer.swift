@@ -271,7 +271,7 @@ extension PastChange {
     /// A refusal whose first argument is the object.
     fileprivate func refusal(
         _ phrase: Phrase,
-        _ first: String = "",
+        _ first: some CustomStringConvertible = "",
         _ second: String = ""
     ) -> Status {
         let name: Phrase =
@@ -284,7 +284,7 @@ extension PastChange {
     /// Refuses if there are fields that somebody changed since.
     fileprivate func checkUnchanged(_ fields: [String]) throws(Status) {
         guard fields.isEmpty else {
-            throw self.refusal(.undoConflict, fields.joined(separator: ", "))
+            throw self.refusal(.undoConflict, Phrase.fieldNames(fields.joined(separator: ", ")))
         }
     }
 }

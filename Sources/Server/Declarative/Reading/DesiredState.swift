@@ -110,6 +110,10 @@ private struct Reader {
     var ignored: [Flag.Field] = []
     /// All that is wrong with the file.
     private(set) var problems: [FileProblem] = []
+    private static let lacksOrganization =
+        "\(FileTexts.noOrganization): add 'organization' here or at the top of the file, or use --environment"
+    private static let lacksEnvironment =
+        "\(FileTexts.noEnvironment): add 'environment' here or at the top of the file, or use --environment"
     /// The messages of the problems that concern the whole file.
     private var general: Set<String> = []
     /// Where the item that is being read is, such as `flags[2]`.
@@ -275,9 +279,9 @@ private struct Reader {
             try read(&self)
         } catch {
             for problem in error.problems {
-                let isGeneral = [FileTexts.noEnvironment, FileTexts.noOrganization].contains {
-                    problem.message.hasPrefix($0)
-                }
+                let isGeneral = [Self.lacksEnvironment, Self.lacksOrganization].contains(
+                    problem.message
+                )
                 guard !isGeneral || self.general.insert(problem.message).inserted else { continue }
                 self.problems.append(problem)
             }
@@ -322,8 +326,7 @@ private struct Reader {
         guard let organization = self.organization else {
             throw self.failure(
                 at: node.line,
-                "\(FileTexts.noOrganization): add 'organization' here or at the top of the file, or "
-                    + "use --environment"
+                Self.lacksOrganization
             )
         }
         return organization
@@ -341,8 +344,7 @@ private struct Reader {
             guard let environment = self.environment else {
                 throw self.failure(
                     at: node.line,
-                    "\(FileTexts.noEnvironment): add 'environment' here or at the top of the file, "
-                        + "or use --environment"
+                    Self.lacksEnvironment
                 )
             }
             return (environment, rest)

@@ -48,14 +48,16 @@ package struct FileItem {
             var original = index
             for gone in missing.sorted() where gone <= original { original += 1 }
             member = "\(name)[\(original)]\(end)"
-            message.replace("\(name)[\(index)]", with: "\(name)[\(original)]", maxReplacements: 1)
-            for word in ["rule", "step"] where message.hasPrefix("\(word) \(index + 1)") {
-                message.replace(
-                    "\(word) \(index + 1)",
-                    with: "\(word) \(original + 1)",
-                    maxReplacements: 1
-                )
+            var phrase = error.phrase
+            if Phrase.numbered.contains(where: { $0.id == phrase.id }) {
+                var number: Phrase? = .verbatim("\(original + 1)")
+                phrase = phrase.replacing { $0.literal == nil ? nil : number.take() }
             }
+            message = phrase.english.replacing(
+                "\(name)[\(index)]",
+                with: "\(name)[\(original)]",
+                maxReplacements: 1
+            )
         }
         self.note(member, message, line: self.line(of: member, message))
         self.leaveOut(member)

@@ -195,11 +195,7 @@ extension Phrase {
             .breakdownHasClients, .openWindows, .holdoutEnded, .noHoldoutEvents,
             .erasedUsersWithoutEvents, .erasurePending,
         ]
-        return entries.lazy.compactMap { entry in
-            entry.arguments(in: english[...]).map {
-                entry.filled(with: $0.map { .verbatim(String($0)) })
-            }
-        }.first ?? .untranslated(english)
+        return Phrase(stored: english, among: entries)
     }
     static let noPrometheus = Phrase(
         en:

@@ -24,7 +24,7 @@ package enum RefusalCause: String, CaseIterable, Sendable {
         func arguments(_ entry: Phrase) -> [Phrase]? {
             guard refusal.phrase.id == nil else { return refusal.phrase.arguments(of: entry) }
             // A session that was loaded from disk has only the English text.
-            return entry.arguments(in: refusal.message[...])?.map { .verbatim(String($0)) }
+            return Phrase(stored: refusal.message, among: [entry]).arguments(of: entry)
         }
         let entries: [(Phrase, RefusalCause)] = [
             (.changeMustBeProposed, .needsApproval), (.changeNeedsApproval, .needsApproval),

@@ -62,11 +62,7 @@ enum AlertRendering {
     /// The stored message of a failed schedule has its time in UTC.
     private static func message(of alert: Alert, in zone: TimeZoneRules) -> String {
         guard alert.isAboutSchedule else { return alert.message }
-        for word in alert.message.split(whereSeparator: { $0 == " " || $0 == "," }) {
-            guard let time = try? Timestamp(parsing: String(word)) else { continue }
-            return alert.message.replacing(word, with: zone.rfc3339(time), maxReplacements: 1)
-        }
-        return alert.message
+        return alert.phrase.replacing { $0.time.map { .verbatim(zone.rfc3339($0)) } }.english
     }
 
     private static func text(_ delivery: Alert.Delivery) -> String {

@@ -168,10 +168,10 @@ extension APIRoute {
 
     /// What is wrong with a request, without the name that its body has only here.
     func message(of error: FlagsError) -> String {
-        guard case .member(let name) = self.body, error.message.hasPrefix(name + ": ") else {
-            return error.message
-        }
-        return String(error.message.dropFirst(name.count + 2))
+        guard case .member(let name) = self.body, let parts = error.phrase.arguments(if: .inMember),
+            parts[0].literal == name
+        else { return error.message }
+        return parts[1].english
     }
 }
 

@@ -136,11 +136,7 @@ struct ReportLists: PanelView {
             }
             return evidence.first ?? self.wording.sentence(cause.decision, of: cause.experiment)
         }
-        let recorded = event.rollbackReason ?? ""
-        // The cluster appends the approvals of a proposal to its reason.
-        guard Phrase.reason(recorded).id != nil else { return recorded }
-        return recorded.ranges(of: " (proposal ").last.map { String(recorded[..<$0.lowerBound]) }
-            ?? ""
+        return RecordedReason(event.rollbackReason ?? "").text
     }
 
     var next: HTML {

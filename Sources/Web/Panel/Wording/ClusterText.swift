@@ -7,22 +7,20 @@ internal import Views
 
 /// Rewrites the identifiers in the cluster's messages for people.
 enum ClusterText {
-    /// The text with names for actors, and labels for lists of fields in parentheses.
-    static func naming(_ text: String, in language: Language) -> String {
-        let pieces = text.split(separator: "(", omittingEmptySubsequences: false)
-        let labelled = pieces.dropFirst().map { piece -> String in
-            let list = piece.prefix { $0 != ")" }
-            let names = list.split(separator: ", ")
-            let labels = names.compactMap { Self.label(String($0), in: language) }
-            guard labels.count == names.count else { return "(\(piece)" }
-            return "(\(labels.joined(separator: ", "))\(piece[list.endIndex...])"
-        }
-        return Self.replacingWords(in: String(pieces[0]) + labelled.joined()) { word in
-            let parts = word.split(separator: "/")
-            let isActor =
-                parts.count == 3 && ["member", "token"].contains(parts[0])
-                || parts.count == 2 && parts[0] == "operator"
-            return isActor ? parts.last.map(String.init) : nil
+    /// The phrase with names for actors, and labels for fields.
+    static func naming(_ phrase: Phrase, in language: Language) -> Phrase {
+        phrase.replacing { part in
+            if let list = part.arguments(if: .fieldNames)?[0].literal {
+                let names = list.split(separator: ", ").map(String.init)
+                return .verbatim(
+                    names.map { Self.label($0, in: language) ?? $0 }.joined(separator: ", ")
+                )
+            }
+            guard let actor = part.literal.map({ ActorID($0) }) else { return nil }
+            return switch actor {
+            case .member, .token, .operator: .verbatim(actor.shortName)
+            default: nil
+            }
         }
     }
 
@@ -34,67 +32,40 @@ enum ClusterText {
         }
     }
 
-    /// Replaces words, and keeps the punctuation after them.
-    static func replacingWords(in text: String, with replacement: (String) -> String?) -> String {
-        text.split(separator: " ", omittingEmptySubsequences: false).map { word -> String in
-            let marks = word.reversed().prefix { ",.:;)".contains($0) }.count
-            return replacement(String(word.dropLast(marks))).map { $0 + word.suffix(marks) }
-                ?? String(word)
-        }.joined(separator: " ")
-    }
 }
 
 extension PanelView {
     /// A warning or an effect, with the reader's words for its times, fields and advice.
     func clusterMessage(_ phrase: Phrase) -> HTML {
-        let language = self.format.language
-        guard var text = phrase[language] else { return .message(phrase, in: language) }
-        if let command = text.firstRange(of: "bandera schedule cancel "),
-            text[command.upperBound...].allSatisfy(\.isNumber)
-        {
-            text.replaceSubrange(
-                command.lowerBound...,
-                with: self.say("cancel it under Releases", "cancélalo en Lanzamientos")
-            )
-        }
-        return .message(.verbatim(self.readable(clusterText: text)), in: language)
+        .message(self.readable(phrase), in: self.format.language)
     }
 
-    /// A text with the reader's words for times and fields.
-    func readable(clusterText text: String) -> String {
-        let scheduling = self.context.organizationFormat
-        // The times of change sets read as they were entered, in the organization's zone.
-        let isSchedule = text.contains(self.say("hange set ", "onjunto de cambios "))
-        let zone = " (\(scheduling.zone.name))"
-        let place = self.say(" in ", " en ") + "\(self.environment): "
-        let bare = (isSchedule ? text.replacing(zone, with: "") : text).replacing(place, with: ": ")
-        return ClusterText.replacingWords(in: bare) { word in
-            if word.contains("T"), let time = try? Timestamp(parsing: word) {
-                return isSchedule ? scheduling.moment(time) + zone : self.format.moment(time)
+    private func readable(_ phrase: Phrase) -> Phrase {
+        phrase.replacing { part in
+            if let time = part.time { return .verbatim(self.format.moment(time)) }
+            // The times of change sets read as they were entered, in the organization's zone.
+            if let time = part.arguments(if: .scheduledTime)?[1].time {
+                let format = self.context.organizationFormat
+                return .verbatim("\(format.moment(time)) (\(format.zone.name))")
             }
-            guard word.contains("_"), self.store.flag(self.environment, FlagKey(word)) == nil,
-                self.store.segment(self.environment, word) == nil
+            if part.arguments(if: .cancelCommand) != nil {
+                return .verbatim(self.say("cancel it under Releases", "cancélalo en Lanzamientos"))
+            }
+            guard let object = part.arguments(if: .objectIn),
+                object[1].literal == self.environment.description
             else { return nil }
-            return ClusterText.label(word, in: self.format.language)
+            return object[0]
         }
     }
 
     /// A recorded reason in quotation marks, and then the people who approved the change.
     func quotation(ofReason recorded: String) -> HTML {
-        var (reason, approval) = (recorded, "")
-        // The cluster appends the approvals to the author's reason, in English.
-        if Phrase.reason(recorded).id != nil, let mark = recorded.ranges(of: ", approved by ").last
-        {
-            let names = recorded[mark.upperBound...].split(separator: ", ").map { actor in
-                self.person(String(actor.prefix { $0 != " " && $0 != ")" }))
-            }
-            approval =
-                self.say(" approved by ", " con la aprobación de ") + names.joined(separator: ", ")
-            let head = recorded[..<mark.lowerBound]
-            reason =
-                head.ranges(of: " (proposal ").last.map { String(head[..<$0.lowerBound]) } ?? ""
+        let reason = RecordedReason(recorded)
+        var text = reason.text.isEmpty ? "" : " “\(reason.text)”"
+        if !reason.approvers.isEmpty {
+            text += self.say(" approved by ", " con la aprobación de ")
+            text += reason.approvers.map(self.person).joined(separator: ", ")
         }
-        let text = (reason.isEmpty ? "" : " “\(reason)”") + approval
         return "\(if: !text.isEmpty, " <span class=\"any\">\(String(text.dropFirst()))</span>")"
     }
 
@@ -110,7 +81,7 @@ extension PanelView {
     /// The cluster's reason for ending a change set.
     func cause(ofFailure english: String) -> String {
         let language = self.format.language
-        let text = Phrase.failure(english, in: self.environment).text(in: language)
-        return self.readable(clusterText: ClusterText.naming(text, in: language))
+        let phrase = self.readable(.failure(english, in: self.environment))
+        return ClusterText.naming(phrase, in: language).text(in: language)
     }
 }

@@ -33,10 +33,19 @@ import Testing
         #expect(phrase.text(in: .spanish) == spanish)
     }
 
-    @Test func onlyTheNoteAboutAnApprovalIsTranslated() {
-        let phrase = Phrase.reason("second wave (proposal 7, approved by luis (token ci))")
-        let spanish = "second wave (propuesta 7, aprobada por luis (token ci))"
-        #expect(phrase.text(in: .spanish) == spanish)
-        #expect(Phrase.reason("flag pay").text(in: .spanish) == "flag pay")
+    @Test(arguments: [
+        "", "second wave", "as before (proposal 3, approved by eva)", "proposal 3 (again)",
+    ])
+    func aReasonIsReadBackWithItsApprovers(text: String) {
+        let list = "member/acme/luis (token ci), operator/ana"
+        let stored: Phrase = text.isEmpty ? .approval(7, list) : .reasonWithApproval(text, 7, list)
+        let reason = RecordedReason(stored.english)
+        #expect(reason.text == text)
+        #expect(reason.approvers == ["member/acme/luis", "operator/ana"])
+    }
+
+    @Test func aReasonWithoutApproversStaysWhole() {
+        #expect(RecordedReason("flag pay (urgent)").text == "flag pay (urgent)")
+        #expect(RecordedReason("flag pay (urgent)").approvers.isEmpty)
     }
 }

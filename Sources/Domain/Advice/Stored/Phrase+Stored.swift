@@ -1,7 +1,9 @@
 internal import FlagStore
 package import Flags
 
-/// The reasons that the cluster stores in English, read back into their entries.
+/// Decodes the messages that released formats store in English.
+///
+/// The English text of a released entry never changes, so it serves as the encoding of the entry and its arguments.
 extension Phrase {
     /// The usual causes of a failed change set, and their parts; an entry comes before those that it resembles.
     private static let causes: [Phrase] = [
@@ -30,13 +32,14 @@ extension Phrase {
             ?? .untranslated(english)
     }
 
-    /// The reason of a change, with the note about its approval in the reader's language.
-    package static func reason(_ recorded: String) -> Phrase {
-        for entry in [Phrase.reasonWithApproval, .approval] {
-            guard let texts = entry.arguments(in: recorded[...]) else { continue }
-            return entry.filled(with: texts.map { .verbatim(String($0)) })
-        }
-        return .verbatim(recorded)
+    /// Reads a text back into the first of some entries that it fits.
+    package init(stored english: String, among entries: [Phrase]) {
+        self =
+            entries.lazy.compactMap { entry in
+                entry.arguments(in: english[...]).map {
+                    entry.filled(with: $0.map { .verbatim(String($0)) })
+                }
+            }.first ?? .untranslated(english)
     }
 
     private static func reading(_ text: Substring, as entries: [Phrase], depth: Int) -> Phrase? {
@@ -46,14 +49,16 @@ extension Phrase {
         }
         for entry in entries where depth > 0 {
             guard let texts = entry.arguments(in: text) else { continue }
-            let arguments = texts.compactMap { Self.reading($0, as: entries, depth: depth - 1) }
-            if arguments.count == texts.count { return entry.filled(with: arguments) }
+            var arguments = texts.compactMap { Self.reading($0, as: entries, depth: depth - 1) }
+            guard arguments.count == texts.count else { continue }
+            if entry.id == Phrase.conflictFields.id { arguments[3] = .fieldNames(arguments[3]) }
+            return entry.filled(with: arguments)
         }
         return nil
     }
 
     /// The texts in the place of its placeholders, by their numbers; `nil` if `text` is another message.
-    package func arguments(in text: Substring) -> [Substring]? {
+    func arguments(in text: Substring) -> [Substring]? {
         let pieces = self.english.split(separator: "{", omittingEmptySubsequences: false)
         guard text.hasPrefix(pieces[0]) else { return nil }
         var rest = text.dropFirst(pieces[0].count)
@@ -71,7 +76,7 @@ extension Phrase {
         return rest.isEmpty ? found.sorted { $0.number < $1.number }.map(\.text) : nil
     }
 
-    package func filled(with arguments: [Phrase]) -> Phrase {
+    private func filled(with arguments: [Phrase]) -> Phrase {
         let all = arguments + Array(repeating: Phrase.verbatim(""), count: 4)
         return self(all[0], all[1], all[2], all[3])
     }
