@@ -14,43 +14,44 @@ extension Proposal {
     }
 
     /// Who proposed it.
-    package var proposer: Hand { Hand(actor: self.proposedBy, token: self.proposedWith) }
+    package var proposer: Principal { Principal(actor: self.proposedBy, token: self.proposedWith) }
 
     /// Approves it in somebody's name.
     ///
     /// - Throws: when one person can have both proposed and approved it, or approved it twice.
     package mutating func approve(
-        by hand: Hand,
+        by principal: Principal,
         at now: Timestamp,
         identities: some Identities
     ) throws(ReleasesError) {
         try identities.demandAnother(
             than: self.proposer,
-            for: hand,
+            for: principal,
             who: .proposedThisChange,
             to: .toApprove
         )
-        guard !self.approvals.contains(where: { identities.canBeOne(hand, $0.hand) }) else {
+        guard !self.approvals.contains(where: { identities.canBeOne(principal, $0.principal) })
+        else {
             throw ReleasesError(
                 .approvedAlready,
-                .proposalApprovedBefore(identities.naming(hand), self.id)
+                .proposalApprovedBefore(identities.naming(principal), self.id)
             )
         }
         self.approvals.append(
-            Release.Approval(step: 0, actor: hand.actor, time: now, token: hand.token)
+            Release.Approval(step: 0, actor: principal.actor, time: now, token: principal.token)
         )
     }
 
     /// Ends it.
     package mutating func finish(
         _ state: State,
-        by hand: Hand,
+        by principal: Principal,
         at now: Timestamp,
         reason: String
     ) {
         self.finishedReason = reason
         self.state = state
         self.finishedAt = now
-        self.finishedBy = hand.actor
+        self.finishedBy = principal.actor
     }
 }

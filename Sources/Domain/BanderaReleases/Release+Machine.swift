@@ -59,7 +59,7 @@ extension Release {
 
     /// Does what somebody says, who saw it at `step`.
     ///
-    /// `identities` say who is behind an actor: two hands of one person are one where nobody may do a
+    /// `identities` say who is behind an actor: two principals of one person are one where nobody may do a
     /// thing alone.
     package mutating func control(
         _ action: ReleaseAction,
@@ -72,9 +72,9 @@ extension Release {
         identities: some Identities = PlainNames()
     ) throws(ReleasesError) -> StepEffect {
         try self.check(step: step)
-        let hand = Hand(actor: actor, token: token)
+        let principal = Principal(actor: actor, token: token)
         switch action {
-        case .approve: try self.approve(by: hand, at: now, identities)
+        case .approve: try self.approve(by: principal, at: now, identities)
         case .pause:
             guard self.state == .running else { throw self.wrongState(.toPause, resumable: true) }
             self.pause(at: now, revision: revision)
@@ -86,7 +86,7 @@ extension Release {
             self.pausedAt = nil
         case .skip:
             guard self.state == .running else { throw self.wrongState(.toSkip, resumable: true) }
-            try self.checkSkip(by: hand, evaluations: evaluations, identities)
+            try self.checkSkip(by: principal, evaluations: evaluations, identities)
             return self.begin(
                 Int(self.step) + 1,
                 startedAt: now,
@@ -148,28 +148,28 @@ extension Release {
     }
 
     private mutating func approve(
-        by hand: Hand,
+        by principal: Principal,
         at now: Timestamp,
         _ identities: some Identities
     ) throws(ReleasesError) {
         try identities.demandAnother(
             than: self.starter,
-            for: hand,
+            for: principal,
             who: .startedRelease(self.flag),
             to: .toApprove
         )
-        try self.checkApprovesOnce(hand, identities)
+        try self.checkApprovesOnce(principal, identities)
         guard self.gate(evaluations: self.evaluationsBefore).approvalsMissing > 0 else {
             throw ReleasesError(.approvedAlready, .enoughApprovals(self.number, self.flag))
         }
         self.approvals.append(
-            Approval(step: self.step, actor: hand.actor, time: now, token: hand.token)
+            Approval(step: self.step, actor: principal.actor, time: now, token: principal.token)
         )
     }
 
     /// To skip a step is to approve it, too: it stands for one approval and for no more.
     private func checkSkip(
-        by hand: Hand,
+        by principal: Principal,
         evaluations: UInt64,
         _ identities: some Identities
     ) throws(ReleasesError) {
@@ -177,11 +177,11 @@ extension Release {
         guard missing > 0 else { return }
         try identities.demandAnother(
             than: self.starter,
-            for: hand,
+            for: principal,
             who: .startedRelease(self.flag),
             to: .approveOrSkip(self.number)
         )
-        try self.checkApprovesOnce(hand, identities)
+        try self.checkApprovesOnce(principal, identities)
         guard missing == 1 else {
             throw ReleasesError(
                 .approvalsMissing,
@@ -191,14 +191,14 @@ extension Release {
     }
 
     private func checkApprovesOnce(
-        _ hand: Hand,
+        _ principal: Principal,
         _ identities: some Identities
     ) throws(ReleasesError) {
         for approval in self.approvals
-        where approval.step == self.step && identities.canBeOne(approval.hand, hand) {
+        where approval.step == self.step && identities.canBeOne(approval.principal, principal) {
             throw ReleasesError(
                 .approvedAlready,
-                .stepApprovedBefore(identities.naming(hand), self.number, self.flag)
+                .stepApprovedBefore(identities.naming(principal), self.number, self.flag)
             )
         }
     }

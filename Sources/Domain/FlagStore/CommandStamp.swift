@@ -68,7 +68,7 @@ package struct CommandStamp: Hashable, Sendable {
     var reserved = 0
 
     /// Who asked, for what takes two people.
-    var hand: Hand { Hand(actor: self.actor, token: self.memberToken) }
+    var principal: Principal { Principal(actor: self.actor, token: self.memberToken) }
 
     /// The same stamp of a command to which it does not matter what changed.
     var withoutBase: CommandStamp {

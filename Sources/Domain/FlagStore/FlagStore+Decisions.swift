@@ -45,7 +45,7 @@ extension FlagStore {
                 }
                 return self.end(set, as: .cancelled, stamp)
             }
-            after.finish(.rejected, by: stamp.hand, at: self.time, reason: stamp.reason)
+            after.finish(.rejected, by: stamp.principal, at: self.time, reason: stamp.reason)
             return self.keep(after, since: before, .revoke, stamp)
         }
         if let change = self.change(since: before) {
@@ -59,14 +59,14 @@ extension FlagStore {
             && before.approvals.contains { $0.actor == stamp.actor }
         if !isEnough {
             try Refusal.releasing { () throws(ReleasesError) in
-                try after.approve(by: stamp.hand, at: self.time, identities: self)
+                try after.approve(by: stamp.principal, at: self.time, identities: self)
             }
         }
         guard self.approvals(of: after) >= needed else {
             return self.keep(after, since: before, .releaseApprove, stamp)
         }
         let made = try self.make(after, stamp)
-        after.finish(.applied, by: stamp.hand, at: self.time, reason: stamp.reason)
+        after.finish(.applied, by: stamp.principal, at: self.time, reason: stamp.reason)
         // The row of a change set is the last of its revision.
         let count = made.count - (made.appliedChangeSet == nil ? 0 : 1)
         return made[..<count] + self.keep(after, since: before, .complete, stamp) + made[count...]
@@ -95,7 +95,7 @@ extension FlagStore {
                 self.places(of: proposal).allSatisfy({ stamp.authority.permits(.release, in: $0) })
             else { return false }
             var trial = proposal
-            return (try? trial.approve(by: stamp.hand, at: self.time, identities: self)) != nil
+            return (try? trial.approve(by: stamp.principal, at: self.time, identities: self)) != nil
         }
     }
 
@@ -218,7 +218,7 @@ extension Proposal {
 
     /// The reason of the change, and who approved it, if there is room for it.
     fileprivate var recordedReason: String {
-        let names = self.approvals.map { RecordedActor(actor: $0.actor, token: $0.token).words }
+        let names = self.approvals.map { Principal(actor: $0.actor, token: $0.token).words }
         let list = names.joined(separator: ", ")
         let phrase: Phrase =
             self.reason.isEmpty

@@ -27,17 +27,17 @@ extension FlagStore: Identities {
         return person
     }
 
-    /// Who created the token that a hand showed, who created a token of that member, and so on: each may hold the
+    /// Who created the token that a principal showed, who created a token of that member, and so on: each may hold the
     /// secrets that follow.
     ///
     /// Operators count only for tokens that they created themselves: the first one of each organization is theirs.
-    package func makers(of hand: Hand) -> Set<String> {
+    package func makers(of principal: Principal) -> Set<String> {
         guard self.rules.followsTokenCreators else { return [] }
-        let actor = ActorID(hand.actor)
+        let actor = ActorID(principal.actor)
         let id: String
         switch actor {
         case .token(_, let own): id = own
-        case .member, .sdk: id = hand.token
+        case .member, .sdk: id = principal.token
         default: return []
         }
         guard !id.isEmpty, let token = self.tokens[actor.organization, id], !token.createdBy.isEmpty
@@ -57,7 +57,7 @@ extension FlagStore: Identities {
                 if ActorID.isMember(maker), makers.insert(maker).inserted { open.append(maker) }
             }
         }
-        makers.remove(hand.actor)
+        makers.remove(principal.actor)
         return makers
     }
 

@@ -94,7 +94,7 @@ extension Database {
             sql = "INSERT OR REPLACE INTO pruned_flags VALUES (?, ?, ?, ?, ?, ?)"
             arguments += [
                 try row.text("subject"), try row.integer("revision"), try row.integer("time_ms"),
-                RecordedActor(try row.text("actor")).actor,
+                Principal(try row.text("actor")).actor,
             ]
         default:
             return

@@ -40,7 +40,7 @@ struct HistoryStatement: ~Copyable {
         self.row.text(HistoryHeads.flagKind)
         self.row.text(flag.key.rawValue)
         self.row.integer(change.time)
-        self.row.text(RecordedActor(actor: change.actor, token: change.token).text)
+        self.row.text(Principal(actor: change.actor, token: change.token).text)
         self.row.text(change.action.rawValue)
         self.row.text(change.reason)
         if let before = change.before, change.action == .remove {
@@ -76,7 +76,7 @@ struct HistoryStatement: ~Copyable {
         self.row.text(change.kindName)
         self.row.text(change.subject)
         self.row.integer(change.time)
-        self.row.text(RecordedActor(actor: change.actor, token: change.token).text)
+        self.row.text(Principal(actor: change.actor, token: change.token).text)
         self.row.text(change.action.rawValue)
         self.row.text(change.reason)
         self.row.null()

@@ -17,7 +17,7 @@ package struct AuditSelection: Hashable, Sendable {
     package var after: UInt64
     /// At most so many rows; 0 means as many as the ledger gives at once.
     package var limit: Int
-    /// The only actor, see `RecordedActor.matches`; empty means all.
+    /// The only actor, see `Principal.matches`; empty means all.
     package var actor = ""
     /// Inclusive.
     package var since = Timestamp(milliseconds: 0)
@@ -89,7 +89,7 @@ extension Ledger {
             while let row = try rows.next() {
                 let isWanted =
                     try selection.actor.isEmpty
-                    || RecordedActor(try row.text("actor")).matches(selection.actor)
+                    || Principal(try row.text("actor")).matches(selection.actor)
                 guard isWanted else { continue }
                 guard page.count < count, bytes < bytesMax else {
                     hasMore = true

@@ -10,7 +10,7 @@ package struct CallSelection: Hashable, Sendable {
     package var since: Timestamp
     /// Hours that began before.
     package var until: Timestamp
-    /// The only actor, see `RecordedActor.matches`; empty means all.
+    /// The only actor, see `Principal.matches`; empty means all.
     package var actor = ""
     /// Counts after this one.
     package var after: CallPlace?
@@ -118,7 +118,7 @@ extension CallSelection {
         var rows: [CallPlace: CallRow] = [:]
         while let row = try found.next() {
             let actor = self.named(try row.text("actor"))
-            guard self.actor.isEmpty || RecordedActor(actor).matches(self.actor) else { continue }
+            guard self.actor.isEmpty || Principal(actor).matches(self.actor) else { continue }
             let place = CallPlace(
                 start: Timestamp(milliseconds: start),
                 isDenied: table == .denied,
@@ -140,7 +140,7 @@ extension CallSelection {
 
     /// An actor as the reader may know it: members, tokens and SDKs of other organizations have no name.
     private func named(_ actor: String) -> String {
-        let organization = ActorID(RecordedActor(actor).actor).organization
+        let organization = ActorID(Principal(actor).actor).organization
         guard !self.namesOthers, !organization.isEmpty, organization != self.organization
         else { return actor }
         return Self.otherOrganization

@@ -107,7 +107,7 @@ extension Ledger {
         guard let action = HistoryAction(rawValue: name) else {
             throw DatabaseError.corrupt("history action \(name)")
         }
-        let actor = RecordedActor(try row.text("actor"))
+        let actor = Principal(try row.text("actor"))
         return HistoryRow(
             environment: environment,
             revision: try row.revision("revision"),

@@ -21,7 +21,7 @@ extension Ledger {
                 if action == .create { break }
                 // Leaving the archive is recorded as a rollback too.
                 if try action == .emergencyRollback || action == .rollback && !row.changesArchived {
-                    return (next, RecordedActor(try row.text("actor")).actor)
+                    return (next, Principal(try row.text("actor")).actor)
                 }
                 next = try row.revision("previous_revision")
             }

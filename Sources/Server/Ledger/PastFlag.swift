@@ -49,7 +49,7 @@ struct PastFlag {
         var fields = self.fields
         fields[Flag.Field.updatedAt.rawValue] = .moment(try row.timestamp("time_ms"))
         fields[Flag.Field.updatedBy.rawValue] = .string(
-            RecordedActor(try row.text("actor")).actor
+            Principal(try row.text("actor")).actor
         )
         fields[Flag.Field.revision.rawValue] = .whole(self.revision.rawValue)
         let members = fields.sorted { $0.key < $1.key }

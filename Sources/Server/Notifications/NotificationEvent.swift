@@ -62,8 +62,11 @@ package struct NotificationEvent: Hashable, Sendable {
             subject = .incident(incident)
         case .segment,
             nil where row.kind == "flag":
-            let place = EnvironmentID(organization: row.organization, environment: row.environment)
-            subject = .flag(place, key: row.subject, action: row.action)
+            let environment = EnvironmentID(
+                organization: row.organization,
+                environment: row.environment
+            )
+            subject = .flag(environment, key: row.subject, action: row.action)
         default: return nil
         }
         self.init(chained, subject)
@@ -91,7 +94,7 @@ package struct NotificationEvent: Hashable, Sendable {
             at: Timestamp(milliseconds: row.time)
         )
         self.row = row.id
-        self.actor = self.incident == nil ? RecordedActor(row.actor).actor : ""
+        self.actor = self.incident == nil ? Principal(row.actor).actor : ""
         self.reason = row.reason
     }
 

@@ -7,14 +7,14 @@ internal import Service
 extension CallerView {
     /// The members who could approve a change by the caller; `nil` unless the caller is a person who can read releases.
     package func approvers(in places: [EnvironmentID]) -> Approvers? {
-        self.approvers(of: self.caller.hand, after: [], in: places)
+        self.approvers(of: self.caller.principal, after: [], in: places)
     }
 
     /// The members who can still approve a proposal.
     package func approvers(of proposal: Proposal) -> Approvers? {
         self.approvers(
             of: proposal.proposer,
-            after: proposal.approvals.map(\.hand),
+            after: proposal.approvals.map(\.principal),
             in: self.places(of: proposal)
         )
     }
@@ -35,19 +35,21 @@ extension CallerView {
 
     /// The same for anything that an author has started, such as the step of a release.
     package func obstacle(
-        toApproving author: Hand,
+        toApproving author: Principal,
         after approvals: [Release.Approval],
         in places: [EnvironmentID]
     ) -> ApprovalObstacle? {
         if let place = places.first(where: { self.store(.release, in: $0) == nil }) {
             return .noRight(in: place)
         }
-        let hand = self.caller.hand
+        let principal = self.caller.principal
         guard let store = places.first.flatMap({ self.store(.release, in: $0) }),
-            let other = ([author] + approvals.map(\.hand)).first(where: { store.canBeOne(hand, $0) }
+            let other = ([author] + approvals.map(\.principal)).first(where: {
+                store.canBeOne(principal, $0)
+            }
             )
         else { return nil }
-        guard store.person(behind: other.actor) == store.person(behind: hand.actor) else {
+        guard store.person(behind: other.actor) == store.person(behind: principal.actor) else {
             return .sharedToken(with: other.actor)
         }
         return other == author ? .ownChange : .approvedAlready
@@ -59,8 +61,8 @@ extension CallerView {
     }
 
     private func approvers(
-        of author: Hand,
-        after approvals: [Hand],
+        of author: Principal,
+        after approvals: [Principal],
         in places: [EnvironmentID]
     ) -> Approvers? {
         guard self.caller.mayReadNames,

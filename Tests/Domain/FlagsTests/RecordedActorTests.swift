@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct RecordedActorTests {
     @Test func anActorIsFoundByWhatPeopleType() {
-        let luis = RecordedActor("member/acme/luis#laptop")
+        let luis = Principal("member/acme/luis#laptop")
         for typed in [
             "luis", "acme/luis", "member/acme/luis", "laptop", "luis#laptop",
             "member/acme/luis#laptop",
@@ -13,10 +13,10 @@ import Testing
         for typed in ["", "uis", "acme", "member", "lap", "luis#", "#laptop", "LUIS"] {
             #expect(!luis.matches(typed), "\(typed)")
         }
-        #expect(RecordedActor("operator/ana").matches("ana"))
-        #expect(RecordedActor("member/acme/luis@example.com#ci").matches("luis"))
-        #expect(RecordedActor("anonymous").matches("anonymous"))
-        #expect(RecordedActor("token/acme/ci").matches("ci"))
+        #expect(Principal("operator/ana").matches("ana"))
+        #expect(Principal("member/acme/luis@example.com#ci").matches("luis"))
+        #expect(Principal("anonymous").matches("anonymous"))
+        #expect(Principal("token/acme/ci").matches("ci"))
     }
 
     @Test func thePlaceOfACountIsReadAgain() {

@@ -6,22 +6,27 @@ extension FlagStore {
     /// Warns of users that an experiment or a guarded release will miss, and of changes that move its units.
     func measurementWarnings(about command: Command) -> [Phrase] {
         switch command {
-        case .startRelease(let place, let key, let plan) where !plan.guardrails.isEmpty:
-            guard let flag = self.flag(place, key)?.flag else { return [] }
-            return self.exceptionWarnings(of: key, in: place) + plan.guardrailWarnings(for: flag)
+        case .startRelease(let environment, let key, let plan) where !plan.guardrails.isEmpty:
+            guard let flag = self.flag(environment, key)?.flag else { return [] }
+            return self.exceptionWarnings(of: key, in: environment)
+                + plan.guardrailWarnings(for: flag)
         case .tenancy(let command):
-            guard case .startExperiment(let place, let key, let plan) = command.kind else {
+            guard case .startExperiment(let environment, let key, let plan) = command.kind else {
                 return []
             }
-            return self.exceptionWarnings(of: key, in: place, gates: [plan.group, plan.holdout])
+            return self.exceptionWarnings(
+                of: key,
+                in: environment,
+                gates: [plan.group, plan.holdout]
+            )
                 + plan.guardrails.capWarnings
-        case .updateFlag(let place, let key, let patch):
-            guard let flag = self.flag(place, key)?.flag, flag.phase != nil else { return [] }
+        case .updateFlag(let environment, let key, let patch):
+            guard let flag = self.flag(environment, key)?.flag, flag.phase != nil else { return [] }
             let hasExceptions = patch.rules?.isEmpty == false || patch.targets?.isEmpty == false
             let weights = flag.release == nil ? [] : patch.weights ?? []
             return (hasExceptions ? [Self.unmeasured(key)] : []) + weights.poolingWarnings(for: key)
-        case .setOverride(let place, let key, _):
-            return self.flag(place, key)?.flag.phase == nil ? [] : [Self.unmeasured(key)]
+        case .setOverride(let environment, let key, _):
+            return self.flag(environment, key)?.flag.phase == nil ? [] : [Self.unmeasured(key)]
         default: return []
         }
     }
@@ -41,15 +46,16 @@ extension FlagStore {
     /// Warns if users keep or regain the feature of a guarded release without its guardrails.
     func protectionWarnings(about command: Command) -> [Phrase] {
         switch command {
-        case .controlRelease(let place, let key, .abort, _):
-            guard let flag = self.flag(place, key)?.flag, flag.release != nil, flag.phase != nil,
+        case .controlRelease(let environment, let key, .abort, _):
+            guard let flag = self.flag(environment, key)?.flag, flag.release != nil,
+                flag.phase != nil,
                 flag.isServing, flag.rollout != .none
             else { return [] }
             return [.guardrailsEnd(key, flag.rollout)]
-        case .restoreFlag(let place, let key, let flag, let revision):
+        case .restoreFlag(let environment, let key, let flag, let revision):
             guard flag.enabled, flag.status == .active, flag.rollout != .none,
-                self.flag(place, key)?.flag.isArchived == false,
-                let release = self.releases(in: place, flag: key)?.first(where: {
+                self.flag(environment, key)?.flag.isArchived == false,
+                let release = self.releases(in: environment, flag: key)?.first(where: {
                     $0.id <= revision
                 }),
                 release.isGuarded, release.isUnfinished || revision < release.revision
@@ -61,9 +67,9 @@ extension FlagStore {
 
     /// Warns if a change of a flag pauses its release, or leaves it paused although the flag serves again.
     func pauseWarnings(about command: Command) -> [Phrase] {
-        guard case .updateFlag(let place, let key, let patch) = command,
-            let flag = self.flag(place, key)?.flag, let id = flag.release,
-            let release = self.release(id, of: place.organization)
+        guard case .updateFlag(let environment, let key, let patch) = command,
+            let flag = self.flag(environment, key)?.flag, let id = flag.release,
+            let release = self.release(id, of: environment.organization)
         else { return [] }
         let status = patch.status ?? flag.status
         let serves = (patch.enabled ?? flag.enabled) && status == .active

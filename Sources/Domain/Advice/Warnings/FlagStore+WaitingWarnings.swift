@@ -96,9 +96,12 @@ extension FlagStore {
         changedBy second: Claims
     ) -> ChangedObject? {
         first.objects.filter { object, claim in
-            let place = EnvironmentID(organization: organization, environment: object.environment)
-            return claim.fields.contains(.status) && self.approvals(of: place) > 0
-                && self.flag(place, FlagKey(object.subject))?.flag.status == .draft
+            let environment = EnvironmentID(
+                organization: organization,
+                environment: object.environment
+            )
+            return claim.fields.contains(.status) && self.approvals(of: environment) > 0
+                && self.flag(environment, FlagKey(object.subject))?.flag.status == .draft
                 && second.objects[object]?.fields.inOrder.contains {
                     $0 != .archived && Flag.evaluatedFields.contains($0)
                 } == true

@@ -134,7 +134,7 @@ extension FlagStore {
         else { return effects + [self.history(of: ended, .revoke, stamp)] }
         var after = before
         after.revision = stamp.revision
-        after.finish(.rejected, by: stamp.hand, at: self.time, reason: stamp.reason)
+        after.finish(.rejected, by: stamp.principal, at: self.time, reason: stamp.reason)
         return effects + self.keep(after, since: before, .revoke, stamp)
     }
 

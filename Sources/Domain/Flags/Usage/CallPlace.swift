@@ -5,7 +5,7 @@ package struct CallPlace: Hashable, Comparable, Sendable {
     /// Whether the calls were refused.
     package let isDenied: Bool
     package let method: String
-    /// As in the history: see ``RecordedActor``.
+    /// As in the history: see ``Principal``.
     package let actor: String
 
     package init(start: Timestamp, isDenied: Bool, method: String, actor: String) {

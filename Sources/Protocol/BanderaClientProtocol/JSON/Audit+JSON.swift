@@ -12,7 +12,7 @@ extension AuditRow: JSONAnswer {
         json.member("subject", self.subject)
         // The hash contains milliseconds, and RFC 3339 cannot represent every value.
         json.member("time_ms", self.time.milliseconds)
-        let actor = RecordedActor(self.actor)
+        let actor = Principal(self.actor)
         json.member("actor", actor.actor)
         if !actor.token.isEmpty { json.member("token", actor.token) }
         json.member("action", self.action)

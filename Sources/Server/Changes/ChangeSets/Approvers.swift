@@ -18,8 +18,8 @@ package struct Approvers {
 
     /// - Parameter places: the environments that the change affects; at least one.
     package init(
-        of author: Hand,
-        after approvals: [Hand] = [],
+        of author: Principal,
+        after approvals: [Principal] = [],
         in places: [EnvironmentID],
         _ store: FlagStore,
         providers: [String: String],
@@ -70,7 +70,7 @@ package struct Approvers {
             }
             let ids = isIndependent ? [SignIn.passkeyToken] : usable.map(\.id)
             let counts = ids.contains { id in
-                !earlier.contains { store.canBeOne(Hand(actor: actor, token: id), $0) }
+                !earlier.contains { store.canBeOne(Principal(actor: actor, token: id), $0) }
             }
             if counts {
                 self.names.append(member.name)
@@ -110,7 +110,9 @@ package enum ApprovalObstacle {
 
 extension Caller {
     /// The caller, as the rule of approvals sees them.
-    package var hand: Hand { Hand(actor: self.actor, token: self.isMember ? self.token ?? "" : "") }
+    package var principal: Principal {
+        Principal(actor: self.actor, token: self.isMember ? self.token ?? "" : "")
+    }
 }
 
 extension FlagStore {
@@ -124,7 +126,13 @@ extension FlagStore {
         guard caller.mayReadNames, !places.isEmpty,
             places.allSatisfy({ caller.authority.permits(.readReleases, in: $0) })
         else { return [] }
-        let approvers = Approvers(of: caller.hand, in: places, self, providers: providers, now: now)
+        let approvers = Approvers(
+            of: caller.principal,
+            in: places,
+            self,
+            providers: providers,
+            now: now
+        )
         return approvers.warning.map { [$0] } ?? []
     }
 }

@@ -12,19 +12,20 @@ extension CloneFlagRequest: ChangeSetRequest {
             self.allEnvironments
             ? context.store.environments(of: self.organization).map(\.id) : [home]
         var draft = ChangeDraft([], source: "clone")
-        for place in places {
-            try context.demand(.readFlags, in: place)
-            guard let flag = context.store.flag(place, self.key)?.flag, !flag.isArchived else {
+        for environment in places {
+            try context.demand(.readFlags, in: environment)
+            guard let flag = context.store.flag(environment, self.key)?.flag, !flag.isArchived
+            else {
                 continue
             }
-            var copy = context.portableDefinition(of: flag, in: place)
+            var copy = context.portableDefinition(of: flag, in: environment)
             // With a salt of its own, the copy does not reach the same users first.
             for field in FlagDefinition.localFields + [.key, .salt] {
                 copy.take(field, from: .draft(self.newKey))
             }
             if copy.name == self.key.rawValue { copy.name = "" }
             draft.writes.append(
-                WriteRequest(command: .createFlag(place, copy), choosesClientSide: true)
+                WriteRequest(command: .createFlag(environment, copy), choosesClientSide: true)
             )
         }
         return draft

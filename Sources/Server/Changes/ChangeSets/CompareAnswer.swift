@@ -47,9 +47,9 @@ extension CompareRequest: ServedRequest {
         where store.flag(first, key) == nil && store.flag(second, key) == nil {
             throw .noFlag(key, first)
         }
-        for place in [first, second] where self.flags.isEmpty {
-            flags += store.view(of: place)?.unsortedFlags.map(\.flag.key.rawValue) ?? []
-            segments += store.segments(in: place)?.map(\.definition.key) ?? []
+        for environment in [first, second] where self.flags.isEmpty {
+            flags += store.view(of: environment)?.unsortedFlags.map(\.flag.key.rawValue) ?? []
+            segments += store.segments(in: environment)?.map(\.definition.key) ?? []
         }
         return [("flag", flags), ("segment", segments)].flatMap { kind, keys in
             Set(keys).filter { "\(kind)/\($0)" > self.after }.sorted().map { (kind: kind, key: $0) }
@@ -79,8 +79,8 @@ extension CompareRequest: ServedRequest {
 
 extension PlanningContext {
     /// The definition of a flag as the caller may read it; `nil` if it is missing or archived.
-    fileprivate func definition(of key: String, in place: EnvironmentID) -> FlagDefinition? {
-        guard let flag = self.store.flag(place, FlagKey(key))?.flag, !flag.isArchived else {
+    fileprivate func definition(of key: String, in environment: EnvironmentID) -> FlagDefinition? {
+        guard let flag = self.store.flag(environment, FlagKey(key))?.flag, !flag.isArchived else {
             return nil
         }
         return (self.caller.mayReadNames ? flag : flag.withoutNames).definition

@@ -9,26 +9,28 @@ internal import Service
 extension PlanningContext {
     /// An environment that exists, and whose flags the caller may read.
     func readable(_ name: String, of organization: String) throws(Status) -> EnvironmentID {
-        let place = EnvironmentID(organization: organization, environment: name)
-        try self.demand(.readFlags, in: place)
-        guard self.store.hasEnvironment(place) else { throw .noEnvironment(place) }
-        return place
+        let environment = EnvironmentID(organization: organization, environment: name)
+        try self.demand(.readFlags, in: environment)
+        guard self.store.hasEnvironment(environment) else { throw .noEnvironment(environment) }
+        return environment
     }
 
     /// A flag that is not archived; `nil` if there is no flag with the key.
-    func liveFlag(_ key: FlagKey, in place: EnvironmentID) throws(Status) -> Flag? {
-        guard let flag = self.store.flag(place, key)?.flag else { return nil }
+    func liveFlag(_ key: FlagKey, in environment: EnvironmentID) throws(Status) -> Flag? {
+        guard let flag = self.store.flag(environment, key)?.flag else { return nil }
         guard !flag.isArchived else {
-            throw Status(Refusal(code: .illegalTransition, message: .unarchiveFirst(key, place)))
+            throw Status(
+                Refusal(code: .illegalTransition, message: .unarchiveFirst(key, environment))
+            )
         }
         return flag
     }
 
     /// The definition of a flag without the settings of its running experiment.
-    func portableDefinition(of flag: Flag, in place: EnvironmentID) -> FlagDefinition {
+    func portableDefinition(of flag: Flag, in environment: EnvironmentID) -> FlagDefinition {
         var flag = flag
         if flag.release == nil, let id = flag.phase?.experiment,
-            let running = self.store.experiment(id, of: place.organization)?.experiment
+            let running = self.store.experiment(id, of: environment.organization)?.experiment
         {
             flag.leave(running, keepsHoldout: false)
         }
@@ -53,10 +55,10 @@ extension FlagDefinition {
     package func writes(
         from present: FlagDefinition,
         at revision: Revision,
-        in place: EnvironmentID
+        in environment: EnvironmentID
     ) throws(Status) -> [WriteRequest] {
         do throws(FlagsError) {
-            return try self.update(from: present, in: place).map {
+            return try self.update(from: present, in: environment).map {
                 WriteRequest(command: $0, basedOn: revision)
             }
         } catch {

@@ -72,19 +72,19 @@ private struct Undoing {
     mutating func add(_ change: PastChange) throws(Status) {
         let store = self.context.store
         let id = change.object.subject
-        let place = EnvironmentID(
+        let environment = EnvironmentID(
             organization: self.organization,
             environment: change.object.environment
         )
         let isPlaced = !change.object.environment.isEmpty
         // Refusals tell of the object, so the right to see it comes first.
-        try self.context.demand(isPlaced ? .readFlags : .manageTenancy, in: place)
+        try self.context.demand(isPlaced ? .readFlags : .manageTenancy, in: environment)
         switch change.object.kind {
-        case .flag: try self.addFlag(change, in: place)
+        case .flag: try self.addFlag(change, in: environment)
         case .segment:
-            let present = store.segment(place, id)
-            try self.add(change, present, present?.revision, .removeSegment(place, key: id)) {
-                .putSegment(place, $0.definition)
+            let present = store.segment(environment, id)
+            try self.add(change, present, present?.revision, .removeSegment(environment, key: id)) {
+                .putSegment(environment, $0.definition)
             }
         case .company:
             let present = store.company(id, of: self.organization)
@@ -138,21 +138,26 @@ private struct Undoing {
             )
     }
 
-    private mutating func addFlag(_ change: PastChange, in place: EnvironmentID) throws(Status) {
+    private mutating func addFlag(
+        _ change: PastChange,
+        in environment: EnvironmentID
+    ) throws(Status) {
         let last = change.revisions.upperBound
         guard let after = change.after else { throw change.refusal(.undoDeletion) }
-        guard let present = self.context.store.flag(place, FlagKey(change.object.subject))?.flag,
+        guard
+            let present = self.context.store.flag(environment, FlagKey(change.object.subject))?
+                .flag,
             present.createdRevision <= last
         else {
             if change.before == nil { return }
             throw change.refusal(.undoRemoved)
         }
         guard let before = change.before else {
-            return try self.archive(present, created: try after.object(), change, in: place)
+            return try self.archive(present, created: try after.object(), change, in: environment)
         }
         let ledger = self.ledger
         let rollback = try Status.reading { () throws(LedgerError) in
-            try ledger.rollback(of: present, in: place, after: last)
+            try ledger.rollback(of: present, in: environment, after: last)
         }
         if let rollback {
             throw change.refusal(.undoRolledBack, rollback.actor, rollback.revision.description)
@@ -161,7 +166,7 @@ private struct Undoing {
         let earlier: Flag = try members.merging(before) { $1 }.object()
         let later: Flag = try members.merging(after) { $1 }.object()
         if earlier.isArchived, !later.isArchived {
-            return try self.archive(present, created: later, change, in: place)
+            return try self.archive(present, created: later, change, in: environment)
         }
         try self.checkProcesses(earlier, later, present, change)
         var current = present.definition
@@ -172,7 +177,7 @@ private struct Undoing {
             let past = Revision(present.revision.rawValue - 1)
             self.stages[.unarchiveFlags, default: []].append(
                 WriteRequest(
-                    command: .restoreFlag(place, present.key, current, from: past),
+                    command: .restoreFlag(environment, present.key, current, from: past),
                     basedOn: present.revision
                 )
             )
@@ -187,7 +192,7 @@ private struct Undoing {
         self.stages[.updateFlags, default: []] += try wanted.writes(
             from: current,
             at: present.revision,
-            in: place
+            in: environment
         )
     }
 
@@ -196,7 +201,7 @@ private struct Undoing {
         _ present: Flag,
         created: Flag,
         _ change: PastChange,
-        in place: EnvironmentID
+        in environment: EnvironmentID
     ) throws(Status) {
         guard !present.isArchived else { return }
         guard present.release == nil else { throw change.refusal(.undoRelease) }
@@ -204,7 +209,7 @@ private struct Undoing {
         since.subtract([.name, .description, .tags, .owner, .temporaryUntil])
         try change.checkUnchanged(since.inOrder.map(\.rawValue))
         self.stages[.archiveFlags, default: []].append(
-            WriteRequest(command: .archiveFlag(place, present.key), basedOn: present.revision)
+            WriteRequest(command: .archiveFlag(environment, present.key), basedOn: present.revision)
         )
     }
 

@@ -185,11 +185,11 @@ extension ApplyRequest: ChangeSetRequest {
         var room = ChangeLimits.fileHistoryRowsMax
         for var search in searches {
             while let request = search.next {
-                let place = EnvironmentID(
+                let environment = EnvironmentID(
                     organization: request.organization,
                     environment: request.environment
                 )
-                try context.demand(.readHistory, in: place)
+                try context.demand(.readHistory, in: environment)
                 let selection = request.selection(for: context.caller)
                 let page = try Status.reading { () throws(LedgerError) in
                     try ledger.audit(selection)

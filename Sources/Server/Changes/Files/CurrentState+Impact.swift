@@ -16,23 +16,28 @@ extension CurrentState {
         let places = Dictionary(grouping: steps, by: \.environment)
         let all = places.keys.compactMap(\.self).sorted()
         var impact = ChangeImpact()
-        for place in all {
-            let own = self.impact(of: places[place] ?? [], in: place, now: now, isAtomic: isAtomic)
-            impact.add(own, in: all.count > 1 ? place : nil)
+        for environment in all {
+            let own = self.impact(
+                of: places[environment] ?? [],
+                in: environment,
+                now: now,
+                isAtomic: isAtomic
+            )
+            impact.add(own, in: all.count > 1 ? environment : nil)
         }
         return impact.effects
     }
 
     private func impact(
         of steps: [ApplyStep],
-        in place: EnvironmentID,
+        in environment: EnvironmentID,
         now: Timestamp,
         isAtomic: Bool
     ) -> ChangeImpact {
         let old = Objects(
             now: now,
-            flags: self.flags[place] ?? [:],
-            segments: (self.segments[place] ?? [:]).mapValues(\.definition)
+            flags: self.flags[environment] ?? [:],
+            segments: (self.segments[environment] ?? [:]).mapValues(\.definition)
         )
         var new = Objects(now: now)
         for step in steps { new.take(step, over: old.source()) }

@@ -15,8 +15,8 @@ extension CurrentState {
         if !isHidden || !desired.tenants.isEmpty {
             try self.loadTenancy(of: owner, withCompanies: !desired.companies.isEmpty, in: context)
         }
-        for place in desired.places where isHidden || self.environments[place] != nil {
-            try self.load(place, in: context)
+        for environment in desired.places where isHidden || self.environments[environment] != nil {
+            try self.load(environment, in: context)
         }
     }
 
@@ -35,20 +35,22 @@ extension CurrentState {
     }
 
     /// Adds the segments, flags and running experiments of an environment.
-    mutating func load(_ place: EnvironmentID, in context: PlanningContext) throws(Status) {
-        try context.demand(.readFlags, in: place)
-        guard let view = context.store.view(of: place) else { throw .noEnvironment(place) }
+    mutating func load(_ environment: EnvironmentID, in context: PlanningContext) throws(Status) {
+        try context.demand(.readFlags, in: environment)
+        guard let view = context.store.view(of: environment) else {
+            throw .noEnvironment(environment)
+        }
         let isPerson = context.caller.mayReadNames
-        self.segments[place] = Dictionary(
+        self.segments[environment] = Dictionary(
             uniqueKeysWithValues: view.segments().map { ($0.key, isPerson ? $0 : $0.withoutNames) }
         )
-        self.flags[place] = Dictionary(
+        self.flags[environment] = Dictionary(
             uniqueKeysWithValues: view.unsortedFlags.map {
                 ($0.flag.key, isPerson ? $0.flag : $0.flag.withoutNames)
             }
         )
-        guard context.caller.authority.permits(.readReleases, in: place) else { return }
-        for stored in context.store.experiments(in: place) where stored.experiment.isRunning {
+        guard context.caller.authority.permits(.readReleases, in: environment) else { return }
+        for stored in context.store.experiments(in: environment) where stored.experiment.isRunning {
             self.experiments[stored.experiment.id] = stored.experiment
         }
     }

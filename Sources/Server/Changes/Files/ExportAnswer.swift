@@ -18,8 +18,8 @@ extension ExportRequest: ServedRequest {
         var state = CurrentState()
         state.read(at: context.store.applied)
         if self.all { try state.loadTenancy(of: owner, withCompanies: true, in: context) }
-        for place in self.all ? Array(state.environments.keys) : [self.environment] {
-            try state.load(place, in: context)
+        for environment in self.all ? Array(state.environments.keys) : [self.environment] {
+            try state.load(environment, in: context)
         }
         let hasHistory = context.caller.authority.permits(.readHistory, in: self.environment)
         let cluster = context.readableCluster ?? (hasHistory ? "" : nil)

@@ -183,8 +183,9 @@ extension ChangePlan {
         let own = self.places
         let places =
             own.isEmpty ? self.after.environments(of: self.organization).map(\.id) : own.sorted()
-        for place in places where context.caller.authority.permits(.readFlags, in: place) {
-            guard let view = self.after.view(of: place) else { continue }
+        for environment in places
+        where context.caller.authority.permits(.readFlags, in: environment) {
+            guard let view = self.after.view(of: environment) else { continue }
             check.compare(
                 flags: view.unsortedFlags.lazy.map(\.flag).filter { !$0.isArchived }.map(
                     \.definition

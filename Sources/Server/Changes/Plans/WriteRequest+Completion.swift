@@ -17,14 +17,14 @@ extension WriteRequest {
         restoring past: Flag? = nil
     ) throws(Status) -> WriteRequest? {
         var command: Command?
-        if case .createFlag(let place, var flag) = self.command, !self.choosesClientSide,
-            store.environment(place)?.hidesNewFlags == true
+        if case .createFlag(let environment, var flag) = self.command, !self.choosesClientSide,
+            store.environment(environment)?.hidesNewFlags == true
         {
             flag.clientSide = false
-            command = .createFlag(place, flag)
+            command = .createFlag(environment, flag)
         }
-        if let past, case .restoreFlag(let place, let key, _, let revision) = self.command {
-            command = .restoreFlag(place, key, past.definition, from: revision)
+        if let past, case .restoreFlag(let environment, let key, _, let revision) = self.command {
+            command = .restoreFlag(environment, key, past.definition, from: revision)
         }
         if self.writesFloats { command = store.declaringFloats(command ?? self.command) ?? command }
         do throws(FlagsError) {

@@ -6,7 +6,7 @@ extension AuditRow {
     package var line: String {
         let changes = (try? Difference(self))?.sentence ?? ""
         var text =
-            "  revision \(self.revision), \(self.time.rfc3339), \(RecordedActor(self.actor).words), \(self.action)"
+            "  revision \(self.revision), \(self.time.rfc3339), \(Principal(self.actor).words), \(self.action)"
         if !changes.isEmpty { text += ": \(changes)" }
         if !self.reason.isEmpty { text += " (\(self.reason))" }
         return FileTexts.printable(text)

@@ -54,7 +54,7 @@ package struct HistorySearch: Sendable {
     package mutating func take(_ rows: [AuditRow]) {
         guard var request = self.requests.popLast(), let last = rows.last else { return }
         var isFound = false
-        for row in rows where !RecordedActor(row.actor).actor.isSame(as: self.caller) {
+        for row in rows where !Principal(row.actor).actor.isSame(as: self.caller) {
             // Objects of a whole organization are asked for without an environment.
             let index = [row.environment, ""].compactMap {
                 self.indices[[request.organization, $0, row.kind, row.subject]]

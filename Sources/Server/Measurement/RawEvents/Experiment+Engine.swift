@@ -44,9 +44,9 @@ extension WriteRequest {
         storage: @autoclosure () -> SQLDialect
     ) throws(Status) {
         guard case .tenancy(let command) = self.command,
-            case .startExperiment(let place, _, let plan) = command.kind,
+            case .startExperiment(let environment, _, let plan) = command.kind,
             plan.plannedUnits > ExperimentLimits.unitsMax,
-            storage() == .sqlite || store.keptStream(in: place) == nil
+            storage() == .sqlite || store.keptStream(in: environment) == nil
         else { return }
         throw Status(
             Refusal(

@@ -93,17 +93,17 @@ extension FlagStore {
     package func resolvingMetrics(in command: Command) throws(FlagsError) -> Command? {
         let resolved: Command
         switch command {
-        case .startRelease(let place, let key, var plan):
-            plan.guardrails = try self.metricDefinitions(of: place.organization).resolve(
+        case .startRelease(let environment, let key, var plan):
+            plan.guardrails = try self.metricDefinitions(of: environment.organization).resolve(
                 plan.guardrails
             )
-            resolved = .startRelease(place, key, plan)
+            resolved = .startRelease(environment, key, plan)
         case .tenancy(let tenancy):
-            guard case .startExperiment(let place, let key, let plan) = tenancy.kind else {
+            guard case .startExperiment(let environment, let key, let plan) = tenancy.kind else {
                 return nil
             }
-            let whole = try self.metricDefinitions(of: place.organization).resolve(plan)
-            resolved = .tenancy(TenancyCommand(kind: .startExperiment(place, key, whole)))
+            let whole = try self.metricDefinitions(of: environment.organization).resolve(plan)
+            resolved = .tenancy(TenancyCommand(kind: .startExperiment(environment, key, whole)))
         default: return nil
         }
         return resolved == command ? nil : resolved

@@ -9,9 +9,9 @@ extension FlagStore {
         source: (any SignalSource)?,
         now: Timestamp
     ) -> [Phrase] {
-        guard case .controlRelease(let place, let key, .skip, _) = command,
-            let id = self.flag(place, key)?.flag.release,
-            let stored = self.experiment(id, of: place.organization)
+        guard case .controlRelease(let environment, let key, .skip, _) = command,
+            let id = self.flag(environment, key)?.flag.release,
+            let stored = self.experiment(id, of: environment.organization)
         else { return [] }
         var experiment = stored.experiment
         let signals = self.signals(of: experiment, from: source)

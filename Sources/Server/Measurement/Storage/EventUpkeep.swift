@@ -141,7 +141,7 @@ struct EventUpkeep {
         in store: FlagStore,
         to postgres: Postgres
     ) async throws(EventError) {
-        let place = stream.environment
+        let environment = stream.environment
         let thread = self.events.delivery
         let known = self.copied[stream.id]
         let last =
@@ -153,13 +153,13 @@ struct EventUpkeep {
         guard
             let page = await self.host.readHistory(
                 of: store,
-                { try $0.flagHistory(of: place, after: last) }
+                { try $0.flagHistory(of: environment, after: last) }
             )
         else { return }
         let rows = page.rows.filter { $0.revision <= store.applied }
         guard known == nil || !rows.isEmpty else { return }
         try await thread.attempt {
-            let flags = store.flags(in: place, includeArchived: true)?.map(\.flag) ?? []
+            let flags = store.flags(in: environment, includeArchived: true)?.map(\.flag) ?? []
             try postgres.copy(flags, at: store.applied, history: rows, of: stream)
         }
         self.copied[stream.id] = rows.last?.id ?? last
@@ -184,12 +184,12 @@ struct EventUpkeep {
 extension Ledger {
     /// The next rows of the history of an environment's flags, oldest first.
     fileprivate func flagHistory(
-        of place: EnvironmentID,
+        of environment: EnvironmentID,
         after: UInt64
     ) throws -> (rows: [AuditRow], hasMore: Bool) {
         let selection = AuditSelection(
-            organization: place.organization,
-            environment: place.environment,
+            organization: environment.organization,
+            environment: environment.environment,
             kind: "flag",
             subject: "",
             after: after,

@@ -83,7 +83,7 @@ package struct EventFilter: Hashable, Sendable {
     }
 
     /// The entries of a scope that select an environment.
-    package static func scopes(of place: EnvironmentID) -> [String] {
-        [place.organization, place.description, "*/\(place.environment)"]
+    package static func scopes(of environment: EnvironmentID) -> [String] {
+        [environment.organization, environment.description, "*/\(environment.environment)"]
     }
 }

@@ -106,8 +106,8 @@ extension TenantChannel {
         self.events = Self.events.filter(asked.contains)
         self.environments = Set(request.environments).sorted()
         for name in self.environments where before?.environments.contains(name) != true {
-            let place = EnvironmentID(organization: self.organization, environment: name)
-            guard store.environment(place) != nil else {
+            let environment = EnvironmentID(organization: self.organization, environment: name)
+            guard store.environment(environment) != nil else {
                 throw .channel(.channelEnvironment(name), "environments")
             }
         }

@@ -142,9 +142,12 @@ extension FlagStore {
         beyond least: AccessQuestion,
         of caller: Caller
     ) -> AccessQuestion? {
-        let place = EnvironmentID(organization: least.organization, environment: least.environment)
+        let environment = EnvironmentID(
+            organization: least.organization,
+            environment: least.environment
+        )
         guard case .write(let write) = call, [.prepare, .overrideBelow].contains(least.action),
-            caller.authority.permits(.readFlags, in: place)
+            caller.authority.permits(.readFlags, in: environment)
         else { return nil }
         let stamp = CommandStamp(
             revision: Revision(self.applied.rawValue + 1),
@@ -154,7 +157,7 @@ extension FlagStore {
         )
         var trial = self
         guard case .refused(let refusal) = trial.apply(write.command, stamp: stamp).outcome,
-            let needed = refusal.needed, !caller.authority.permits(needed.action, in: place)
+            let needed = refusal.needed, !caller.authority.permits(needed.action, in: environment)
         else { return nil }
         return needed
     }

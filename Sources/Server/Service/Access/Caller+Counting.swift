@@ -26,7 +26,7 @@ extension Caller {
         guard format >= FormatLevel.epochs else { return call }
         if organization.isEmpty { call.organization = self.authority.organization }
         if ActorID.isMember(self.actor) {
-            call.actor = RecordedActor(actor: self.actor, token: self.token ?? "").text
+            call.actor = Principal(actor: self.actor, token: self.token ?? "").text
         }
         return call
     }

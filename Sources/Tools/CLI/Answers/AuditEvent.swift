@@ -30,10 +30,10 @@ enum AuditEvent: Equatable, Sendable {
     }
 
     /// Who did it, and the token that a member used.
-    var actor: RecordedActor {
+    var actor: Principal {
         switch self {
-        case .change(let row): RecordedActor(row.actor)
-        case .calls(let calls, _): RecordedActor(calls.actor)
+        case .change(let row): Principal(row.actor)
+        case .calls(let calls, _): Principal(calls.actor)
         }
     }
 }

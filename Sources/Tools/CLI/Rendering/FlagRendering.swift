@@ -70,7 +70,7 @@ enum FlagRendering {
             rows: response.rows.map { row in
                 [
                     row.revision.description, zone.rfc3339(row.time),
-                    RecordedActor(actor: row.actor, token: row.token).words,
+                    Principal(actor: row.actor, token: row.token).words,
                     row.action.rawValue, self.difference(row.before, row.after), row.reason,
                 ]
             }

@@ -11,7 +11,7 @@ struct AuditLog {
         /// Empty for the platform.
         var organization: String
         var types: Set<AuditEvent.Kind>
-        /// See `RecordedActor.matches`; empty for all.
+        /// See `Principal.matches`; empty for all.
         var actor = ""
         /// Only changes have a kind and a subject.
         var kind = ""

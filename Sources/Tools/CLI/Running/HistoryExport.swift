@@ -45,7 +45,7 @@ enum HistoryExport {
             "a history row",
             Self.names
         )
-        let actor = RecordedActor(
+        let actor = Principal(
             actor: try reader.text("actor"),
             token: try reader.text("token", default: "")
         )

@@ -99,7 +99,7 @@ struct AlertWords: PanelView {
                 "\(self.say("It was scheduled for", "Estaba programado para el")) \(view.time). \(cause)."
         }
         guard let cause = self.cause else {
-            return RecordedActor(self.alert.raisedBy).isCluster
+            return Principal(self.alert.raisedBy).isCluster
                 ? .message(.untranslated(self.alert.message), in: self.format.language) : nil
         }
         return
@@ -113,7 +113,7 @@ struct AlertWords: PanelView {
 
     /// The reason that a person gave, to follow `origin`.
     var reason: String {
-        let reason = RecordedActor(self.alert.raisedBy).isCluster ? "" : self.alert.rollbackReason
+        let reason = Principal(self.alert.raisedBy).isCluster ? "" : self.alert.rollbackReason
         return reason.isEmpty ? "" : self.say(", “\(reason)”", ", «\(reason)»")
     }
 

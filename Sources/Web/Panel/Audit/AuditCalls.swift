@@ -44,7 +44,7 @@ struct AuditCalls: PanelView {
             columns: ["hour", "actor", "method", "count", "rejected"],
             rows: self.calls.map {
                 [
-                    self.format.zone.rfc3339($0.start), RecordedActor($0.actor).words, $0.method,
+                    self.format.zone.rfc3339($0.start), Principal($0.actor).words, $0.method,
                     String($0.count), String($0.isDenied),
                 ]
             }

@@ -102,7 +102,7 @@ struct AuditEntry: PanelView {
 extension PanelView {
     /// The credential of a recorded actor, in parentheses; empty if the row names none.
     func credential(of actor: String) -> String {
-        let recorded = RecordedActor(actor)
+        let recorded = Principal(actor)
         return switch recorded.token {
         case SignIn.providerToken: self.say("(single sign-on)", "(inicio de sesión único)")
         case SignIn.passkeyToken: "(passkey)"

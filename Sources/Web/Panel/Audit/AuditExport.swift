@@ -34,7 +34,7 @@ struct AuditExport: PanelView {
     private func cells(_ row: AuditRow) -> [String] {
         [
             self.format.zone.rfc3339(row.time), row.revision.description,
-            RecordedActor(row.actor).words,
+            Principal(row.actor).words,
             row.environment, row.kind, row.subject, row.action, row.reason, row.before, row.after,
         ]
     }

@@ -92,7 +92,7 @@ struct AuditFilter: PanelView {
             \.name
         )
         let names = actors.map {
-            ActorID(RecordedActor($0).actor).shortName
+            ActorID(Principal($0).actor).shortName
         }.filter { !$0.isEmpty }
         let hint = self.say("Flag, person, reason or revision", "Flag, persona, motivo o revisión")
         let tabs: [(String, HTML)] = [

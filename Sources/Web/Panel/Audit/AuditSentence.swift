@@ -139,7 +139,7 @@ struct AuditSentence: PanelView {
                 proposal: self.row.action,
                 of: self.proposedSet,
                 isByAuthor: self.after.fields["proposed_by"]
-                    == .string(RecordedActor(self.row.actor).actor)
+                    == .string(Principal(self.row.actor).actor)
             )
         }
         return self.experimentEntry?.verb ?? AuditWords.verb(self.row.action, kind: self.row.kind)

@@ -8,7 +8,7 @@ protocol PanelView {
     var context: PanelContext { get }
 }
 
-extension RecordedActor {
+extension Principal {
     /// Whether the cluster acted by itself.
     var isCluster: Bool {
         switch ActorID(self.actor) {
@@ -49,7 +49,7 @@ extension PanelView {
 
     /// The name of an actor of the history, such as `ana` for `member/acme/ana`.
     func person(_ actor: String) -> String {
-        let recorded = RecordedActor(actor)
+        let recorded = Principal(actor)
         return recorded.isCluster
             ? self.say("The cluster", "El clúster")
             : ActorID(recorded.actor).shortName

@@ -14,7 +14,7 @@ struct AlertCause {
     ///
     /// A decision does not record its revision, so it is found by its action and its time.
     init?(_ alert: Alert, in store: CallerView) {
-        guard RecordedActor(alert.raisedBy).isCluster, alert.changeSet == .zero,
+        guard Principal(alert.raisedBy).isCluster, alert.changeSet == .zero,
             let experiment = store.experiments(in: alert.environment).lazy.map(\.experiment).first(
                 where: {
                     $0.flag == alert.flag && $0.id < alert.id && alert.id <= $0.revision

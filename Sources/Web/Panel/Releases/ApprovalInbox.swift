@@ -30,7 +30,7 @@ struct ApprovalInbox: PanelView {
             }
             let releases = AttentionList(there).unapproved.filter {
                 self.store.obstacle(
-                    toApproving: Hand(actor: $0.startedBy, token: $0.startedWith),
+                    toApproving: Principal(actor: $0.startedBy, token: $0.startedWith),
                     after: $0.approvals,
                     in: [id]
                 ) == nil

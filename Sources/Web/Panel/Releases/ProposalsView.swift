@@ -36,7 +36,7 @@ struct ProposalsView: PanelView {
 
     /// The cluster gives its reason for ending a change set in English.
     private func finishedReason(of proposal: Proposal) -> String {
-        guard RecordedActor(proposal.finishedBy).isCluster else { return proposal.finishedReason }
+        guard Principal(proposal.finishedBy).isCluster else { return proposal.finishedReason }
         return self.cause(ofFailure: proposal.finishedReason)
     }
 
@@ -58,7 +58,7 @@ struct ProposalsView: PanelView {
         let author = self.person(proposal.proposedBy)
         let whose = self.say("the proposal of \(author) for", "la propuesta de \(author) para")
         if proposal.state == .applied { return self.say("approved ", "aprobó ") + whose }
-        if RecordedActor(proposal.finishedBy).isCluster {
+        if Principal(proposal.finishedBy).isCluster {
             return self.say("closed ", "cerró ") + whose
         }
         return proposal.finishedBy == proposal.proposedBy

@@ -72,7 +72,7 @@ struct ReleaseWords: PanelView {
 
     /// Attributes for a button that approves; nobody approves their own change, or twice.
     func approving(_ release: Release, _ approvals: [Release.Approval]) -> HTML {
-        let starter = Hand(actor: release.startedBy, token: release.startedWith)
+        let starter = Principal(actor: release.startedBy, token: release.startedWith)
         return ApproversView(context: self.context).attributes(
             self.store.obstacle(toApproving: starter, after: approvals, in: [release.environment])
         )

@@ -71,7 +71,7 @@ extension PanelView {
 
     /// The reason of a recorded action; a decision replaces the cluster's own, which is in one language.
     func reason(_ recorded: String, of actor: String, decision: () -> String?) -> HTML {
-        guard RecordedActor(actor).isCluster, !recorded.isEmpty else {
+        guard Principal(actor).isCluster, !recorded.isEmpty else {
             return self.quotation(ofReason: recorded)
         }
         let text = decision() ?? self.cause(ofFailure: recorded)

@@ -1,11 +1,10 @@
-/// Who made a change, as rows of history name them: the actor, and after `#` the member's token that was
-/// shown.
-package struct RecordedActor: Hashable, Sendable {
+/// An actor, and the token of a member that they used. The history stores both, joined by `#`.
+package struct Principal: Hashable, Sendable {
     package let actor: String
     /// The token's id; empty when it was no member's token.
     package let token: String
 
-    package init(actor: String, token: String) {
+    package init(actor: String, token: String = "") {
         self.actor = actor
         self.token = token
     }
