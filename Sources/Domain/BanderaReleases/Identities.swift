@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// What is known of who is behind the names that principals have.
 package protocol Identities {

@@ -1,4 +1,5 @@
 import Accounts
+import Advice
 import BanderaClientProtocol
 import BanderaCrypto
 import BanderaReleases
@@ -228,6 +229,33 @@ struct CallerViewTests {
         #expect(change("")?.examples.map { $0.user.company } == ["c1"])
         #expect(change("production")?.loss.companies == 1)
         #expect(change("production")?.examples.isEmpty == true)
+    }
+
+    @Test(arguments: [["off", "control"], ["control", "on"], ["on", "control"], ["on", "off"]])
+    func theEstimateAndTheAnalysisAgreeOnGainsAndLosses(served: [String]) throws {
+        var patch = FlagPatch()
+        patch.variations = [
+            Variation(name: "on", value: true), Variation(name: "off", value: false),
+            Variation(name: "control", value: false),
+        ]
+        patch.rules = [Rule(id: "all", clauses: [], serve: .variation(served[0]))]
+        let start = try self.view(.platform).plan([
+            WriteRequest(command: .updateFlag(Self.own, Self.live, patch))
+        ]).after
+        patch.rules = [Rule(id: "all", clauses: [], serve: .variation(served[1]))]
+        let run = try start.plan([
+            WriteRequest(command: .updateFlag(Self.own, Self.live, patch))
+        ])
+        let estimate = try #require(
+            run.before.reachChange(of: Self.live, in: Self.own, until: run.after)
+        )
+        let kinds = run.plan.impact.notes.map(\.kind)
+        #expect(
+            kinds.contains(.gain) == (served[1] == "on")
+                && kinds.contains(.loss) == (served[0] == "on")
+        )
+        #expect(estimate.gain.users == (kinds.contains(.gain) ? 1 : 0))
+        #expect(estimate.loss.users == (kinds.contains(.loss) ? 1 : 0))
     }
 
     @Test func aPreviewShowsOnlyItsRangeOfParts() throws {

@@ -2,8 +2,6 @@ internal import FlagStore
 package import Flags
 
 /// The users whose value of one flag differs after a change, during one period.
-///
-/// A user has the feature if the flag gives them another value than that of its off variation.
 package struct FlagImpact: Hashable, Sendable {
     package let flag: FlagKey
     /// `nil` if the period has begun.
@@ -23,9 +21,6 @@ package struct FlagImpact: Hashable, Sendable {
 }
 
 extension FlagImpact {
-    private enum Difference: Int {
-        case same, loss, gain, change
-    }
 
     /// The periods between start and end dates that are compared.
     private static let periodsMax = 6
@@ -76,6 +71,10 @@ extension FlagImpact {
         return impacts
     }
 
+    private static func value(_ outcome: Int, _ flag: Flag?) -> Value? {
+        flag.flatMap { FlagOutcomes.Outcome.variation(outcome, of: $0)?.value }
+    }
+
     private init?(guessing key: FlagKey, from before: FlagSource, to after: FlagSource) {
         self.flag = key
         if before.flag(key)?.isServing == true { self.loss = .possibly }
@@ -101,9 +100,14 @@ extension FlagImpact {
             if isVisible { old = space.diagram.first(of: [browsers, old]) }
         }
         let differences = space.diagram.zip(old, new) {
-            Self.difference(($0, before.flag), ($1, after.flag)).rawValue
+            ServedChange(
+                from: Self.value($0, before.flag),
+                of: before.flag,
+                to: Self.value($1, after.flag),
+                of: after.flag
+            ).rawValue
         }
-        func share(_ difference: Difference) -> UserShare {
+        func share(_ difference: ServedChange) -> UserShare {
             space.share(of: space.diagram.test(differences) { $0 == difference.rawValue })
         }
         self.loss = share(.loss)
@@ -117,27 +121,4 @@ extension FlagImpact {
         }
     }
 
-    private static func difference(
-        _ before: (outcome: Int, flag: Flag?),
-        _ after: (outcome: Int, flag: Flag?)
-    ) -> Difference {
-        func result(_ outcome: Int, _ flag: Flag?) -> (value: Value?, isFeature: Bool) {
-            guard let flag, let value = FlagOutcomes.Outcome.variation(outcome, of: flag)?.value
-            else { return (nil, false) }
-            return (value, value != flag.variation(named: flag.offVariation)?.value)
-        }
-        let old = result(before.outcome, before.flag)
-        let new = result(after.outcome, after.flag)
-        guard old.value != new.value else {
-            // Typed clients tell 2 from 2.0.
-            let keepsType = before.flag?.definition.servedType == after.flag?.definition.servedType
-            return keepsType || old.value == nil ? .same : .change
-        }
-        if old.isFeature != new.isFeature { return old.isFeature ? .loss : .gain }
-        // The off variation itself was changed.
-        if case .bool(let had) = old.value, case .bool = new.value { return had ? .loss : .gain }
-        // The default in the code is taken to be the off value while a flag is new or a draft.
-        let isUnused = before.flag.map { $0.status == .draft } ?? true
-        return isUnused && (old.value == nil || new.value == nil) ? .same : .change
-    }
 }

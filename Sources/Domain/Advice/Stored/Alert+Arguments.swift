@@ -1,5 +1,5 @@
 internal import FlagStore
-internal import Flags
+package import Flags
 
 extension Alert {
     /// The message, as an entry with its arguments.

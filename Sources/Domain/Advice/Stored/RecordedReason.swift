@@ -1,23 +1,35 @@
 internal import FlagStore
-internal import Flags
+package import Flags
 
 /// The reason of a change in the history, to which the cluster appends the approvals.
-package struct RecordedReason: Equatable {
+package struct RecordedReason {
     /// The author's words.
-    package let text: String
+    package private(set) var text: String
     /// The actors who approved the change.
-    package let approvers: [String]
+    package private(set) var approvers: [String] = []
+    /// The whole reason; only the cluster's note is translated.
+    package private(set) var phrase: Phrase
 
     package init(_ recorded: String) {
+        self.text = recorded
+        self.phrase = .verbatim(recorded)
         // The author's words can resemble the note, which comes last.
-        let note = recorded.ranges(of: " (").reversed().lazy.map(\.lowerBound).compactMap { start in
-            Phrase.reasonWithApproval.arguments(in: recorded[start...]).map {
-                (recorded[..<start], $0[2])
+        for start in recorded.ranges(of: " (").reversed().map(\.lowerBound) {
+            guard let note = Phrase.reasonWithApproval.arguments(in: recorded[start...]) else {
+                continue
             }
-        }.first
-        let parts = Phrase.approval.arguments(in: recorded[...]).map { (Substring(), $0[1]) }
-        let (text, list) = note ?? parts ?? (recorded[...], "")
-        self.text = String(text)
-        self.approvers = list.split(separator: ", ").map { String($0.prefix { $0 != " " }) }
+            self.text = String(recorded[..<start])
+            self.approvers = Self.actors(in: note[2])
+            self.phrase = .reasonWithApproval(self.text, note[1], note[2])
+            return
+        }
+        guard let note = Phrase.approval.arguments(in: recorded[...]) else { return }
+        self.text = ""
+        self.approvers = Self.actors(in: note[1])
+        self.phrase = .approval(note[0], note[1])
+    }
+
+    private static func actors(in list: Substring) -> [String] {
+        list.split(separator: ", ").map { String($0.prefix { $0 != " " }) }
     }
 }

@@ -1,5 +1,5 @@
 internal import FlagStore
-internal import Flags
+package import Flags
 
 /// Warnings and alerts about changes.
 extension Phrase {

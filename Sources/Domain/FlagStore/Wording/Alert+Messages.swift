@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// The stored message of an alert. It is English and part of the digest, so it must not change.
 extension Alert {

@@ -1,6 +1,6 @@
 internal import Accounts
 internal import BanderaClientProtocol
-package import BanderaReleases
+internal import BanderaReleases
 package import FlagStore
 package import Flags
 internal import Service

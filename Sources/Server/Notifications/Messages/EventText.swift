@@ -70,7 +70,7 @@ struct EventText {
 
     private var reason: Phrase {
         guard case .alert(let alert) = self.event.subject, alert.isAboutSchedule else {
-            return .reason(self.event.reason)
+            return RecordedReason(self.event.reason).phrase
         }
         return .failure(self.event.reason, in: alert.environment)
     }

@@ -1,3 +1,4 @@
+internal import Advice
 package import BanderaClientProtocol
 package import Flags
 
@@ -9,7 +10,7 @@ package struct SampleShare {
 
 /// The estimated division of users by a flag.
 package struct ReachEstimate {
-    /// The users who get another variation than the off variation.
+    /// The users who have the feature.
     package let served: SampleShare
     /// The users whom the audience excludes.
     package let outside: SampleShare
@@ -35,7 +36,7 @@ extension CallerView {
         let sample = UserSample(for: [flag], in: environment, of: self)
         let results = sample.evaluate(flag.key, in: self)
         return ReachEstimate(
-            served: sample.part(results.map(flag.isServed)),
+            served: sample.part(results.map { flag.givesFeature(variation: $0.variation) }),
             outside: sample.part(results.map { $0.reason == .default })
         )
     }
@@ -51,28 +52,27 @@ extension CallerView {
         }
         let sample = UserSample(for: [old, new], in: environment, of: self)
         let pairs = Array(zip(sample.evaluate(key, in: self), sample.evaluate(key, in: after)))
-        // Users who lack the feature lose nothing when its flag is archived.
-        func differ(_ pair: (Evaluation, Evaluation)) -> Bool {
-            pair.0.value != pair.1.value && (old.isServed(by: pair.0) || !new.isArchived)
-        }
-        func part(_ test: (_ had: Bool, _ has: Bool) -> Bool) -> SampleShare {
-            sample.part(
-                pairs.map {
-                    differ(($0, $1)) && test(old.isServed(by: $0), new.isServed(by: $1))
-                }
+        let changes = pairs.map { before, after in
+            ServedChange(
+                from: before.variation == nil ? nil : before.value,
+                of: old,
+                to: after.variation == nil ? nil : after.value,
+                of: new
             )
         }
         var seen: Set<Int?> = [nil]
-        let examples = zip(sample.users, pairs).compactMap { user, pair -> ReachChange.Example? in
-            guard differ(pair), seen.insert(user.company).inserted else {
+        let examples = pairs.indices.compactMap { index -> ReachChange.Example? in
+            let user = sample.users[index]
+            let pair = pairs[index]
+            guard changes[index] != .same, seen.insert(user.company).inserted else {
                 return nil
             }
             return user.context.map { ($0, pair.0.variation, pair.1.variation) }
         }
         return ReachChange(
-            gain: part { !$0 && $1 },
-            loss: part { $0 && !$1 },
-            other: part { $0 == $1 },
+            gain: sample.part(changes.map { $0 == .gain }),
+            loss: sample.part(changes.map { $0 == .loss }),
+            other: sample.part(changes.map { $0 == .change }),
             examples: examples
         )
     }
@@ -91,12 +91,5 @@ extension CallerView {
         let all = self.flags(affectedBy: changes, in: environment)
         return all.filter { edited.contains($0.rawValue) }
             + all.filter { !edited.contains($0.rawValue) }
-    }
-}
-
-extension Flag {
-    /// Whether an evaluation gives the feature.
-    func isServed(by evaluation: Evaluation) -> Bool {
-        evaluation.variation.map { $0 != self.offVariation } ?? false
     }
 }

@@ -1,3 +1,4 @@
+internal import Advice
 package import FlagStore
 package import Flags
 
@@ -58,7 +59,7 @@ package enum FlagReach: Equatable {
         } else if result.variation == nil {
             let isSplit = !flag.targeting.rules.isEmpty || !flag.targeting.weights.isEmpty
             self = isSplit ? .dependsOnUser : .share(flag.rollout, isRestricted: isRestricted)
-        } else if result.variation == flag.offVariation {
+        } else if !flag.givesFeature(variation: result.variation) {
             self = .nobody
         } else {
             self = isRestricted ? .share(.all, isRestricted: true) : .everybody
@@ -75,10 +76,10 @@ package enum FlagReach: Equatable {
         return applying.first(where: \.isLocked) ?? applying.last
     }
 
-    /// Whether any user can get something other than the off variation.
+    /// Whether any user can get the feature.
     package func isAvailable(_ flag: Flag) -> Bool {
         if case .overridden(let override) = self {
-            override.variation != flag.offVariation
+            flag.givesFeature(variation: override.variation)
         } else {
             self != .nobody
         }

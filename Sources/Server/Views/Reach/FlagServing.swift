@@ -1,3 +1,4 @@
+internal import Advice
 internal import FlagStore
 package import Flags
 
@@ -77,6 +78,7 @@ extension CallerView {
             user.evaluate(audience, now: self.now, in: view).reason != .default
         }
         guard !results.isEmpty else { return nil }
-        return Double(results.count { flag.isServed(by: $0.1) }) / Double(results.count)
+        return Double(results.count { flag.givesFeature(variation: $0.1.variation) })
+            / Double(results.count)
     }
 }

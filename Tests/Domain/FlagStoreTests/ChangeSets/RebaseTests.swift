@@ -20,7 +20,9 @@ import Testing
     {
         var change = IntendedChange([ChangePart(command)], effects: [])
         change.at = at
-        return log.store.warnings(about: change, in: "acme", show: \.rfc3339).map(\.english)
+        return log.store.warnings(about: change, in: "acme", show: { .verbatim($0.rfc3339) }).map(
+            \.english
+        )
     }
 
     @Test func editsOfAListAreAllKeptAlsoAcrossRestarts() {

@@ -41,6 +41,7 @@ import Testing
         let stored: Phrase = text.isEmpty ? .approval(7, list) : .reasonWithApproval(text, 7, list)
         let reason = RecordedReason(stored.english)
         #expect(reason.text == text)
+        #expect(reason.phrase[.spanish] == stored[.spanish])
         #expect(reason.approvers == ["member/acme/luis", "operator/ana"])
     }
 

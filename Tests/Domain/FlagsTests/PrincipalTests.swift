@@ -1,7 +1,7 @@
 import Flags
 import Testing
 
-@Suite struct RecordedActorTests {
+@Suite struct PrincipalTests {
     @Test func anActorIsFoundByWhatPeopleType() {
         let luis = Principal("member/acme/luis#laptop")
         for typed in [
