@@ -241,7 +241,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport
             BanderaUsage BanderaWire Doors FlagStore Flags Gateway Ledger Logging Measurement
-            NIOCore NIOPosix Node PeerProtocol Raft Relaying Replica Service ServiceLifecycle
+            NIOCore Node PeerProtocol Raft Relaying Replica Service ServiceLifecycle
             """
         ),
     ],
@@ -270,9 +270,9 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "VirtualCluster",
             """
-            BanderaClientProtocol BanderaCrypto BanderaTLS BanderaWire Doors FlagStore Flags Gateway
-            LocalCluster Logging NIOCore NIOEmbedded NIOHTTP1 Node PeerProtocol Raft RaftStorage
-            Service WebClient
+            BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport BanderaWire Doors
+            FlagStore Flags Gateway LocalCluster Logging NIOCore NIOEmbedded NIOHTTP1 Node
+            PeerProtocol Raft RaftStorage Relay Service WebClient
             """
         ),
         library("Linearizability"),
@@ -457,7 +457,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "ViewsTests",
             """
-            Accounts BanderaClientProtocol BanderaCrypto BanderaReleases BanderaWire Changes
+            Accounts Advice BanderaClientProtocol BanderaCrypto BanderaReleases BanderaWire Changes
             FlagStore Flags Ledger Logging PeerProtocol Raft Service Views
             """
         ),
@@ -499,7 +499,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             LocalCluster Logging NIOCore Node PeerProtocol Raft RaftStorage Replica SQLite Service
             VirtualCluster
             """
-        )
+        ),
+        tests("RelayTests", "BanderaCrypto ClusterTestKit LocalCluster VirtualCluster"),
     ],
     "Tools": [
         tests(

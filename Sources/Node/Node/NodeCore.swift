@@ -1,3 +1,4 @@
+internal import BanderaTransport
 package import Doors
 package import Gateway
 package import Logging
@@ -80,6 +81,16 @@ package final class NodeCore: Sendable {
             eventLoop: eventLoop,
             service: self.doors(on: eventLoop).web,
             proxy: proxy ?? ReverseProxy()
+        )
+    }
+
+    /// The server of the binary protocol, for connections that no listener has accepted.
+    package func acceptor(on eventLoop: any EventLoop) -> (any Channel) throws -> Void {
+        TransportServer.acceptor(
+            on: eventLoop,
+            tls: self.services.certificates.clientServer,
+            hello: self.services.configuration.hello(TransportLimits()),
+            service: self.doors(on: eventLoop).binary
         )
     }
 

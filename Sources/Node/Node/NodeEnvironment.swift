@@ -1,4 +1,4 @@
-internal import BanderaTransport
+package import BanderaTransport
 internal import Ledger
 package import RaftStorage
 package import WebClient
@@ -38,6 +38,8 @@ package struct NodeEnvironment: Sendable {
     package var web: WebSenderFactory = { WebClient(authorityPath: $0, timeoutMilliseconds: $1) }
     /// Replaces the TLS connections to other nodes.
     package var peers: (any PeerNetwork)?
+    /// Replaces the sockets from a relay to its upstreams.
+    package var connector: Connector?
     /// The sizes of the log's files.
     package var logLimits = RaftStorageLimits()
     /// Faults of the disk; `nil` for the disk as it is.

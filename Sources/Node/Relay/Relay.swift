@@ -1,36 +1,17 @@
-internal import BanderaClient
 internal import BanderaTLS
 internal import BanderaTransport
-internal import BanderaWire
 internal import Flags
-internal import FoundationEssentials
 internal import Gateway
 package import Logging
-internal import Measurement
 internal import NIOCore
-internal import NIOPosix
 package import Node
 internal import Service
 internal import ServiceLifecycle
 
 /// A process that serves the applications of some environments as a node does, and is no member of the cluster.
 package final class Relay: Sendable {
-    /// What the relay's event loop shares with other threads.
-    struct Parts: Sendable {
-        let configuration: RelayConfiguration
-        let time = NodeTime(.system)
-        let runtime = SystemRuntime()
-        let workers = Workers(on: SystemRuntime())
-        /// Writes the credentials, in order.
-        let files = JobThread(on: SystemRuntime())
-        let logger: Logger
-        var certificates: NodeCertificates?
-        var webTLS: RenewableTLSContext?
-    }
 
-    private let parts: Parts
-    private let group: MultiThreadedEventLoopGroup
-    private let loop: NIOLoopBound<RelayLoop>
+    private let core: RelayCore
     private let client: TransportServer?
     private let web: GatewayServer?
 
@@ -40,31 +21,13 @@ package final class Relay: Sendable {
         slowMilliseconds: Int64,
         logger: Logger
     ) async throws {
-        let parts = try Self.prepare(configuration, logger: logger)
-        let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-        let eventLoop = group.next()
-        let (loop, doors): (NIOLoopBound<RelayLoop>, NIOLoopBound<MountedDoors>)
-        do {
-            (loop, doors) = try await eventLoop.submit {
-                let loop = try RelayLoop(parts, on: eventLoop)
-                let log = RequestLog(logger: logger, slowMilliseconds: slowMilliseconds)
-                let doors = MountedDoors(on: loop, requestLog: log)
-                return (
-                    NIOLoopBound(loop, eventLoop: eventLoop),
-                    NIOLoopBound(doors, eventLoop: eventLoop)
-                )
-            }.get()
-        } catch let error as BanderaError {
-            throw NodeError(.configuration, error.message)
-        }
-        self.parts = parts
-        self.group = group
-        self.loop = loop
-        self.client = try await Self.listenForClients(parts, on: eventLoop) { _ in
-            doors.value.binary
-        }
-        self.web = try await Self.listenForWeb(parts, on: group) { _ in doors.value.web }
-        try await eventLoop.submit { loop.value.start() }.get()
+        var environment = NodeEnvironment()
+        environment.slowMilliseconds = UInt32(clamping: slowMilliseconds)
+        let core = try await RelayCore(configuration, in: environment, logger: logger)
+        self.core = core
+        self.client = try await Self.listenForClients(of: core)
+        self.web = try await Self.listenForWeb(of: core)
+        try await core.start()
         logger.notice(
             "relay serves",
             metadata: [
@@ -78,104 +41,34 @@ package final class Relay: Sendable {
     /// Checks the certificates; changes nothing.
     package static func check(_ configuration: RelayConfiguration, logger: Logger) throws(NodeError)
     {
-        _ = try self.certificates(of: configuration, time: NodeTime(.system), logger: logger)
-    }
-
-    private static func prepare(
-        _ configuration: RelayConfiguration,
-        logger: Logger
-    ) throws(NodeError) -> Parts {
-        do {
-            try FileManager.default.createDirectory(
-                atPath: configuration.data,
-                withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700]
-            )
-            try SmallFile.checkReplaceable("\(configuration.data)/flags")
-        } catch {
-            throw NodeError(
-                .configuration,
-                "cannot write to the folder \(configuration.data): set \"data\" or BANDERA__DATA to one that lasts"
-            )
-        }
-        var parts = Parts(configuration: configuration, logger: logger)
-        (parts.certificates, parts.webTLS) = try self.certificates(
-            of: configuration,
-            time: parts.time,
-            logger: logger
-        )
-        return parts
-    }
-
-    private static func certificates(
-        of configuration: RelayConfiguration,
-        time: NodeTime,
-        logger: Logger
-    ) throws(NodeError) -> (NodeCertificates?, web: RenewableTLSContext?) {
-        do throws(TLSError) {
-            if let (credentials, cluster) = configuration.identity {
-                let certificates = try NodeCertificates(
-                    credentials,
-                    naming: .anyRelay(cluster: cluster),
-                    of: cluster,
-                    web: configuration.web,
-                    time: time,
-                    logger: logger
-                )
-                return (certificates, certificates.webServer)
-            }
-            _ = try TrustedAuthorities.read(.file(configuration.authority))
-            guard let files = configuration.web?.certificate else { return (nil, nil) }
-            let tls = TLSConfiguration.publicServer(
-                certificate: .file(files.path),
-                key: .file(files.key),
-                protocols: NodeLimits.webProtocols
-            )
-            return (nil, try RenewableTLSContext(tls))
-        } catch {
-            throw NodeError(.identity, "\(error)")
-        }
+        _ = try RelayCore.certificates(of: configuration, time: NodeTime(.system), logger: logger)
     }
 
     private static func listenForClients(
-        _ parts: Parts,
-        on eventLoop: any EventLoop,
-        service: @escaping @Sendable (any EventLoop) -> any TransportService
+        of core: RelayCore
     ) async throws(NodeError) -> TransportServer? {
-        let configuration = parts.configuration
-        guard let tls = parts.certificates?.clientServer,
-            let address = configuration.client?.listen,
+        guard let tls = core.clientTLS, let address = core.parts.configuration.client?.listen,
             let endpoint = SocketEndpoint(address)
         else { return nil }
         var limits = TransportLimits()
         limits.connectionsMax = NodeLimits.clientConnectionsMax
-        let hello = Settings(
-            limits: limits.wire,
-            cluster: configuration.identity?.cluster ?? "",
-            nodeID: configuration.id,
-            region: configuration.region,
-            format: FormatLevel.newest
-        )
+
         do {
             return try await TransportServer.bind(
                 host: endpoint.host,
                 port: endpoint.port,
                 tls: tls,
-                group: eventLoop,
+                group: core.group,
                 limits: limits,
-                hello: hello,
-                service: service
-            )
+                hello: core.hello
+            ) { _ in core.doors.value.binary }
         } catch {
             throw NodeError(.listener, "\(error); end what listens there, or set \"listen.client\"")
         }
     }
 
-    private static func listenForWeb(
-        _ parts: Parts,
-        on group: MultiThreadedEventLoopGroup,
-        service: @escaping @Sendable (any EventLoop) -> any GatewayService
-    ) async throws(NodeError) -> GatewayServer? {
+    private static func listenForWeb(of core: RelayCore) async throws(NodeError) -> GatewayServer? {
+        let parts = core.parts
         guard let web = parts.configuration.web, let endpoint = SocketEndpoint(web.address) else {
             return nil
         }
@@ -185,9 +78,8 @@ package final class Relay: Sendable {
                 port: endpoint.port,
                 tls: parts.webTLS,
                 proxy: web.reverseProxy(logger: parts.logger),
-                group: group,
-                service: service
-            )
+                group: core.group
+            ) { _ in core.doors.value.web }
         } catch {
             throw NodeError(
                 .listener,
@@ -199,7 +91,7 @@ package final class Relay: Sendable {
 
     /// Serves, and follows renewed certificates, until the service group shuts down.
     package func run() async {
-        await cancelWhenGracefulShutdown { [parts] in
+        await cancelWhenGracefulShutdown { [parts = self.core.parts] in
             let pause = Duration.nanoseconds(NodeLimits.certificateInterval.nanoseconds)
             while (try? await Task.sleep(for: pause)) != nil {
                 if let certificates = parts.certificates {
@@ -213,21 +105,11 @@ package final class Relay: Sendable {
     }
 
     private func stop() async {
-        self.parts.logger.notice("relay stops")
-        let loop = self.loop
-        try? await loop.eventLoop.flatSubmit { loop.value.leave() }.get()
+        self.core.parts.logger.notice("relay stops")
+        await self.core.leave()
         async let web: Void? = self.web?.shutdown(grace: NodeLimits.drainTimeout)
         await self.client?.shutdown(grace: NodeLimits.drainTimeout)
         await web
-        let end = NIODeadline.now() + TimeAmount(MeasurementLimits.flushTimeout)
-        while (try? await loop.eventLoop.submit({ loop.value.flushUsage() }).get()) == false,
-            .now() < end
-        {
-            try? await Task.sleep(for: .milliseconds(10))
-        }
-        try? await loop.eventLoop.flatSubmit { loop.value.stop() }.get()
-        await self.parts.workers.stop()
-        await self.parts.files.stop()
-        try? await self.group.shutdownGracefully()
+        await self.core.stop()
     }
 }

@@ -139,7 +139,7 @@ package struct RelayConfiguration: Sendable {
                 return Source(environment: environment, token: .file(resolve(path)))
             }
             let token = try part.text("token")
-            return Source(environment: environment, token: .closure { token })
+            return Source(environment: environment, token: .fixed(token))
         }
     }
 

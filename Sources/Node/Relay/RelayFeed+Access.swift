@@ -17,7 +17,7 @@ extension RelayFeed {
     func sync(_ generation: Int) {
         guard generation == self.generation else { return }
         let request = self.announcement
-        let start = NIODeadline.now()
+        let start = self.relay.eventLoop.now
         self.usedTokens.subtract(request.usedTokens)
         self.upstream.call(request, timeout: RelayTiming.syncTimeout) { result in
             guard generation == self.generation else { return }

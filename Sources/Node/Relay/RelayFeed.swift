@@ -28,7 +28,7 @@ final class RelayFeed: WatchTap {
     var confirmations = Confirmations()
     private(set) var topology: TopologyResponse?
     private var freshness = Currency.cached
-    private var staleness = StalenessWatch(hasState: true, now: .now())
+    private var staleness: StalenessWatch
     /// The last acknowledgement that was sent on this connection.
     private var acknowledged: WatchAcknowledgement?
     /// Final tallies for which the watch had no credit.
@@ -40,6 +40,7 @@ final class RelayFeed: WatchTap {
         self.environment = environment
         self.upstream = upstream
         self.relay = relay
+        self.staleness = StalenessWatch(hasState: true, now: relay.eventLoop.now)
         self.usage = RelayUsage(
             environment: environment,
             upstream: upstream,
@@ -65,11 +66,11 @@ final class RelayFeed: WatchTap {
     /// Whether the relay has lost the cluster, or has not reached it since its start.
     var isBehind: Bool { self.freshness != .live || self.isInCircle }
 
-    var isStale: Bool { self.isBehind || self.staleness.isInDoubt(at: .now()) }
+    var isStale: Bool { self.isBehind || self.staleness.isInDoubt(at: self.relay.eventLoop.now) }
 
     /// Asks the leader whether the flags are current, if that is in doubt.
     func checkStaleness() {
-        let now = NIODeadline.now()
+        let now = self.relay.eventLoop.now
         guard self.staleness.tick(now) else { return }
         self.whenCurrent { self.staleness.read(since: now, succeeded: (try? $0.get()) != nil) }
     }

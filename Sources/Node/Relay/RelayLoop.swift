@@ -27,7 +27,7 @@ final class RelayLoop: Dispatcher {
     let usageCounts = RelayUsage.Counts()
     let ring = SendRing()
     let registry = RelayRegistry()
-    let syncs = HeldSyncs()
+    let syncs: HeldSyncs
     let methods = MethodTable([FlagsFeature()])
     let runtime: any Runtime
     let executor: LoopExecutor
@@ -43,9 +43,10 @@ final class RelayLoop: Dispatcher {
     private var shown: Set<String> = []
     private var tasks: [RepeatedTask] = []
 
-    init(_ parts: Relay.Parts, on eventLoop: any EventLoop) throws {
+    init(_ parts: RelayCore.Parts, on eventLoop: any EventLoop) throws {
         let configuration = parts.configuration
         self.eventLoop = eventLoop
+        self.syncs = HeldSyncs(on: eventLoop)
         self.configuration = configuration
         self.time = parts.time
         self.logger = parts.logger
@@ -71,10 +72,9 @@ final class RelayLoop: Dispatcher {
             logger: parts.logger
         )
         for source in configuration.sources {
-            let upstream = try Upstream(
-                configuration.upstream(of: source, logger: parts.logger),
-                on: eventLoop
-            )
+            var settings = configuration.upstream(of: source, logger: parts.logger)
+            settings.connector = parts.connector
+            let upstream = try Upstream(settings, on: eventLoop)
             self.feeds[source.environment] = RelayFeed(source.environment, from: upstream, on: self)
         }
     }

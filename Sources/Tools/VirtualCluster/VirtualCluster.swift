@@ -6,6 +6,7 @@ internal import Doors
 package import FlagStore
 package import Flags
 internal import FoundationEssentials
+internal import Gateway
 package import LocalCluster
 internal import Logging
 internal import NIOCore
@@ -13,13 +14,14 @@ internal import NIOEmbedded
 internal import NIOHTTP1
 package import Node
 internal import RaftStorage
+internal import Relay
 internal import Service
 internal import Synchronization
 
 /// Whole nodes on the calling thread: the real doors, features, consensus, log and record store, without sockets.
 ///
 /// Time passes only while a function of the cluster waits. Use it in the synchronous function that made it.
-/// Backups need real threads, and relays and SDKs need sockets.
+/// Backups and SDKs need real threads.
 package final class VirtualCluster {
     /// A wait has lasted longer than its limit of virtual time.
     package struct Timeout: Error {
@@ -43,6 +45,11 @@ package final class VirtualCluster {
     package let folder: ScratchFolder
     /// More settings for the nodes that start from now on, as `BANDERA__*` variables.
     package var settings: [String: String]
+    let certificates: ClusterCertificates
+    let ports: VirtualPorts
+    var relays: [VirtualRelay] = []
+    /// Their last timers and connections outlive them on the shared event loop.
+    var stoppedRelays: [RelayCore] = []
     private let runtime = VirtualRuntime()
     private let network: VirtualNetwork
     private let wallClock: WallClock
@@ -58,14 +65,15 @@ package final class VirtualCluster {
         self.nodeIDs = Array(1...UInt64(count))
         self.settings = settings
         self.network = VirtualNetwork(on: self.runtime)
+        self.ports = VirtualPorts(on: self.runtime.loop)
         self.wallClock = WallClock(self.runtime)
         // In memory, fsync costs nothing; a container can have little of it.
         let hasMemory = DiskUseResponse.freeBytes(in: "/dev/shm") > 1 << 30
         self.folder = try ScratchFolder(under: hasMemory ? "/dev/shm" : "/tmp")
+        self.certificates = try ClusterCertificates(cluster: Self.name, folder: self.folder.path)
         for (name, text) in files { try self.write(text, to: name) }
-        let certificates = try ClusterCertificates(cluster: Self.name, folder: self.folder.path)
         for id in self.nodeIDs {
-            try certificates.issue(.node(id), file: "node-\(id)")
+            try self.certificates.issue(.node(id), file: "node-\(id)")
             try self.write(self.configuration(of: id), to: "node-\(id).json")
             try self.start(id)
         }
@@ -78,6 +86,12 @@ package final class VirtualCluster {
     }
 
     deinit {
+        for core in self.relays.compactMap(\.core) {
+            try? self.runtime.complete { await core.stop() }
+        }
+        for host in self.relays.map(\.host) + self.nodeIDs.map(Self.host(of:)) {
+            self.ports.close(host)
+        }
         for node in exchange(&self.network.nodes, with: [:]).values {
             try? self.runtime.complete { await node.stop() }
         }
@@ -93,11 +107,27 @@ package final class VirtualCluster {
         return path
     }
 
+    static func host(of id: UInt64) -> String { "node-\(id).invalid" }
+
+    /// The clocks, threads and web of all nodes and relays.
+    var environment: NodeEnvironment {
+        var environment = NodeEnvironment(
+            clock: NodeClock(
+                monotonicNanoseconds: { [runtime] in runtime.uptimeNanoseconds },
+                wallMilliseconds: { [wallClock] in wallClock.milliseconds }
+            )
+        )
+        environment.logLimits = RaftStorageLimits(segmentBytes: 256 << 10)
+        environment.runtime = self.runtime
+        environment.web = { [web] _, _ in web }
+        return environment
+    }
+
     private func configuration(of id: UInt64) -> String {
         let members = self.nodeIDs.map { id in
             let region = ["MX", "CO", "AR"][Int(id - 1) % 3]
             return
-                #"{"id": \#(id), "region": "\#(region)", "peer": "node-\#(id).invalid:1", "client": "node-\#(id).invalid:2"}"#
+                #"{"id": \#(id), "region": "\#(region)", "peer": "\#(Self.host(of: id)):1", "client": "\#(Self.host(of: id)):2"}"#
         }
         let hash = SHA256.hex(Array(Self.operatorToken.utf8))
         return """
@@ -167,15 +197,7 @@ extension VirtualCluster {
             path: "\(self.folder.path)/node-\(id).json",
             variables: self.settings
         )
-        var environment = NodeEnvironment(
-            clock: NodeClock(
-                monotonicNanoseconds: { [runtime] in runtime.uptimeNanoseconds },
-                wallMilliseconds: { [wallClock] in wallClock.milliseconds }
-            )
-        )
-        environment.logLimits = RaftStorageLimits(segmentBytes: 256 << 10)
-        environment.runtime = self.runtime
-        environment.web = { [web] _, _ in web }
+        var environment = self.environment
         environment.peers = self.network.peers(
             of: try PeerIdentity(cluster: Self.name, name: .node(id)),
             id: id
@@ -185,6 +207,7 @@ extension VirtualCluster {
             try await node.start { logger.critical("a node failed", metadata: ["error": "\($0)"]) }
             return node
         }
+        self.ports.listeners[Self.host(of: id)] = try self.node(id).acceptor(on: self.runtime.loop)
     }
 
     /// Stops a node after it has handed over its leadership and committed its counts.
@@ -202,6 +225,7 @@ extension VirtualCluster {
     package func kill(_ id: UInt64) throws {
         let node = try self.node(id)
         self.network.nodes[id] = nil
+        self.ports.close(Self.host(of: id))
         try self.run { await node.stop() }
     }
 
@@ -282,7 +306,8 @@ extension VirtualCluster {
         _ path: String,
         headers: [String: String] = [:],
         body: [UInt8] = [],
-        at id: UInt64? = nil
+        at id: UInt64? = nil,
+        via relay: VirtualRelay? = nil
     ) throws -> VirtualConnection {
         var head = HTTPRequestHead(
             version: .http1_1,
@@ -291,7 +316,20 @@ extension VirtualCluster {
         )
         head.headers = ["host": Self.host, "content-length": "\(body.count)"]
         for (name, value) in headers { head.headers.replaceOrAdd(name: name, value: value) }
-        return try VirtualConnection(to: try self.node(id), on: self.runtime.loop, head, body: body)
+        let loop = self.runtime.loop
+        guard let relay else {
+            return try VirtualConnection(
+                to: self.node(id).gateway(on: loop),
+                on: loop,
+                head,
+                body: body
+            )
+        }
+        guard let doors = relay.core?.doors.value else {
+            throw Status(code: .unavailable, message: "the relay does not run")
+        }
+        let gateway = GatewayLoop(eventLoop: loop, service: doors.web, proxy: ReverseProxy())
+        return try VirtualConnection(to: gateway, on: loop, head, body: body)
     }
 
     /// Waits for the whole response of a connection.

@@ -2,9 +2,8 @@ internal import Gateway
 internal import NIOCore
 internal import NIOEmbedded
 internal import NIOHTTP1
-internal import Node
 
-/// An HTTP/1.1 connection to a node, which carries one request.
+/// An HTTP/1.1 connection to a node or a relay, which carries one request.
 package final class VirtualConnection {
     private let server: EmbeddedChannel
     private let client: EmbeddedChannel
@@ -13,17 +12,14 @@ package final class VirtualConnection {
     private var hasEnded = false
 
     init(
-        to node: NodeCore,
+        to gateway: GatewayLoop,
         on loop: EmbeddedEventLoop,
         _ request: HTTPRequestHead,
         body: [UInt8]
     ) throws {
         self.server = EmbeddedChannel(loop: loop)
         self.client = EmbeddedChannel(loop: loop)
-        try node.gateway(on: loop).accept(
-            self.server,
-            tls: nil
-        )
+        try gateway.accept(self.server, tls: nil)
         try self.client.pipeline.syncOperations.addHTTPClientHandlers()
         let address = try SocketAddress(ipAddress: "127.0.0.1", port: 1)
         for channel in [self.server, self.client] { channel.connect(to: address, promise: nil) }
@@ -45,6 +41,8 @@ package final class VirtualConnection {
         while let bytes = try self.server.readOutbound(as: ByteBuffer.self) {
             try self.client.writeInbound(bytes)
         }
+        // A stream ends with its connection.
+        if !self.server.isActive { self.close() }
         while let part = try self.client.readInbound(as: HTTPClientResponsePart.self) {
             switch part {
             case .head(let head): self.head = head

@@ -25,6 +25,8 @@ package struct User {
     package var token = VirtualCluster.operatorToken
     /// `nil` for the first connected node.
     package var node: UInt64?
+    /// The relay that HTTP requests go to, in place of a node.
+    private(set) var relay: VirtualRelay?
     /// The variables of commands.
     package var variables = ["BANDERA_ENVIRONMENT": "acme/production"]
 
@@ -32,6 +34,13 @@ package struct User {
     package func at(node: UInt64) -> User {
         var user = self
         user.node = node
+        return user
+    }
+
+    /// The same user at a relay.
+    package func via(_ relay: VirtualRelay) -> User {
+        var user = self
+        user.relay = relay
         return user
     }
 
@@ -50,7 +59,14 @@ package struct User {
         var all = ["authorization": "Bearer \(self.token)"]
         all["content-type"] = contentType
         for (name, value) in headers { all[name.lowercased()] = value }
-        return try self.cluster.open(method, path, headers: all, body: body, at: self.node)
+        return try self.cluster.open(
+            method,
+            path,
+            headers: all,
+            body: body,
+            at: self.node,
+            via: self.relay
+        )
     }
 
     /// Sends a request with any text, without waiting for its response.

@@ -3,6 +3,9 @@ package import BanderaWire
 package import NIOCore
 package import NIOPosix
 
+/// Opens a channel to a host and a port in place of a socket, on the caller's event loop.
+package typealias Connector = @Sendable (_ host: String, _ port: Int) throws -> any Channel
+
 /// How a connection comes about.
 extension TransportConnection {
     /// Dials, secures and greets.
@@ -53,6 +56,7 @@ extension TransportConnection {
         proxy: ProxyTunnel? = nil,
         resolver: (any Resolver & Sendable)? = nil,
         linkSwitch: LinkSwitch? = nil,
+        connector: Connector? = nil,
         on eventLoop: any EventLoop
     ) -> EventLoopFuture<TransportConnection> {
         eventLoop.flatSubmit {
@@ -73,7 +77,8 @@ extension TransportConnection {
                     peers: peers,
                     proxy: proxy,
                     resolver: resolver,
-                    linkSwitch: linkSwitch
+                    linkSwitch: linkSwitch,
+                    connector: connector
                 )
             } catch {
                 return eventLoop.makeFailedFuture(error)
@@ -94,12 +99,15 @@ extension ClientConnection {
         peers: PeerPolicy?,
         proxy: ProxyTunnel?,
         resolver: (any Resolver & Sendable)?,
-        linkSwitch: LinkSwitch?
+        linkSwitch: LinkSwitch?,
+        connector: Connector?
     ) -> EventLoopFuture<TransportConnection> {
         let limits = self.profile.limits
         let eventLoop = self.loop.eventLoop
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        ClientBootstrap(group: eventLoop)
+        let connected =
+            connector.map { connect in eventLoop.makeCompletedFuture { try connect(host, port) } }
+            ?? ClientBootstrap(group: eventLoop)
             .resolver(resolver ?? HostResolver(lookup: .system, eventLoop: eventLoop))
             .connectTimeout(limits.connectTimeout)
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
@@ -107,6 +115,7 @@ extension ClientConnection {
             .channelOption(.writeBufferWaterMark, value: limits.waterMark)
             .channelOption(.recvAllocator, value: limits.receiveAllocator)
             .connect(host: proxy?.host ?? host, port: proxy?.port ?? port)
+        connected
             .flatMapErrorThrowing { error in
                 throw TransportError(
                     connecting: proxy?.host ?? host,

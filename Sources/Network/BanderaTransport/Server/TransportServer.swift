@@ -63,6 +63,25 @@ package final class TransportServer: Sendable {
         }
     }
 
+    /// Serves the channels of a `Connector`, without a listener; call it and its result on the event loop.
+    package static func acceptor(
+        on eventLoop: any EventLoop,
+        tls: any TLSContextSource,
+        hello: Settings,
+        service: any TransportService
+    ) -> (any Channel) throws -> Void {
+        var hello = hello
+        hello.standby = true
+        let limits = TransportLimits()
+        let server = ServerLoop(
+            loop: TransportLoop.shared(on: eventLoop),
+            profile: ConnectionProfile(side: .server, limits: limits, settings: hello),
+            admission: Admission(connectionsMax: limits.connectionsMax),
+            service: service
+        )
+        return { try server.accept($0, tls: tls.current) }
+    }
+
     private static func makeLoops(
         of group: any EventLoopGroup,
         _ profile: ConnectionProfile,

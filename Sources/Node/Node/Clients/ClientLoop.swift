@@ -22,7 +22,7 @@ final class ClientLoop: Dispatcher, ServedState {
     /// Calls that the consensus loop is to answer.
     private var pendingCalls: [CallID: PendingCall] = [:]
     let watches: WatchServer
-    let syncs = HeldSyncs()
+    let syncs: HeldSyncs
     let metrics: ClientMetrics
     var usedTokens = UsedTokens()
     private var tasks: [RepeatedTask] = []
@@ -41,6 +41,7 @@ final class ClientLoop: Dispatcher, ServedState {
         self.index = index
         self.executor = LoopExecutor(eventLoop, on: services.runtime)
         self.eventLoop = eventLoop
+        self.syncs = HeldSyncs(on: eventLoop)
         self.services = services
         self.staleness = StalenessWatch(hasState: store.applied > .zero, now: eventLoop.now)
         self.metrics = services.metrics.addLoop()

@@ -54,7 +54,7 @@ struct TLSPeerNetwork: PeerNetwork {
                 addresses: addresses,
                 tls: self.certificates.peerClient,
                 policy: start.configuration.certificatePolicy(of: member.id),
-                settings: start.hello(start.peerLimits),
+                settings: start.configuration.hello(start.peerLimits),
                 limits: start.peerLimits,
                 way: start.environment.route,
                 linkSwitch: start.environment.linkSwitch?(member.id.rawValue, member.region)

@@ -2,7 +2,7 @@ package import BanderaClientProtocol
 internal import BanderaTLS
 internal import FlagStore
 package import Flags
-internal import NIOCore
+package import NIOCore
 internal import Relaying
 internal import Replica
 package import Service
@@ -25,7 +25,9 @@ package final class HeldSyncs {
     /// What the host noted of its state when it last looked for changes.
     var mark: [UInt64] = []
 
-    package init() {}
+    private let eventLoop: any EventLoop
+
+    package init(on eventLoop: any EventLoop) { self.eventLoop = eventLoop }
 
     var isEmpty: Bool { self.count == 0 }
 
@@ -40,7 +42,7 @@ package final class HeldSyncs {
             self.count < NodeLimits.clientConnectionsMax
         else { return answer() }
         let held = Held(
-            deadline: .now() + .milliseconds(RelayLimits.holdMilliseconds),
+            deadline: self.eventLoop.now + .milliseconds(RelayLimits.holdMilliseconds),
             answer: answer
         )
         call.userState = held.ticket
@@ -57,7 +59,7 @@ package final class HeldSyncs {
 
     package func releaseDue() {
         guard !self.isEmpty else { return }
-        let now = NIODeadline.now()
+        let now = self.eventLoop.now
         for (key, all) in self.held {
             let due = all.prefix { $0.deadline <= now }
             guard !due.isEmpty else { continue }

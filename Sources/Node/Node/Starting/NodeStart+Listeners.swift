@@ -110,7 +110,7 @@ extension NodeStart {
                     tls: tls,
                     group: group,
                     limits: limits,
-                    hello: self.hello(limits),
+                    hello: self.configuration.hello(limits),
                     service: service
                 )
             } isTaken: {
@@ -155,16 +155,6 @@ extension NodeStart {
         }
     }
 
-    func hello(_ limits: TransportLimits) -> Settings {
-        Settings(
-            limits: limits.wire,
-            cluster: self.configuration.cluster,
-            nodeID: self.configuration.node.rawValue,
-            region: self.configuration.local.region,
-            format: FormatLevel.newest
-        )
-    }
-
     var clientLimits: TransportLimits {
         var limits = TransportLimits()
         limits.connectionsMax = NodeLimits.clientConnectionsMax
@@ -179,5 +169,17 @@ extension NodeStart {
         limits.keepAliveInterval = .seconds(2)
         limits.keepAliveTimeout = .seconds(2)
         return limits
+    }
+}
+
+extension NodeConfiguration {
+    func hello(_ limits: TransportLimits) -> Settings {
+        Settings(
+            limits: limits.wire,
+            cluster: self.cluster,
+            nodeID: self.node.rawValue,
+            region: self.local.region,
+            format: FormatLevel.newest
+        )
     }
 }

@@ -1,3 +1,4 @@
+package import BanderaTransport
 public import Flags
 public import Logging
 package import NIOPosix
@@ -77,6 +78,8 @@ public struct ClientConfiguration: Sendable {
     var fileEnvironment: EnvironmentID?
     /// Looks up the hosts of `endpoints`; `nil` asks the system.
     package var resolver: (any Resolver & Sendable)?
+    /// Replaces sockets; the client then also reads and writes its files without other threads.
+    package var connector: Connector?
 
     /// Where flags come from.
     enum Source: Hashable, Sendable {

@@ -8,11 +8,15 @@ internal import NIOPosix
 /// source's current token.
 public struct TokenSource: Sendable {
     private enum Kind: Sendable {
+        case fixed(String)
         case file(String)
         case closure(@Sendable () async throws -> String)
     }
 
     private let kind: Kind
+
+    /// A token that never changes.
+    package static func fixed(_ token: String) -> TokenSource { TokenSource(kind: .fixed(token)) }
 
     /// Reads the token from a file, such as a secret that your platform mounts and rotates.
     public static func file(_ path: String) -> TokenSource { TokenSource(kind: .file(path)) }
@@ -34,6 +38,9 @@ public struct TokenSource: Sendable {
         on eventLoop: any EventLoop,
         within limit: TimeAmount
     ) -> EventLoopFuture<String> {
+        if case .fixed(let text) = self.kind, let token = try? Self.checked(text) {
+            return eventLoop.makeSucceededFuture(token)
+        }
         let promise = eventLoop.makePromise(of: String.self)
         let kind = self.kind
         let task = Task {
@@ -53,6 +60,7 @@ public struct TokenSource: Sendable {
 
     private static func text(_ kind: Kind, _ eventLoop: any EventLoop) async throws -> String {
         switch kind {
+        case .fixed(let token): return token
         case .closure(let token): return try await token()
         case .file(let path):
             let read = NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {

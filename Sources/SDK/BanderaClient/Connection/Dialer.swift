@@ -17,6 +17,7 @@ package struct Dialer: Sendable {
         package var timing = ClientTiming()
         var proxy: HTTPProxy?
         package var resolver: (any Resolver & Sendable)?
+        var connector: Connector?
         var tokenSource: TokenSource?
         /// Only applications do: a relay must not see the token of a person.
         var acceptsRelays = false
@@ -135,6 +136,7 @@ package struct Dialer: Sendable {
             limits: self.limits,
             proxy: self.options.proxy.flatMap { $0.tunnel(to: endpoint) },
             resolver: self.options.resolver,
+            connector: self.options.connector,
             on: eventLoop
         )
     }
@@ -152,6 +154,7 @@ extension ClientConfiguration {
         options.timing = self.timing
         options.proxy = self.proxy
         options.resolver = self.resolver
+        options.connector = self.connector
         options.tokenSource = self.tokenSource
         options.acceptsRelays = true
         return try Dialer(credentials: self.credentials, options: options, report: report)

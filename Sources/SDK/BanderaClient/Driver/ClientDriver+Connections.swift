@@ -18,7 +18,7 @@ extension ClientDriver {
             case .success(let connection): self.connected(endpoint, connection)
             case .failure(let error):
                 self.attemptFailed(endpoint.address, BanderaError(dialing: error))
-                self.plan.failed(endpoint.address, now: .now, using: &self.generator)
+                self.plan.failed(endpoint.address, now: self.now, using: &self.generator)
             }
             self.advance()
         }
@@ -48,7 +48,7 @@ extension ClientDriver {
         let future = dialer.dial(endpoint, on: self.eventLoop, isLook: true).hop(to: self.eventLoop)
         future.assumeIsolated().whenComplete { result in
             guard case .success(let connection) = result else {
-                self.plan.probed(endpoint.address, roundTrip: nil, now: .now)
+                self.plan.probed(endpoint.address, roundTrip: nil, now: self.now)
                 return self.advance()
             }
             self.askTopology(of: endpoint.address, on: connection) { connection.close() }
@@ -57,7 +57,7 @@ extension ClientDriver {
 
     private func connected(_ endpoint: Endpoint, _ connection: TransportConnection) {
         let address = endpoint.address
-        guard self.plan.connected(address, roundTrip: nil, now: .now) else {
+        guard self.plan.connected(address, roundTrip: nil, now: self.now) else {
             return connection.close()
         }
         self.plan.identified(
@@ -73,7 +73,7 @@ extension ClientDriver {
             self.plan.goingAway(
                 address,
                 retryAfter: Int64(goaway.retryAfterMilliseconds),
-                now: .now,
+                now: self.now,
                 using: &self.generator
             )
             self.advance()
@@ -95,7 +95,7 @@ extension ClientDriver {
             self.disconnected()
             if !self.isStopped { self.tell(.disconnected) }
         }
-        self.plan.closed(address, retryAfter: retryAfter, now: .now, using: &self.generator)
+        self.plan.closed(address, retryAfter: retryAfter, now: self.now, using: &self.generator)
         self.advance()
     }
 
@@ -105,7 +105,7 @@ extension ClientDriver {
             self.lookAtExpiry(on: connection)
             self.timers.topology?.cancel()
             self.timers.topology = self.schedule(
-                at: .now + ClientLimits.topologyIntervalMilliseconds
+                at: self.now + ClientLimits.topologyIntervalMilliseconds
             ) { driver in driver.refreshTopology(of: address, on: connection) }
         }
     }
@@ -116,7 +116,7 @@ extension ClientDriver {
         on connection: TransportConnection,
         then: @escaping () -> Void
     ) {
-        let start = NIODeadline.now()
+        let start = self.eventLoop.now
         let timeout = self.configuration.timing.callTimeout.wholeMilliseconds
         let request = TopologyRequest(
             environment: self.configuration.environment.description,
@@ -127,7 +127,7 @@ extension ClientDriver {
             body: request.encode(),
             timeout: .milliseconds(timeout)
         ) { result in
-            let elapsed = (NIODeadline.now() - start).nanoseconds / 1_000
+            let elapsed = (self.eventLoop.now - start).nanoseconds / 1_000
             if case .success(let bytes) = result, var topology = Self.topology(bytes) {
                 if self.watch?.connection === connection { self.tap?.learned(topology) }
                 if self.tap?.discoversRelays == false { topology.nodes.removeAll(where: \.isRelay) }
@@ -140,9 +140,9 @@ extension ClientDriver {
                 if self.watch?.connection === connection || connection.identity?.isRelay != true {
                     self.plan.learned(topology, in: self.configuration.region)
                 }
-                self.plan.probed(address, roundTrip: elapsed, now: .now)
+                self.plan.probed(address, roundTrip: elapsed, now: self.now)
             } else {
-                self.plan.probed(address, roundTrip: nil, now: .now)
+                self.plan.probed(address, roundTrip: nil, now: self.now)
             }
             then()
             self.advance()

@@ -8,8 +8,8 @@ internal import NIOCore
 extension ClientDriver {
     func lookAtExpiry(on connection: TransportConnection) {
         let interval = ClientLimits.expiryInterval.wholeMilliseconds
-        if let last = self.expiryLookedAt, Moment.now - last < interval { return }
-        self.expiryLookedAt = .now
+        if let last = self.expiryLookedAt, self.now - last < interval { return }
+        self.expiryLookedAt = self.now
         if let seconds = self.dialer?.certificateExpiresAt {
             self.tell(ofExpiry: Timestamp(milliseconds: seconds * 1_000), of: "certificate")
         }

@@ -12,7 +12,7 @@ extension ClientDriver {
         }
         let environment = self.configuration.environment
         let isWritten = self.configuration.source == .cluster
-        let future = NIOThreadPool.singleton.runIfActive(eventLoop: self.eventLoop) {
+        let future = self.onFileThread {
             () -> ([FlagSource], UInt64, BanderaError?) in
             var problem: BanderaError?
             do throws(BanderaError) {
@@ -71,7 +71,7 @@ extension ClientDriver {
     func saveSoon() {
         guard self.configuration.lastKnownGoodPath != nil, self.timers.save == nil else { return }
         let delay = self.configuration.timing.saveDelay.wholeMilliseconds
-        self.timers.save = self.schedule(at: .now + delay) { $0.save() }
+        self.timers.save = self.schedule(at: self.now + delay) { $0.save() }
     }
 
     /// Writes the file on an I/O thread, after the write that is under way.
@@ -84,12 +84,10 @@ extension ClientDriver {
         let sources =
             self.receiver.values == nil
             ? [self.receiver.source] : self.kept.all.map { FlagSource.values($0) }
-        let (eventLoop, epoch) = (self.eventLoop, self.receiver.epoch)
-        let write = self.saving.flatMap {
-            NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
-                try LastKnownGoodFile.save(sources, epoch: epoch, to: path)
-            }
-        }
+        let epoch = self.receiver.epoch
+        let write = self.saving.assumeIsolated().flatMap {
+            self.onFileThread { try LastKnownGoodFile.save(sources, epoch: epoch, to: path) }
+        }.nonisolated()
         self.saving = write.recover { _ in }
         write.hop(to: self.eventLoop).assumeIsolated().whenComplete { result in
             guard case .failure(let error) = result, let error = error as? BanderaError else {
@@ -108,7 +106,7 @@ extension ClientDriver {
         let mark = self.fileMark
         let environment = self.configuration.fileEnvironment
         let revision = Revision((self.fixed?.revision.rawValue ?? 0) + 1)
-        let future = NIOThreadPool.singleton.runIfActive(eventLoop: self.eventLoop) {
+        let future = self.onFileThread {
             () -> ([Int]?, Result<Ruleset, BanderaError>?) in
             let found = SmallFile.mark(path)
             guard found == nil || found != mark else { return (found, nil) }
@@ -133,8 +131,15 @@ extension ClientDriver {
                 if let failure = self.fileFailure { self.outputs.waiters.giveUp(failure) }
             }
             let interval = ClientLimits.flagFileInterval.wholeMilliseconds
-            self.timers.file = self.schedule(at: .now + interval) { $0.readFlags(path) }
+            self.timers.file = self.schedule(at: self.now + interval) { $0.readFlags(path) }
         }
+    }
+
+    private func onFileThread<Found: Sendable>(
+        _ work: @escaping @Sendable () throws -> Found
+    ) -> EventLoopFuture<Found> {
+        guard self.configuration.connector == nil else { return self.eventLoop.submit(work) }
+        return NIOThreadPool.singleton.runIfActive(eventLoop: self.eventLoop, work)
     }
 
     private func replaceFlags(_ ruleset: Ruleset) {

@@ -45,7 +45,7 @@ extension ClientDriver {
         )
         if self.freshness == .live {
             if !self.isSavingRefused, self.fileFailure == nil { self.recovered() }
-            self.acknowledge(self.acknowledgements.processed(source.revision, now: .now))
+            self.acknowledge(self.acknowledgements.processed(source.revision, now: self.now))
         }
     }
 
@@ -67,7 +67,7 @@ extension ClientDriver {
     func disconnected() {
         guard self.timers.stale == nil, self.freshness != .stale, !self.isStopped else { return }
         let age = self.configuration.timing.staleAfter.wholeMilliseconds
-        self.timers.stale = self.schedule(at: .now + age) { driver in
+        self.timers.stale = self.schedule(at: self.now + age) { driver in
             driver.timers.stale = nil
             driver.freshness = .stale
             driver.publish()

@@ -18,7 +18,7 @@ extension ClientDriver {
         let least = max(1, min(delay, .max >> 16)) << min(self.standbyAttempts, 5)
         self.timers.standby?.cancel()
         self.timers.standby = self.schedule(
-            at: .now + Int64.random(in: least...3 * least, using: &self.generator)
+            at: self.now + Int64.random(in: least...3 * least, using: &self.generator)
         ) {
             $0.renewStandby()
             $0.keepStandby()
@@ -41,7 +41,7 @@ extension ClientDriver {
     private func renewStandby() {
         // Nodes of earlier releases would turn away other clients in favor of standbys.
         guard self.watch?.connection.peerSettings.standby == true,
-            let successor = self.plan.successor(.now), let dialer = self.dialer
+            let successor = self.plan.successor(self.now), let dialer = self.dialer
         else { return }
         switch self.standby {
         case .dialing: return

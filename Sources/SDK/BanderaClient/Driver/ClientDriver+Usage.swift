@@ -14,7 +14,7 @@ extension ClientDriver {
         let whole = interval.wholeMilliseconds
         // Up to a fifth sooner or later: clients that started together drift apart.
         let delay = whole + Int64.random(in: -whole / 5...whole / 5, using: &self.generator)
-        self.timers.usage = self.schedule(at: .now + delay) { driver in
+        self.timers.usage = self.schedule(at: self.now + delay) { driver in
             driver.collectUsage()
             driver.reportUsage()
             driver.reportUsageLater()
@@ -25,7 +25,7 @@ extension ClientDriver {
     func reportObservationsLater() {
         guard let recorder = self.outputs.recorder, self.stopping == nil else { return }
         let delay = ClientLimits.observationInterval.wholeMilliseconds
-        self.timers.observations = self.schedule(at: .now + delay) { driver in
+        self.timers.observations = self.schedule(at: self.now + delay) { driver in
             driver.outbox.add(recorder.observations.drain())
             driver.outbox.addEvents(from: recorder.events)
             if driver.outbox.hasObservations || driver.outbox.hasEvents { driver.reportUsage() }
@@ -43,7 +43,7 @@ extension ClientDriver {
         let promise = self.eventLoop.makePromise(of: Void.self)
         self.usageWaiters.append(promise)
         let timeout = ClientLimits.usageLastReportTimeout.wholeMilliseconds
-        self.timers.usage = self.schedule(at: .now + timeout) { $0.usageIsReported() }
+        self.timers.usage = self.schedule(at: self.now + timeout) { $0.usageIsReported() }
         // What cannot be reported any more does not keep the client from stopping.
         return promise.futureResult.recover { _ in }
     }

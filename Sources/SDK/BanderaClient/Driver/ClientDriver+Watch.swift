@@ -41,7 +41,7 @@ extension ClientDriver {
             self.watch?.isStale = call.isStale
             if call.isStale {
                 let interval = self.configuration.timing.homeProbeInterval.wholeMilliseconds
-                _ = self.schedule(at: .now + interval) { $0.askWhetherStale(number) }
+                _ = self.schedule(at: self.now + interval) { $0.askWhetherStale(number) }
             } else if watch.isStale, self.staleContext == self.contextNumber {
                 self.isHeard(changed: false)
             }
@@ -148,7 +148,7 @@ extension ClientDriver {
         case .wait(let moment):
             self.timers.acknowledgement?.cancel()
             self.timers.acknowledgement = self.schedule(at: moment) { driver in
-                driver.acknowledge(driver.acknowledgements.tick(.now))
+                driver.acknowledge(driver.acknowledgements.tick(driver.now))
             }
         case .acknowledge(let acknowledgement):
             // Without credit the acknowledgement is dropped: the next one says more anyway.

@@ -35,6 +35,7 @@ final class ClientDriver {
     let outputs: Outputs
     /// `nil` when no node is ever dialled.
     let dialer: Dialer?
+    var now: Moment { Moment(self.eventLoop.now) }
     let eventLoop: any EventLoop
     var plan: ConnectionPlan
     var receiver: WatchReceiver
@@ -173,7 +174,7 @@ final class ClientDriver {
             self.reportObservationsLater()
             // With the file, the watch needs only the changes since. A slow disk must not hold it up.
             let wait = ClientLimits.fileWaitMilliseconds
-            self.timers.plan = self.schedule(at: .now + wait) { $0.advance() }
+            self.timers.plan = self.schedule(at: self.now + wait) { $0.advance() }
             self.load()
         case .nothing: self.load()
         case .file(let path): self.readFlags(path)
@@ -228,7 +229,7 @@ final class ClientDriver {
         self.timers.plan?.cancel()
         self.timers.plan = nil
         while true {
-            switch self.plan.next(.now, using: &self.generator) {
+            switch self.plan.next(self.now, using: &self.generator) {
             case .wait(let moment):
                 if let moment, !self.isStopped {
                     self.timers.plan = self.schedule(at: moment) { $0.advance() }
@@ -246,7 +247,7 @@ final class ClientDriver {
         at moment: Moment,
         _ body: @escaping (ClientDriver) -> Void
     ) -> Scheduled<Void> {
-        let delay = TimeAmount.milliseconds(max(0, moment - .now))
+        let delay = TimeAmount.milliseconds(max(0, moment - self.now))
         return self.eventLoop.assumeIsolated().scheduleTask(in: delay) { body(self) }
     }
 }

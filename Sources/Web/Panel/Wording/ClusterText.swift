@@ -1,4 +1,5 @@
 internal import Advice
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Markup
