@@ -7160,12 +7160,13 @@ static const cgrpc_file files[] = {
         "\012"
         "effects_of\030\005 \001(\004B\000R\011effectsOf\022\026\012"
         "\005limit\030\006 \001(\015"
-        "B\000R\005limit\042\276\001\012"
+        "B\000R\005limit\042\334\001\012"
         "\021ProposalsResponse\022\034\012"
         "\010revision\030\001 \001(\004B\000R\010revision\022:\012"
         "\011proposals\030\002 \003(\0132\032.bandera.flags.v1.ProposalB\000R\011proposals\022\033\012"
         "\010has_more\030\003 \001(\010B\000R\007hasMore\0222\012"
-        "\007effects\030\004 \003(\0132\026.bandera.v1.UserEffectB\000R\007effects\042\361\001\012"
+        "\007effects\030\004 \003(\0132\026.bandera.v1.UserEffectB\000R\007effects\022\034\012"
+        "\010warnings\030\005 \003(\011B\000R\010warnings\042\361\001\012"
         "\015"
         "AlertsRequest\022$\012"
         "\014organization\030\001 \001(\011B\000R\014organization\022\042\012"
@@ -7196,7 +7197,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "ReleasesProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\312\036\012"
+        "Bandera.V1J\210\037\012"
         "3\012"
         "\001\014\022\003\000\000\000\032) The messages of the service `Releases`.\012"
         "\012"
@@ -7347,6 +7348,9 @@ static const cgrpc_file files[] = {
         "]\012"
         "\004\004\007\002\003\022\003\000\000\000\032P The users who gain or lose a feature if the proposal `effects_of` is approved.\012"
         "\012"
+        "<\012"
+        "\004\004\007\002\004\022\003\000\000\000\032/ The warnings about the proposal `effects_of`.\012"
+        "\012"
         "4\012"
         "\002\004\010\022\003\000\000\000\032) Requests the alerts of an organization.\012"
         "\012"
@@ -7383,7 +7387,7 @@ static const cgrpc_file files[] = {
         ",\012"
         "\004\004\011\002\002\022\003\000\000\000\032\037 Whether another page follows.\012"
         "b\006proto3",
-        6453,
+        6545,
     },
     {
         "bandera/client/v1/tenancy.proto",

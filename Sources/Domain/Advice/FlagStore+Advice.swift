@@ -14,7 +14,9 @@ extension FlagStore {
         to authority: Authority
     ) -> Phrase {
         guard authority.isInScope(question.action) else {
-            let scope = TokenScope.allCases.first { $0.permits(question.action) }
+            // A session is only a means to a change.
+            let action = question.action == .openSession ? .prepare : question.action
+            let scope = TokenScope.allCases.first { $0.permits(action) }
             return scope.map { .requiresScope(refusal, $0.rawValue) } ?? .requiresNoScope(refusal)
         }
         let own = authority.role(in: question.environment)

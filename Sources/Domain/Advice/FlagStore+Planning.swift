@@ -1,4 +1,4 @@
-internal import BanderaReleases
+package import BanderaReleases
 package import FlagStore
 package import Flags
 
@@ -29,10 +29,15 @@ extension FlagStore {
 
     /// The change set whose proposal a command approves.
     package func changeSet(approvedBy command: Command) -> ChangeSet? {
+        self.proposal(approvedBy: command).flatMap(self.changeSet(of:))?.set
+    }
+
+    /// The proposal that a command approves.
+    package func proposal(approvedBy command: Command) -> Proposal? {
         guard case .tenancy(let command) = command,
             case .decideProposal(let environment, let id, isApproved: true) = command.kind
         else { return nil }
-        return self.changeSet(id, of: environment.organization)?.set
+        return self.storedProposal(id, of: environment.organization)
     }
 
 }

@@ -1,4 +1,4 @@
-internal import BanderaReleases
+package import BanderaReleases
 package import Flags
 
 /// The rights with which a proposed or scheduled change runs: those that its author has then.
@@ -47,7 +47,7 @@ extension FlagStore {
     }
 
     /// The stamp with which the proposal of a single change is applied.
-    func authorStamp(
+    package func authorStamp(
         of proposal: Proposal,
         reason: String,
         _ stamp: CommandStamp

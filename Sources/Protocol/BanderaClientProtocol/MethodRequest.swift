@@ -17,6 +17,13 @@ package protocol MethodRequest: WireMessage, Hashable, Sendable {
 
     /// What the node that answers must know.
     var freshness: Freshness { get }
+
+    /// Whether a method that writes only checks the request; a field `dry_run` provides it.
+    var isDryRun: Bool { get }
+}
+
+extension MethodRequest {
+    package var isDryRun: Bool { (self as? any ChangeSetMessage)?.terms.isDryRun ?? false }
 }
 
 extension MethodRequest {

@@ -50,7 +50,12 @@ extension ProposalsRequest: ServedRequest {
         else { return answer }
         let explained = { @Sendable () -> ProposalsResponse in
             var answer = answer
-            answer.effects = ChangePlan(proposal, in: planning).impact.onceApproved.effects
+            let plan = ChangePlan(proposal, in: planning)
+            answer.effects = plan.impact.onceApproved.effects
+            // Warnings quote the flags.
+            guard store.places(of: proposal).allSatisfy({ authority.permits(.readFlags, in: $0) })
+            else { return answer }
+            answer.warnings = ((plan.problem.map { [$0] } ?? []) + plan.warnings).map(\.english)
             return answer
         }
         guard store.changeSet(of: proposal) != nil else { return explained() }

@@ -133,7 +133,7 @@ def test_a_release_by_region_begins_in_one_region(tenant, reader):
 def test_turning_a_flag_off_warns_of_its_release(reader):
     ana = reader().open("flags/new_search")
     ana.main.get_by_role("switch").click()
-    expect(ana.review).to_contain_text("The release of new_search will be paused")
+    expect(ana.review).to_contain_text("of flag new_search: when the flag is on again, resume the release")
 
 
 def test_a_stalled_rollback_says_so_and_can_be_repeated(tenant, reader):

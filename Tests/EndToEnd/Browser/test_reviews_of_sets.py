@@ -62,7 +62,7 @@ def test_an_approval_shows_its_consequences_and_the_log_finds_the_sets(tenant, r
     expect(luis.main.locator("#proposals")).to_contain_text("Once approved, this stops change set")
     luis.check("state-approval-stops")
     luis.press("Approve")
-    expect(luis.review).to_contain_text("Once approved, this stops change set")
+    expect(luis.review).to_contain_text("This stops change set")
     luis.confirm()
 
     entries = luis.main.locator(".entries section > ol > li > details > summary .sentence")

@@ -74,7 +74,14 @@ struct PlanTests {
             )
             try ana.send("PATCH", "\(Acme.flags)/pay?proposal=true", patch)
         }
-        let page = try admin.addMember("ben").visitor().page("releases").text
+        let ben = try admin.addMember("ben")
+        let id = try ben.get("\(Acme.path)/inbox")["proposals"][0]["id"]
+        for command in ["proposal show \(id)", "proposal approve \(id) --dry-run"] {
+            #expect(
+                try ben.run(command)["warnings"].description.ranges(of: "has no plan").count == 1
+            )
+        }
+        let page = try ben.visitor().page("releases").text
         #expect(page.ranges(of: "has no plan").count == 1)
         #expect(page.contains(#"data-impact="loss""#))
     }
@@ -83,6 +90,31 @@ struct PlanTests {
         let form = ["key": "pay", "level": "user", "subject": Self.composed, "variation": "off"]
         let review = try Self.start().visitor().visit("\(Visitor.home)/do/flag-override", form).text
         #expect(review.ranges(of: "looks like a name in segment pilots").count == 1)
+    }
+
+    @Test func onlyReadersOfPlansAndCompaniesGetSuggestions() throws {
+        let answer = try Self.start().limited(to: "release_manager").updateFlag(
+            "pay",
+            ["target_plans": ["PREMUM"]]
+        )
+        #expect(answer["warnings"] == ["organization acme has no plan 'PREMUM'"])
+    }
+
+    @Test func theEffectsOfSeveralOrganizationsNameTheirEnvironments() throws {
+        let admin = try Acme.startWithPay()
+        try admin.createFlag("pay", in: admin.createOrganization("globex"))
+        let flags: [JSON] = ["acme", "globex"].map {
+            ["key": "pay", "status": "active", "environment": "\($0)/production"]
+        }
+        let answer = try admin.command(
+            "apply -f -",
+            input: JSON(["flags": JSON(flags)]).description
+        ).json
+        #expect(
+            answer["effects"].array.map { $0["message"].string.prefix { $0 != ":" } } == [
+                "acme/production", "globex/production",
+            ]
+        )
     }
 
     @Test func aPlanTellsAnotherTenantNothing() throws {

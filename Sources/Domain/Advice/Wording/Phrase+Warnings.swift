@@ -219,7 +219,7 @@ extension Phrase {
         en: "organization {0} has no company '{1}'",
         es: "la organización {0} no tiene la empresa «{1}»"
     )
-    static let didYouMean = Phrase(
+    package static let didYouMean = Phrase(
         en: "{0}; did you mean '{1}'?",
         es: "{0}; ¿quisiste decir «{1}»?"
     )

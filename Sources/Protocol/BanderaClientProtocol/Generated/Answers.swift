@@ -318,6 +318,7 @@ extension ProposalsResponse: JSONAnswer {
         json.member("proposals", self.proposals)
         if self.hasMore { json.member("has_more", self.hasMore) }
         if self.effects != [] { json.member("effects", self.effects) }
+        if self.warnings != [] { json.member("warnings", self.warnings) }
         json.endObject()
     }
 }

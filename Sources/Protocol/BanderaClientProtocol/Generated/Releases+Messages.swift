@@ -543,17 +543,27 @@ package struct ProposalsResponse: Hashable, Sendable {
     package var hasMore: Bool
     /// The users who gain or lose a feature if the proposal `effects_of` is approved.
     package var effects: [UserEffect]
+    /// The warnings about the proposal `effects_of`.
+    package var warnings: [String]
 
     package init(
         revision: Revision,
         proposals: [Proposal],
         hasMore: Bool = false,
-        effects: [UserEffect] = []
+        effects: [UserEffect] = [],
+        warnings: [String] = []
     ) {
         self.revision = revision
         self.proposals = proposals
         self.hasMore = hasMore
         self.effects = effects
+        self.warnings = warnings
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.revision == rhs.revision && lhs.proposals == rhs.proposals && lhs.hasMore == rhs.hasMore
+            && lhs.effects == rhs.effects && lhs.warnings.isSame(as: rhs.warnings)
     }
 }
 
@@ -570,6 +580,8 @@ extension ProposalsResponse: WireStruct {
         message.has_more = self.hasMore ? 1 : 0
         message.n_effects = self.effects.count
         message.effects = arena.messages(self.effects)
+        message.n_warnings = self.warnings.count
+        message.warnings = arena.strings(self.warnings)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ProposalsResponse>) throws(WireError) {
@@ -588,7 +600,8 @@ extension ProposalsResponse: WireStruct {
                 raw.effects,
                 max: ListMax.userEffect,
                 "effects"
-            )
+            ),
+            warnings: try readTexts(raw.n_warnings, raw.warnings, max: 4096, "warnings")
         )
     }
 }

@@ -1,9 +1,7 @@
 package import Flags
 
 /// A request that changes a resource, and is answered like a write.
-package protocol ResourceWrite: MethodRequest {
-    var isDryRun: Bool { get }
-}
+package protocol ResourceWrite: MethodRequest {}
 
 /// A change that was made, or what a dry run would change.
 package struct WriteAnswer: JSONAnswer {
@@ -22,6 +20,7 @@ package struct WriteAnswer: JSONAnswer {
     /// Whether the change waits for approvals: the revision is the proposal's ID.
     package let isProposal: Bool
     package let effects: [UserEffect]
+    package var warnings: [String] = []
     /// The requirements that a dry run has found.
     private var rights: [RequiredRight] = []
     package private(set) var approvals: UInt32 = 0
@@ -37,6 +36,7 @@ package struct WriteAnswer: JSONAnswer {
         self.environment = command.place
         self.revision = response.revision
         self.effects = response.effects
+        self.warnings = response.warnings
         self.rights = response.rights
         self.approvals = response.approvals
         self.differences = isDryRun ? response.differences : nil
@@ -76,6 +76,7 @@ package struct WriteAnswer: JSONAnswer {
         } else {
             self.writeMembers(to: &json)
         }
+        if !self.warnings.isEmpty { json.member("warnings", self.warnings) }
     }
 
     /// Writes the members of a change that was made.

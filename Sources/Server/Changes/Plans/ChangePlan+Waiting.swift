@@ -61,11 +61,11 @@ extension ChangePlan {
     }
 
     /// Plans a proposal; the plan is empty unless it can still be approved.
-    package init(_ proposal: Proposal, in context: PlanningContext) {
+    package init(_ proposal: Proposal, partsMax: Int = .max, in context: PlanningContext) {
         var store = context.store
         let isOpen = store.current(proposal).state == .open
         if isOpen, let stored = store.changeSet(of: proposal) {
-            self.init(waiting: stored, in: context)
+            self.init(waiting: stored, parts: Array(stored.parts.prefix(partsMax)), in: context)
             return
         }
         self.init(of: proposal.environment.organization, from: Outlook(store))
@@ -81,6 +81,15 @@ extension ChangePlan {
         }
         self.conclude(writes.map(\.part), leaving: store, proposer: nil, in: context)
         self.conflicts = self.conflicts.map { .onceApproved($0) }
+        do throws(Refusal) {
+            _ = try context.store.authorStamp(
+                of: proposal,
+                reason: "",
+                context.stamp(of: proposal.proposedBy)
+            )
+        } catch {
+            self.problem = error.phrase
+        }
     }
 
     /// Finds the refusal and the approvals that follow from the author's current rights.

@@ -24,6 +24,13 @@ extension ChangePlan {
                 try store.dryRun(command, stamp)
             }
             guard !effects.isEmpty else { continue }
+            if let proposal = context.store.proposal(approvedBy: command),
+                write.isDryRun || effects.contains(where: \.isServed)
+            {
+                self.warn(
+                    ChangePlan(proposal, partsMax: ServiceLimits.listedChanges, in: context).advice
+                )
+            }
             self.environmentToAsk = self.environmentToAsk ?? environmentToAsk
             write.isProposal = write.isProposal || environmentToAsk != nil
             // The approval of one proposal would outdate the other.
@@ -40,5 +47,15 @@ extension ChangePlan {
             in: context
         )
         if isProposed { self.checkApprovers(in: context) }
+    }
+}
+
+extension Effect {
+    /// Whether it changes a flag or a segment.
+    fileprivate var isServed: Bool {
+        switch self {
+        case .flag, .segment: true
+        default: false
+        }
     }
 }

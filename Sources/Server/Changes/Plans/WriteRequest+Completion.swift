@@ -53,6 +53,12 @@ extension WriteRequest {
         if self.writesFloats, let lost = store.lostFloatsWarning(about: self.command) {
             all.append(lost)
         }
-        return all
+        guard !all.isEmpty,
+            !context.caller.authority.permits(.readTenancy, organization: self.command.organization)
+        else { return all }
+        // Suggestions name companies and plans.
+        return all.map {
+            ($0.arguments(if: .didYouMean) ?? $0.arguments(if: .nearestField))?[0] ?? $0
+        }
     }
 }

@@ -8,14 +8,9 @@ extension MethodCall {
         // The casts below would cost more than an evaluation.
         case .evaluate, .evaluateAll: false
         case .write(let request): !request.isDryRun
-        case .putChannel(let request): !request.isDryRun
-        case .removeChannel(let request): !request.isDryRun
-        case .invite(let request): !request.isDryRun
-        case .withdrawInvitation(let request): !request.isDryRun
+        case .administer, .inject, .testNotification, .testChannel: false
         case .apply(let request) where request.comparesOnly: false
-        default:
-            (self.request as? any ResourceWrite)?.isDryRun == false
-                || (self.request as? any ChangeSetMessage)?.terms.isDryRun == false
+        default: self.method.isWrite && !self.request.isDryRun
         }
     }
 

@@ -63,7 +63,18 @@ struct ApplyRun {
 
     /// The effects on users, as far as the sets are planned.
     var effects: [UserEffect] {
-        self.sets.flatMap { self.singleEffects[$0.organization] ?? $0.answer?.effects ?? [] }
+        self.sets.flatMap { set in
+            var effects = self.singleEffects[set.organization] ?? set.answer?.effects ?? []
+            // A plan names environments only if it has several.
+            let environments = Set(set.steps.compactMap(\.environment))
+            guard self.sets.count > 1, environments.count == 1, let only = environments.first else {
+                return effects
+            }
+            for index in effects.indices {
+                effects[index].message = "\(only): \(effects[index].message)"
+            }
+            return effects
+        }
     }
 
     /// Prints the changes and makes them; for a dry run, only has the cluster check them.

@@ -42,17 +42,20 @@ enum ProposalRendering {
     static func document(
         _ proposal: Proposal,
         _ difference: Difference,
-        _ effects: [UserEffect]
+        _ plan: ProposalsResponse
     ) -> Document {
+        let warnings = plan.warnings.map { "\n" + Table.printable("warning: \($0)") }.joined()
         let changes = [difference].filter { !$0.isEmpty }
         return Document(
             text: (self.title(proposal) + self.measurement(proposal)).joined(separator: "\n")
-                + "\n\(DifferenceRendering.text(changes))" + effects.lines + self.comments(proposal)
+                + "\n\(DifferenceRendering.text(changes))" + plan.effects.lines + warnings
+                + self.comments(proposal)
         ) { json in
             json.beginObject()
             json.member("proposal", self.heading(proposal))
             json.member("changes", changes)
-            effects.writeMember(to: &json)
+            plan.effects.writeMember(to: &json)
+            if !plan.warnings.isEmpty { json.member("warnings", plan.warnings) }
             json.endObject()
         }
     }
@@ -69,6 +72,9 @@ enum ProposalRendering {
             json.member("proposal", self.heading(proposal, set.changeSets.first))
             json.member("changes", set.plans.flatMap(\.changes).map(\.difference))
             set.plans.flatMap(\.effects).writeMember(to: &json)
+            if let plan = set.plans.first, !plan.warnings.isEmpty {
+                json.member("warnings", plan.warnings)
+            }
             if let found = set.changeSets.first { json.member("change_set", found.document) }
             if !set.problem.isEmpty { json.member("problem", set.problem) }
             json.endObject()

@@ -20,19 +20,19 @@ struct ChangePacker: AnswerPacker {
             preconditionFailure("a change was answered with \(type(of: message))")
         }
         let creation = self.terms.creation.flatMap { $0.revision == response.revision ? $0 : nil }
-        let answer = WriteAnswer(
+        var answer = WriteAnswer(
             creation?.command ?? self.command,
             isDryRun: self.terms.isDryRun,
             isProposal: self.terms.isProposal,
             response
         )
+
+        // A repeated request has made a secret of its own, which no token has.
+        let isSecretLost = self.secret != nil && response.isReplayed
+        if isSecretLost { answer.warnings.append(Phrase.secretNotKept.english) }
         var json = JSONWriter()
         json.beginObject()
         answer.writeContents(to: &json)
-        // A repeated request has made a secret of its own, which no token has.
-        let isSecretLost = self.secret != nil && response.isReplayed
-        let warnings = response.warnings + (isSecretLost ? [Phrase.secretNotKept.english] : [])
-        if !warnings.isEmpty { json.member("warnings", warnings) }
         if let secret, !self.terms.isDryRun, !isSecretLost { json.member("secret", secret) }
         json.endObject()
         var packed = PackedAnswer(body: json.bytes)

@@ -141,7 +141,8 @@ struct ProposalsView: PanelView {
             return self.difference(proposal)
         }
         let effects = self.consequences(plan.impact, isProposed: true, isScheduled: false)
-        return "\(self.difference(proposal))\(effects)\(self.notices(plan.conflicts + plan.advice))"
+        return
+            "\(self.difference(proposal))\(effects)\(self.notices((plan.problem.map { [$0] } ?? []) + plan.conflicts + plan.advice))"
     }
 
     fileprivate func plan(of proposal: Proposal) -> PlanView? {

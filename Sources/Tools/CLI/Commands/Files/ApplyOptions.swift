@@ -2,6 +2,7 @@ internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Changes
 internal import Declarative
 internal import Flags
@@ -65,6 +66,9 @@ struct ApplyOptions: ParsableArguments {
             guard [.refused, .unauthorized, .notFound, .alreadyExists].contains(error.code),
                 let answer = try? await session.client.call(comparison)
             else { throw error.status?.fileConflict ?? error }
+            if error.reason != .fileConflict {
+                session.announce(answer.warnings, about: answer.subject)
+            }
             var run = ApplyRun(answer, to: request, in: answer.subject, on: terms)
             run.refusal = run.failure(error, ofSet: 0)
             return run

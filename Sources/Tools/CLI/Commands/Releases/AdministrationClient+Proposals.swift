@@ -9,7 +9,7 @@ extension AdministrationClient {
     func proposal(
         _ id: Revision,
         in environment: EnvironmentID
-    ) async throws -> (Proposal, [UserEffect]) {
+    ) async throws -> (Proposal, plan: ProposalsResponse) {
         // The first one that is older than the next.
         let request = ProposalsRequest(
             environment: environment,
@@ -26,7 +26,7 @@ extension AdministrationClient {
                 next: "'bandera proposal list --finished' lists the proposals"
             )
         }
-        return (found, response.effects)
+        return (found, response)
     }
 
     /// What a proposal changes of the thing that it is based on.

@@ -99,7 +99,7 @@ struct ProposalCommand: AsyncParsableCommand {
                 reason, proposed_by, proposed_at, approvals, finished_at, finished_by, \
                 finished_reason, comments), changes \
                 (kind, subject, differences (path, before, after)), effects (kind, flag, message), \
-                and for a change set: change_set, problem.
+                warnings, and for a change set: change_set, problem.
                 """
         )
 
@@ -110,7 +110,7 @@ struct ProposalCommand: AsyncParsableCommand {
             let doing = Texts.cannot("show", "proposal \(self.proposal.id)")
             try await ClusterSession.run(self.connection, doing: doing) { session in
                 let environment = try await self.proposal.environment(in: session)
-                let (found, effects) = try await session.client.proposal(
+                let (found, plan) = try await session.client.proposal(
                     self.proposal.revision,
                     in: environment
                 )
@@ -123,7 +123,7 @@ struct ProposalCommand: AsyncParsableCommand {
                     return
                 }
                 let difference = try await session.client.difference(of: found)
-                session.answer(ProposalRendering.document(found, difference, effects))
+                session.answer(ProposalRendering.document(found, difference, plan))
             }
         }
     }

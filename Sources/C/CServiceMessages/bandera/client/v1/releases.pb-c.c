@@ -1061,7 +1061,7 @@ const ProtobufCMessageDescriptor bandera__v1__proposals_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__proposals_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__proposals_response__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__proposals_response__field_descriptors[5] =
 {
   {
     "revision",
@@ -1111,17 +1111,30 @@ static const ProtobufCFieldDescriptor bandera__v1__proposals_response__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__ProposalsResponse, n_warnings),
+    offsetof(Bandera__V1__ProposalsResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__proposals_response__field_indices_by_name[] = {
   3,   /* field[3] = effects */
   2,   /* field[2] = has_more */
   1,   /* field[1] = proposals */
   0,   /* field[0] = revision */
+  4,   /* field[4] = warnings */
 };
 static const ProtobufCIntRange bandera__v1__proposals_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__proposals_response__descriptor =
 {
@@ -1131,7 +1144,7 @@ const ProtobufCMessageDescriptor bandera__v1__proposals_response__descriptor =
   "Bandera__V1__ProposalsResponse",
   "bandera.v1",
   sizeof(Bandera__V1__ProposalsResponse),
-  4,
+  5,
   bandera__v1__proposals_response__field_descriptors,
   bandera__v1__proposals_response__field_indices_by_name,
   1,  bandera__v1__proposals_response__number_ranges,

@@ -306,10 +306,15 @@ struct  Bandera__V1__ProposalsResponse
    */
   size_t n_effects;
   Bandera__V1__UserEffect **effects;
+  /*
+   * The warnings about the proposal `effects_of`.
+   */
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define BANDERA__V1__PROPOSALS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__proposals_response__descriptor) \
-    , 0, 0,NULL, 0, 0,NULL }
+    , 0, 0,NULL, 0, 0,NULL, 0,NULL }
 
 
 /*
