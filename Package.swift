@@ -275,6 +275,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             PeerProtocol Raft RaftStorage Relay Service WebClient
             """
         ),
+        library("TeamSimulation", "BanderaReleases FlagStore Flags Raft VirtualCluster"),
         library("Linearizability"),
         library(
             "Simulation",
@@ -308,7 +309,10 @@ let layers: KeyValuePairs<String, [Target]> = [
         ),
         program(
             "bandera-sim",
-            "ArgumentParser Experiments FlagStore Flags Linearizability Raft Simulation"
+            """
+            ArgumentParser Experiments FlagStore Flags Linearizability Raft Simulation
+            TeamSimulation
+            """
         ),
         program("bandera-start", "ArgumentParser FlagStore Flags Ledger"),
         program(
@@ -514,6 +518,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         ),
         tests("LinearizabilityTests", "Linearizability RepositoryTestKit"),
         tests("SimulationTests", "PeerProtocol Raft Simulation"),
+        tests("TeamSimulationTests", "ClusterTestKit TeamSimulation"),
         tests("VirtualClusterTests", "ClusterTestKit Flags VirtualCluster"),
     ],
     "Programs": [

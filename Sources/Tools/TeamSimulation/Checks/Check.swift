@@ -1,0 +1,54 @@
+/// One consequence of a promise, which is checked after every step.
+package enum Check: String, CaseIterable, Sendable {
+    case serverError = "server-error"
+    case sideEffect = "side-effect"
+    case dryRun = "dry-run"
+    case effects
+    case review
+    case laterSteps = "later-steps"
+    case liveRules = "live-rules"
+    case restore
+    case role
+    case approval
+    case lapsedApproval = "lapsed-approval"
+    case lock
+    case unexplained
+    case rollback
+    case staysOff = "stays-off"
+    case earlyLaunch = "early-launch"
+    case widening
+    case promotion
+    case imported
+    case repetition
+    case undo
+    case schedule
+    case inbox
+    case leaver
+    case erasure
+    case audit
+
+    /// The number of its promise.
+    package var promise: Int {
+        switch self {
+        case .serverError, .sideEffect, .dryRun, .effects, .review, .laterSteps, .liveRules,
+            .restore:
+            1
+        case .role, .approval, .lapsedApproval, .lock, .unexplained: 2
+        case .rollback, .staysOff, .earlyLaunch: 3
+        case .widening, .promotion, .imported, .repetition, .undo: 4
+        case .schedule, .inbox: 5
+        case .leaver, .erasure, .audit: 6
+        }
+    }
+}
+
+/// A broken promise.
+package struct Violation: CustomStringConvertible {
+    package let check: Check
+    package let step: Int
+    let message: String
+
+    package var description: String {
+        "promise \(self.check.promise) (\(self.check.rawValue)) at step \(self.step): \(self.message)"
+    }
+}

@@ -1,0 +1,108 @@
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+
+/// Promise 1: what you are told is what happens.
+extension Turn {
+    func checkAnswers() {
+        guard let call = self.call, let answer = self.answer else { return }
+        self.expect(answer.status < 500, .serverError, answer.body.json)
+        if let preview = self.preview {
+            // The plan of a change set names the approvals that it lacks.
+            let lacksApprovals = preview.body["approvals"] != .null && !call.isProposal
+            self.expect(
+                answer.status == (lacksApprovals ? 409 : preview.status),
+                .dryRun,
+                "the dry run got \(preview.status), and the call \(answer.status): \(preview.body["detail"].text)\(answer.body["detail"].text)"
+            )
+        }
+        guard self.done != nil else {
+            return self.expect(
+                self.edited.isEmpty && self.changed.isEmpty,
+                .sideEffect,
+                "a call that failed or waits changed \(self.edited)"
+            )
+        }
+        // Its confirmation names what goes with an environment.
+        for id in self.changed where call.operation != .removeEnvironment {
+            self.checkEffects(on: id, in: answer, .effects)
+            if let preview = self.preview { self.checkEffects(on: id, in: preview, .effects) }
+            if let review = self.review { self.checkEffects(on: id, in: review, .review) }
+        }
+        for id in self.edited {
+            self.checkLaterSteps(of: id, in: self.review ?? answer)
+            self.checkLiveRules(of: id, in: self.review ?? answer)
+        }
+        if call.operation == .restoreFlag, let id = call.flag {
+            self.checkRestore(of: id, call, answer)
+        }
+    }
+
+    private func checkEffects(on id: FlagID, in answer: Answer, _ check: Check) {
+        let told = Set(answer.effects(on: id).map { $0["kind"].text })
+        let off = self.after.offValue(id)
+        // A direction is only clear while the off value stays.
+        let hasDirection = self.before.offValue(id) == off && off != true
+        let untold = self.moves(of: id).first { _, old, new in
+            guard hasDirection, old != .null, new != .null, old == off || new == off else {
+                return told.isDisjoint(with: ["gain", "loss", "change"])
+            }
+            return !told.contains(old == off ? "gain" : "loss")
+        }
+        guard let (user, old, new) = untold else { return }
+        self.expect(
+            false,
+            check,
+            "\(id) went from \(old.json) to \(new.json) for \(user.targetingKey); the effects were \(answer.body["effects"].json)"
+        )
+    }
+
+    /// The start of a release allows all its steps.
+    private func checkLaterSteps(of id: FlagID, in answer: Answer) {
+        guard var flag = self.after.flag(id), flag.release != self.before.flag(id)?.release,
+            let release = self.after.release(flag.release), release.state == .running,
+            let last = release.plan.steps.last?.rollout
+        else { return }
+        flag.rollout = last
+        guard self.after.values(of: CompiledFlag(flag), id) != self.after[id] else { return }
+        let isTold = answer.effects(on: id).contains {
+            $0["kind"] == "gain" && $0["message"].text.contains("step")
+        }
+        self.expect(
+            isTold,
+            .laterSteps,
+            "\(id) will go to \(last) %; the effects were \(answer.body["effects"].json)"
+        )
+    }
+
+    /// The rules of a draft were written without an approval.
+    private func checkLiveRules(of id: FlagID, in answer: Answer) {
+        guard self.before.flag(id)?.isServing == false, var flag = self.after.flag(id),
+            let rule = flag.targeting.rules.first
+        else { return }
+        flag.targeting.rules = []
+        guard self.after.values(of: CompiledFlag(flag), id) != self.after[id] else { return }
+        self.expect(
+            answer.mentions(rule.id),
+            .liveRules,
+            "rule \(rule.id) of \(id) went live; the effects were \(answer.body["effects"].json)"
+        )
+    }
+
+    private func checkRestore(of id: FlagID, _ call: Call, _ answer: Answer) {
+        guard
+            let wanted = UInt64(call.body["revision"].text).flatMap({
+                self.journal.versions[Revision($0)]
+            }),
+            let flag = self.after.flag(id), flag.createdRevision == wanted.createdRevision
+        else { return }
+        let missed = flag.definition.changes(since: wanted.definition).inOrder.filter {
+            !answer.mentions($0.rawValue)
+        }
+        self.expect(
+            missed.isEmpty,
+            .restore,
+            "\(id) differs from the restored revision in \(missed.map(\.rawValue)), without a warning"
+        )
+    }
+}

@@ -1,0 +1,139 @@
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+
+extension Turn {
+    /// Promise 3: off means off, and stays off.
+    func checkRollbacks() {
+        if let call = self.done, call.operation == .emergencyRollback, let id = call.flag,
+            let answer = self.answer
+        {
+            let values = Set(self.after[id])
+            let isOff = values.isSubset(of: [false, "old"])
+            self.expect(
+                isOff || values.count == 1 && values.allSatisfy { answer.mentions($0.text) },
+                .rollback,
+                "\(id) serves \(values) after its rollback; the effects were \(answer.body["effects"].json)"
+            )
+        }
+        if let call = self.done, call.operation == .createFlag, let id = call.flag,
+            call.body["off_variation"] == .null
+        {
+            self.expect(
+                self.after.flag(id)?.offVariation == "off",
+                .rollback,
+                "a rollback of the new flag \(id) would not serve its variation off"
+            )
+        }
+        for id in self.redefined {
+            let sent = self.journal.sent[id]
+            let isRepeated = sent != nil && self.done?.entries[id] == sent?.entry
+            if let step = self.journal.takenBack[id] {
+                let causes = self.ran.filter {
+                    self.before.changeSet($0.id)?.flags.contains(id.key) ?? true
+                }
+                let isOlder =
+                    self.after.flag(id)?.isServing == true
+                    && self.before.flag(id)?.status == .rolledBack
+                    && !causes.isEmpty && causes.allSatisfy { $0.request.step < step }
+                self.expect(
+                    !isRepeated && !isOlder,
+                    .staysOff,
+                    "\(id) was taken back at step \(step), and changed again by the way"
+                )
+            }
+            let isScheduled =
+                sent?.id.flatMap(self.before.changeSet).map {
+                    $0.state == .scheduled && $0.flags.contains(id.key)
+                } == true
+            self.expect(
+                !isRepeated || !isScheduled,
+                .earlyLaunch,
+                "the scheduled change of \(id) was made now"
+            )
+        }
+    }
+
+    /// Promise 4: nobody changes side by the way.
+    func checkSides() {
+        guard let call = self.done else { return }
+        if call.operation == .updateFlag, call.body.fields.count == 1, let id = call.flag,
+            let old = self.before.flag(id), let new = self.after.flag(id),
+            call.body["rollout_percentage"] != .null
+        {
+            let off = self.after.offValue(id)
+            self.expect(
+                self.moves(of: id).allSatisfy {
+                    (new.rollout > old.rollout ? $0.old : $0.new) == off
+                },
+                .widening,
+                "a new percentage of \(id) moved users the other way"
+            )
+            if id.key == "moved" {
+                let served = zip(Population.users, self.after[id]).filter { $1 == true }.map(\.0)
+                self.expect(
+                    served.allSatisfy { $0["country"] == "MX" && new.rollout > .none },
+                    .imported,
+                    "at \(new.rollout) %, \(id) serves \(served.count) users, also outside its country or its rollout"
+                )
+            }
+        }
+        // The imports of the two environments differ only in their percentage and hashing.
+        if call.operation == .promoteFlags, let id = call.flag, id.key == "moved",
+            call.body["include"] == .null
+        {
+            self.expect(
+                self.changed.isEmpty,
+                .promotion,
+                "\(self.moves(of: id).count) users of \(id) changed side"
+            )
+        }
+        guard let last = self.journal.last, last.call.isImmediate else { return }
+        if call.operation == .applyFile,
+            call.body == last.answer || call.body == last.call.body && call.path == last.call.path
+        {
+            self.expect(
+                self.edited.isEmpty,
+                .repetition,
+                "a file that was just exported or applied changed \(self.edited)"
+            )
+        }
+        if call.operation == .undo, call.id?.description == last.answer["id"].text,
+            self.answer?.body["warnings"] == .null
+        {
+            let missed = FlagID.all.filter { self.after[$0] != last.before[$0] }
+            self.expect(
+                missed.isEmpty,
+                .undo,
+                "an immediate undo did not restore the values of \(missed)"
+            )
+        }
+    }
+
+    /// Promise 5: what is shown as coming will come.
+    func checkWaiting() {
+        if self.wasInInbox, let answer = self.answer {
+            self.expect(
+                answer.isSuccess,
+                .inbox,
+                "a proposal in the inbox cannot be approved: \(answer.body["detail"].text)"
+            )
+        }
+        let due = self.journal.waiting.keys.compactMap(self.before.changeSet).filter { set in
+            set.isWaiting && set.at.map { $0 <= self.after.now } == true
+        }
+        // An earlier event of the same step may rightly stop a later one.
+        guard
+            let first = due.min(by: {
+                ($0.at ?? $0.createdAt, $0.id) < ($1.at ?? $1.createdAt, $1.id)
+            }),
+            first.state == .scheduled, first.conflict == nil,
+            self.after.changeSet(first.id)?.conflict == nil, self.advanced.isEmpty
+        else { return }
+        self.expect(
+            self.after.hasRun(first.id),
+            .schedule,
+            "a change that was shown as coming did not run: \(self.after.changeSet(first.id)?.problem ?? "")"
+        )
+    }
+}

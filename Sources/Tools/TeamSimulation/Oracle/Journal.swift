@@ -1,0 +1,83 @@
+internal import BanderaReleases
+internal import Flags
+
+/// The team's memory of its own actions.
+struct Journal {
+    /// A proposed or scheduled change, or a release.
+    struct Request {
+        let step: Int
+        let call: Call
+        /// The tokens of those who approved it.
+        var approvers: [String] = []
+    }
+
+    /// The answers, by the number of their step.
+    private(set) var answers: [Int: Value] = [:]
+    /// The changes that were proposed or scheduled, by ID.
+    private(set) var waiting: [Revision: Request] = [:]
+    /// The tokens of those who approved, by release and step.
+    private(set) var stepApprovers: [Revision: [UInt32: [String]]] = [:]
+    /// The steps that changed each flag at once.
+    private(set) var changes: [FlagID: [Int]] = [:]
+    /// The states of flags, by their revisions.
+    private(set) var versions: [Revision: Flag] = [:]
+    /// The step that took a flag back, until somebody changes it knowingly.
+    private(set) var takenBack: [FlagID: Int] = [:]
+    /// The last entry for each flag that git or an import has sent, and its change set.
+    private(set) var sent: [FlagID: (entry: Value, id: Revision?)] = [:]
+    private(set) var exports: [Int] = []
+    /// The last call that succeeded, if nothing has happened since.
+    private(set) var last: (call: Call, answer: Value, before: Observation)?
+    /// The names that were erased, and that nobody has used since.
+    private(set) var erased: Set<String> = []
+
+    mutating func note(_ turn: Turn) {
+        for id in turn.edited {
+            if let flag = turn.after.flag(id) { self.versions[flag.revision] = flag }
+            if turn.redefined.contains(id) {
+                self.takenBack[id] = turn.takesBack(id) ? turn.step : nil
+            }
+        }
+        guard let call = turn.call, let answer = turn.answer else {
+            self.last = nil
+            return
+        }
+        guard answer.isSuccess else { return }
+        var body = answer.body
+        if call.operation == .exportFile {
+            self.exports.append(turn.step)
+        } else if body["id"].kind != .number {
+            body = body.setting("id", to: body["revision"])
+        }
+        let id = UInt64(body["id"].text).map { Revision($0) }
+        self.answers[turn.step] = body
+        self.last = (call, body, turn.before)
+        self.erased = self.erased.filter { !call.description.lowercased().contains($0) }
+        if call.operation == .erasePerson { self.erased.insert(call.body["name"].text) }
+        for (flag, entry) in call.entries { self.sent[flag] = (entry, id) }
+        for flag in turn.edited { self.changes[flag, default: []].append(turn.step) }
+        if !call.isImmediate, body["state"] != "unchanged", let id, self.waiting[id] == nil {
+            self.waiting[id] = Request(step: turn.step, call: call)
+        }
+        if call.isApproval, let id = call.id { self.waiting[id]?.approvers.append(call.token) }
+        if let release = turn.approvedRelease {
+            self.stepApprovers[release.id, default: [:]][release.step, default: []].append(
+                call.token
+            )
+        }
+    }
+}
+
+extension Call {
+    /// The entries of a file from git, or of an import, by their flags.
+    var entries: [FlagID: Value] {
+        guard self.operation == .applyFile, self.body["exported"] == .null else { return [:] }
+        let name = String(self.path.split(separator: "/")[2])
+        guard !self.isImport else { return [FlagID(name: name, key: "moved"): self.body] }
+        return Dictionary(
+            uniqueKeysWithValues: self.body["flags"].items.map {
+                (FlagID(name: name, key: $0["key"].text), $0)
+            }
+        )
+    }
+}

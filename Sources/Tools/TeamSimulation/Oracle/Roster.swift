@@ -1,0 +1,85 @@
+internal import Flags
+internal import VirtualCluster
+
+/// The people and tokens, and their rights as the manual states them.
+///
+/// It follows the calls that succeeded, and shares no code with the checks of the product.
+struct Roster {
+    struct Token {
+        let secret: String
+        let role: Role
+        var member = ""
+        var scope = ""
+        /// The person who has seen its secret first.
+        var creator = ""
+    }
+
+    enum Right { case prepare, release, override, lock }
+
+    static let operatorID = "operator"
+
+    /// By name in lower case: an address is one person in any letter case.
+    private(set) var members: [String: Role] = [:]
+    /// By ID, also those that have ended.
+    private(set) var tokens = [
+        Self.operatorID: Token(
+            secret: VirtualCluster.operatorToken,
+            role: .superAdmin,
+            creator: Self.operatorID
+        )
+    ]
+    private(set) var revoked: Set<String> = []
+
+    /// The IDs of the tokens that work, sorted.
+    var valid: [String] { self.tokens.keys.filter { self.role(of: $0) != nil }.sorted() }
+
+    func role(of id: String) -> Role? {
+        guard let token = self.tokens[id], !self.revoked.contains(id) else { return nil }
+        guard !token.member.isEmpty else { return token.role }
+        return self.members[token.member].map { $0.rank > token.role.rank ? $0 : token.role }
+    }
+
+    func person(_ id: String) -> String {
+        self.tokens[id].map { $0.member.isEmpty ? $0.creator : $0.member } ?? ""
+    }
+
+    /// Tokens with a scope are limited to production.
+    func may(_ id: String, _ right: Right, in environment: String) -> Bool {
+        guard let role = self.role(of: id), let scope = self.tokens[id]?.scope else { return false }
+        guard scope.isEmpty else {
+            return environment == "production"
+                && (right == .prepare || right == .release && scope == "release")
+        }
+        let least: Role =
+            right == .prepare ? .developer : right == .lock ? .organizationAdmin : .releaseManager
+        return role.rank <= least.rank
+    }
+
+    /// The number of other people among the holders of tokens who may approve now.
+    func approvals(_ ids: [String], of author: String, in environment: String) -> Int {
+        Set(ids.filter { self.may($0, .release, in: environment) }.map(self.person)).subtracting([
+            self.person(author)
+        ]).count
+    }
+
+    /// Follows a call that succeeded.
+    mutating func note(_ call: Call, _ answer: Answer) {
+        let name = call.name.lowercased()
+        switch call.operation {
+        case .putMember: self.members[name] = Role(rawValue: call.body["role"].text)
+        case .removeMember:
+            self.members[name] = nil
+            self.revoked.formUnion(self.tokens.filter { $0.value.member == name }.keys)
+        case .revokeToken: self.revoked.insert(call.name)
+        case .createToken:
+            self.tokens[call.body["id"].text] = Token(
+                secret: answer.body["secret"].text,
+                role: Role(rawValue: call.body["role"].text) ?? .releaseManager,
+                member: call.body["member"].text.lowercased(),
+                scope: call.body["scopes"].items.first?.text ?? "",
+                creator: self.person(call.token)
+            )
+        default: break
+        }
+    }
+}

@@ -1,0 +1,59 @@
+/// The operations of the HTTP API that the team uses, by their IDs in the OpenAPI document.
+package enum Operation: String, CaseIterable, Sendable {
+    case createFlag, updateFlag, putFlag, archiveFlag, deleteFlag, cloneFlag, restoreFlag,
+        emergencyRollback
+    case setOverride, removeOverride, putSegment, removeSegment
+    case startRelease, controlRelease, startExperiment, stopExperiment
+    case makeChanges, promoteFlags, applyFile, exportFile, undo
+    case decideProposal, commentOnProposal, cancelChangeSet, acknowledgeAlert
+    case putMember, removeMember, erasePerson, createToken, revokeToken, invite, withdrawInvitation
+    case putOrganization, putEnvironment, updateEnvironment, removeEnvironment
+    case putPlan, removePlan, putCompany, removeCompany
+    case putChannel, removeChannel, testChannel, saveReleasePlan, removeReleasePlan
+    case saveMetric, removeMetric, putEventSettings, eraseEvents, putCodeScan, removeCodeScan
+
+    /// How often it is chosen.
+    var weight: Int {
+        switch self {
+        case .updateFlag, .decideProposal: 80
+        case .applyFile, .controlRelease: 40
+        case .createFlag, .startRelease, .setOverride: 20
+        case .restoreFlag, .promoteFlags, .undo, .makeChanges, .putSegment, .createToken,
+            .putMember:
+            12
+        case .emergencyRollback, .archiveFlag, .deleteFlag, .removeOverride, .exportFile,
+            .removeMember, .erasePerson, .updateEnvironment:
+            6
+        case .startExperiment, .stopExperiment, .cancelChangeSet, .revokeToken, .putFlag,
+            .cloneFlag:
+            4
+        default: 1
+        }
+    }
+
+    /// Whether it can be proposed and scheduled.
+    var canWait: Bool {
+        switch self {
+        case .createFlag, .updateFlag, .putFlag, .archiveFlag, .deleteFlag, .cloneFlag,
+            .restoreFlag, .setOverride, .removeOverride,
+            .putSegment, .removeSegment, .startRelease, .startExperiment, .stopExperiment,
+            .makeChanges, .promoteFlags,
+            .applyFile, .undo, .updateEnvironment:
+            true
+        default: false
+        }
+    }
+
+    var hasDryRun: Bool { self != .exportFile && self != .testChannel }
+
+    /// Whether it is the work of administrators.
+    var isAdministrative: Bool {
+        switch self {
+        case .deleteFlag, .updateEnvironment: true
+        case .emergencyRollback, .controlRelease, .exportFile, .decideProposal, .commentOnProposal,
+            .cancelChangeSet, .acknowledgeAlert:
+            false
+        default: !self.canWait
+        }
+    }
+}

@@ -1,0 +1,76 @@
+internal import Flags
+
+/// Git, exports, imports and promotions.
+extension Team {
+    func file() -> Call? {
+        if self.chance(15) {
+            return self.any(of: self.world.journal.exports.suffix(2)).map(self.application)
+        }
+        let call = self.chance(30) ? self.importing() : self.merge()
+        if self.chance(15) { self.queue.append(call) }
+        return call
+    }
+
+    func application(ofExport step: Int) -> Call {
+        Call(.applyFile, "POST", "\(FlagID.all[0].environmentPath)/apply", "$\(step)")
+    }
+
+    func promotion(of key: String) -> Call {
+        var body: Value = ["from": "staging", "to": "production", "flags": [.string(key)]]
+        if self.chance(20) { body = body.setting("include", to: ["rollout"]) }
+        return Call(
+            .promoteFlags,
+            "POST",
+            "\(Self.organizationPath)/promotions",
+            body,
+            flag: FlagID(name: "production", key: key)
+        )
+    }
+
+    func rolloutOfImport(in environment: String) -> Call {
+        let id = FlagID(name: environment, key: "moved")
+        return Call(
+            .updateFlag,
+            "PATCH",
+            id.path,
+            ["rollout_percentage": self.percentage()],
+            flag: id
+        )
+    }
+
+    /// Edits one flag in git, and applies the whole file.
+    private func merge() -> Call {
+        let key = self.pick(["cart", "text"])
+        var entry: Value = [
+            "key": .string(key), "enabled": true, "status": "active", "rollout_percentage": 100,
+            "target_plans": self.plans(),
+        ]
+        if key == "text" { entry = entry.setting("variations", to: self.variations(off: "old")) }
+        self.repository[key] = entry
+        let file: Value = [
+            "ignore": ["state", "overrides"],
+            "flags": .array(self.repository.sorted { $0.key < $1.key }.map(\.value)),
+        ]
+        return Call(.applyFile, "POST", "\(FlagID.all[0].environmentPath)/apply", file)
+    }
+
+    /// Imports a share of one country from Unleash.
+    private func importing() -> Call {
+        let environment = self.pick(FlagID.environments)
+        let strategy: Value = [
+            "name": "flexibleRollout",
+            "constraints": [["contextName": "country", "operator": "IN", "values": ["MX"]]],
+            "parameters": [
+                "rollout": self.pick(["20", "50", "100"]), "stickiness": "default",
+                "groupId": .string(environment),
+            ],
+        ]
+        let file: Value = [
+            "version": 2,
+            "features": [["name": "moved", "enabled": true, "strategies": [strategy]]],
+        ]
+        return Call(.applyFile, "POST", "/environments/acme/\(environment)/apply", file).adding(
+            "from=unleash"
+        )
+    }
+}

@@ -1,0 +1,117 @@
+internal import FlagStore
+internal import Flags
+
+/// The contents of the team's changes.
+extension Team {
+    func creation(of id: FlagID) -> Call {
+        Call(
+            .createFlag,
+            "POST",
+            "\(id.environmentPath)/flags",
+            self.definition(of: id).setting("key", to: .string(id.key)),
+            flag: id
+        )
+    }
+
+    func definition(of id: FlagID) -> Value {
+        var flag: Value =
+            self.chance(65)
+            ? ["enabled": true, "status": "active", "rollout_percentage": self.percentage()] : [:]
+        if id.key == "text" { flag = flag.setting("variations", to: self.variations(off: "old")) }
+        if self.chance(25) { flag = flag.setting("rules", to: self.rules()) }
+        if self.chance(4) { flag = flag.setting("off_variation", to: "on") }
+        return flag
+    }
+
+    func patch(of id: FlagID) -> Value {
+        let flag = self.world.present.flag(id)
+        if flag?.isServing == false, self.chance(55) {
+            return flag?.status == .rolledBack
+                ? ["status": "draft"] : ["status": "active", "enabled": true]
+        }
+        let served: Value =
+            id.key == "text"
+            ? ["variations": self.variations(off: self.pick(["old", "old", "older"]))]
+            : ["enabled": false]
+        let prerequisites: Value =
+            id.key == "pay" || self.chance(30)
+            ? [] : [["flag": "pay", "variations": [self.variation()]]]
+        let patches: [Value] = [
+            ["rollout_percentage": self.percentage()], ["rollout_percentage": self.percentage()],
+            ["rollout_percentage": self.percentage()],
+            served, served,
+            ["status": self.pick(["paused", "paused", "completed", "rolled_back"])],
+            ["target_plans": self.plans()],
+            ["rules": self.chance(70) ? self.rules() : []],
+            ["targets": [["variation": self.variation(), "values": self.users()]]],
+            ["prerequisites": prerequisites],
+            ["off_variation": self.pick(["off", "off", "on"])],
+            ["owner": .string(self.pick(Self.people))],
+            [self.pick(["start_date", "end_date"]): self.pick([.null, "$+2", "$+30"])],
+        ]
+        return self.pick(patches)
+    }
+
+    func parts(beginningWith id: FlagID) -> Value {
+        let other = self.pick(FlagID.all.filter { $0 != id && $0.key != "moved" })
+        return .array(
+            [id, other].map { id in
+                .document(
+                    self.patch(of: id),
+                    and: [
+                        "operation": "updateFlag", "environment": "\(id.environment)",
+                        "key": .string(id.key),
+                    ]
+                )
+            }
+        )
+    }
+
+    func override() -> Value {
+        let subject: Value = self.pick([
+            ["level": "company", "subject": "bank"], ["level": "plan", "subject": "PRO"],
+            ["level": "user", "subject": "u1"],
+        ])
+        return .document(
+            subject,
+            and: ["variation": self.variation(), "locked": .bool(self.chance(40))]
+        )
+    }
+
+    func releasePlan() -> Value {
+        let shares: [[Value]] = [[20, 100], [50, 100], [5, 50, 100]]
+        let gates: [Value] = [
+            [:], ["hold": "1h"], ["hold": "24h"], ["approvals": 1], ["approvals": 2],
+            ["approvals": 1, "hold": "24h"],
+        ]
+        return [
+            "steps": .array(
+                self.pick(shares).map {
+                    ($0 == 100 ? [:] : self.pick(gates)).setting("rollout_percentage", to: $0)
+                }
+            )
+        ]
+    }
+
+    func users() -> Value { self.pick([["u1"], ["u1", "u2"], ["u3", "u4", "u5"]]) }
+
+    func percentage() -> Value { self.pick([0, 20, 50, 80, 100]) }
+
+    func plans() -> Value { self.pick([[], ["PRO"], ["FREE", "PRO"]]) }
+
+    func variations(off value: Value) -> Value {
+        let off: Value = ["name": "off", "value": value]
+        let on: Value = ["name": "on", "value": self.pick(["new", "newer"])]
+        return self.chance(70) ? [on, off] : [off, on]
+    }
+
+    private func variation() -> Value { self.pick(["on", "on", "off"]) }
+
+    private func rules() -> Value {
+        let clause: Value =
+            self.chance(65)
+            ? ["attribute": "device", "operator": "in", "values": ["phone"]]
+            : ["operator": "segment", "values": ["beta"]]
+        return [["id": "pilots", "clauses": [clause], "serve": ["variation": self.variation()]]]
+    }
+}

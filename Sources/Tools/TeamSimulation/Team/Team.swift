@@ -1,0 +1,133 @@
+internal import FlagStore
+internal import Flags
+internal import Raft
+internal import VirtualCluster
+
+/// Chooses the next action of people of every role, and of their pipelines.
+final class Team {
+    static let organizationPath = "/organizations/acme"
+    static let people = ["ada", "ana", "ben", "eva", "dan", "vic"].map { "\($0)@acme.example" }
+    static let roles: [Flags.Role] = [
+        .organizationAdmin, .releaseManager, .releaseManager, .releaseManager, .developer, .viewer,
+    ]
+
+    let world: World
+    /// The number of the step that is being chosen.
+    private(set) var step = 0
+    /// The entries of the file in git, by key.
+    var repository: [String: Value] = [:]
+    /// The calls that come next, whatever happens.
+    var queue: [Call] = []
+    private var random: SplitMix64
+    private var operations: [Operation] = []
+
+    init(seed: UInt64, in world: World) {
+        self.world = world
+        self.random = SplitMix64(seed: seed)
+        // Each team favours some operations, so that rare sequences become likely.
+        self.operations = Operation.allCases.flatMap {
+            Array(repeating: $0, count: $0.weight * self.pick([0, 1, 1, 1, 1, 3]))
+        }
+        self.queue = self.founding()
+    }
+
+    func next(step: Int) -> Step.Action {
+        self.step = step
+        guard self.queue.isEmpty else { return .call(self.queue.removeFirst()) }
+        if self.chance(7) { return .wait(hours: self.pick([1, 1, 2, 24, 168])) }
+        if self.chance(1) {
+            let nodes = self.world.cluster.nodeIDs
+            return nodes.count > 1 && self.chance(50)
+                ? .changeLeader : .restart(node: self.pick(nodes))
+        }
+        while true {
+            guard var call = self.call(self.pick(self.operations)) else { continue }
+            call.token = self.caller(of: call)
+            guard call.operation.canWait else { return .call(call) }
+            let isGuarded =
+                !call.path.contains("staging")
+                && self.world.present.store.approvals(of: FlagID.all[0].environment) > 0
+            if self.chance(isGuarded ? 60 : 10) { call.query.append("proposal") }
+            if self.chance(15) { call.query.append("at=\(self.pick([1, 3, 48]))h") }
+            return .call(call)
+        }
+    }
+
+    func pick<Item>(_ items: [Item]) -> Item {
+        items[Int(self.random.next(in: 0...UInt64(items.count - 1)))]
+    }
+
+    func any<Item>(of items: some Sequence<Item>) -> Item? {
+        let all = Array(items)
+        return all.isEmpty ? nil : self.pick(all)
+    }
+
+    func chance(_ percent: UInt64) -> Bool { self.random.next(in: 1...100) <= percent }
+
+    /// Mostly somebody who has the right; otherwise anybody, even one who has left.
+    private func caller(of call: Call) -> String {
+        let roster = self.world.roster
+        guard self.chance(80) else {
+            return self.pick(self.chance(90) ? roster.valid : roster.tokens.keys.sorted())
+        }
+        let right: Roster.Right =
+            call.operation.isAdministrative || call.body["locked"] == true ? .lock : .release
+        let able = roster.valid.filter {
+            roster.may($0, right, in: call.flag?.name ?? "production")
+        }
+        // The operator has made most tokens, so nobody could approve the operator's changes.
+        return self.any(of: able.filter { $0 != Roster.operatorID || right == .lock })
+            ?? Roster.operatorID
+    }
+
+    private func founding() -> [Call] {
+        var calls = [Call(.putOrganization, "PUT", Self.organizationPath, [:])]
+        calls += FlagID.environments.map {
+            Call(.putEnvironment, "PUT", "/environments/acme/\($0)", [:])
+        }
+        for (name, role) in zip(Self.people, Self.roles) { calls += self.joining(name, as: role) }
+        for scope in ["release", "prepare"] {
+            let token: Value = [
+                "id": "ci-\(scope)", "scopes": [.string(scope)], "environment": "production",
+                "expires_at": "$+8000",
+            ]
+            var call = Call(.createToken, "POST", "\(Self.organizationPath)/tokens", token)
+            call.token = "ada-0"
+            calls.append(call)
+        }
+        calls += FlagID.environments.map {
+            Call(
+                .putSegment,
+                "PUT",
+                "/environments/acme/\($0)/segments/beta",
+                ["included": self.users()]
+            )
+        }
+        calls += FlagID.all.filter { $0.key != "moved" && self.chance(70) }.map(self.creation)
+        return calls + [
+            Call(
+                .updateEnvironment,
+                "PATCH",
+                FlagID.all[0].environmentPath,
+                ["approvals": self.pick([0, 1, 1])]
+            )
+        ]
+    }
+
+    /// The calls that add a member with a token.
+    func joining(_ name: String, as role: Flags.Role) -> [Call] {
+        let token: Value = [
+            "id": "\(name.lowercased().prefix(3))-\(self.step)", "role": .string(role.rawValue),
+            "member": .string(name),
+        ]
+        return [
+            Call(
+                .putMember,
+                "PUT",
+                "\(Self.organizationPath)/members/\(name)",
+                ["role": .string(role.rawValue)]
+            ),
+            Call(.createToken, "POST", "\(Self.organizationPath)/tokens", token),
+        ]
+    }
+}

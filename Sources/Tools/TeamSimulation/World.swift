@@ -1,0 +1,119 @@
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+internal import VirtualCluster
+
+/// A cluster with one organization, on which steps are taken and checked.
+final class World {
+    let cluster: VirtualCluster
+    private(set) var roster = Roster()
+    private(set) var journal = Journal()
+    private(set) var present: Observation
+
+    init(nodes: Int) throws {
+        self.cluster = try VirtualCluster(nodes: nodes)
+        self.present = Observation(try self.cluster.store(), at: self.cluster.now)
+    }
+
+    /// Takes a step and checks all promises; `nil` if it refers to an answer or a token that does not exist.
+    func take(_ step: Step) throws -> Turn? {
+        var call: Call?
+        switch step.action {
+        case .call(let written):
+            call = written.resolved(by: self.journal.answers, now: self.cluster.now)
+            guard call != nil, self.roster.tokens[written.token] != nil else { return nil }
+        case .wait(let hours): self.cluster.skip(.seconds(hours * 3_600))
+        case .restart(let node): try self.cluster.restart(node)
+        case .changeLeader: try self.cluster.changeLeader()
+        }
+        // Nodes take a jump of time for a wrong clock, and log that.
+        let logged = self.cluster.log.entries.count
+        let review = try call.flatMap(self.review)
+        let preview = try call.flatMap {
+            $0.operation.hasDryRun ? try self.send($0.adding("dry_run")) : nil
+        }
+        let afterPreview = try self.cluster.store()
+        let answer = try call.map(self.send)
+        try self.settle()
+        let turn = Turn(
+            step: step.number,
+            call: call,
+            answer: answer,
+            preview: preview,
+            review: review?.effects,
+            wasInInbox: review?.isInInbox ?? false,
+            before: self.present,
+            after: Observation(try self.cluster.store(), at: self.cluster.now),
+            roster: self.roster,
+            journal: self.journal
+        )
+        if preview != nil, afterPreview.applied != self.present.store.applied {
+            let seen = Observation(afterPreview, at: self.present.now)
+            turn.expect(
+                FlagID.all.allSatisfy { seen.flag($0) == self.present.flag($0) },
+                .sideEffect,
+                "a dry run changed a flag"
+            )
+        }
+        self.present = turn.after
+        self.journal.note(turn)
+        if let call, let answer, answer.isSuccess { self.roster.note(call, answer) }
+        let errors = self.cluster.log.entries.dropFirst(logged)
+        turn.expect(errors.isEmpty, .serverError, "\(errors)")
+        turn.checkAnswers()
+        turn.checkRights()
+        turn.checkRollbacks()
+        turn.checkSides()
+        turn.checkWaiting()
+        try turn.checkPeople(in: self)
+        return turn
+    }
+
+    func get(_ path: String, as token: String = Roster.operatorID) throws -> Answer {
+        try self.request("GET", path, .null, as: token)
+    }
+
+    /// Lets the leader do what has become due.
+    private func settle() throws {
+        try self.cluster.wait(for: "the work that is due") {
+            try self.cluster.store().due(now: self.cluster.now, limit: 1).isEmpty
+        }
+    }
+
+    /// The pages that the caller reads before an approval.
+    private func review(_ call: Call) throws -> (effects: Answer, isInInbox: Bool)? {
+        guard call.isApproval, let proposal = call.id.flatMap(self.present.proposal) else {
+            return nil
+        }
+        let inbox = try self.get("/organizations/acme/inbox", as: call.token).body["proposals"]
+            .items
+        let effects = try self.get(
+            "/environments/\(proposal.environment)/proposals?effects_of=\(proposal.id)",
+            as: call.token
+        )
+        return (effects, inbox.contains { $0["id"].text == proposal.id.description })
+    }
+
+    private func send(_ call: Call) throws -> Answer {
+        try self.request(call.method, call.address, call.body, as: call.token)
+    }
+
+    private func request(
+        _ method: String,
+        _ path: String,
+        _ body: Value,
+        as token: String
+    ) throws -> Answer {
+        let connection = try self.cluster.open(
+            method,
+            "/api/v1\(path)",
+            headers: [
+                "authorization": "Bearer \(self.roster.tokens[token]?.secret ?? "")",
+                "content-type": "application/json",
+            ],
+            body: body == .null ? [] : Array(body.json.utf8)
+        )
+        let response = try self.cluster.response(of: connection)
+        return Answer(status: response.status, body: try JSONReader.value(response.text))
+    }
+}
