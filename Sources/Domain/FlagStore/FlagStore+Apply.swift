@@ -107,7 +107,7 @@ extension FlagStore {
     ///
     /// At the first format level with what they could do when the command was taken in, as nodes of release
     /// 591e845 see it.
-    private func current(_ stamp: CommandStamp, _ authority: Authority) -> CommandStamp {
+    func current(_ stamp: CommandStamp, _ authority: Authority) -> CommandStamp {
         guard self.rules.usesCurrentRights else { return stamp }
         var current = stamp
         current.authority = authority

@@ -90,7 +90,8 @@ extension FlagStore {
 
     /// The open proposals of an organization that the stamp's actor can approve, oldest first.
     package func proposals(of organization: String, awaiting stamp: CommandStamp) -> [Proposal] {
-        (self.tenants[organization]?.proposals.sorted ?? []).filter { proposal in
+        let stamp = self.current(stamp, stamp.authority)
+        return (self.tenants[organization]?.proposals.sorted ?? []).filter { proposal in
             guard self.current(proposal).state == .open,
                 self.places(of: proposal).allSatisfy({ stamp.authority.permits(.release, in: $0) })
             else { return false }

@@ -23,6 +23,9 @@ extension FlagStore {
         let row = try self.states[environment]?
             .change(key, stamp, time, reason: reason, mayBeArchived) { (before) throws(Refusal) in
                 guard case (var flag, let action)? = try changed(before) else { return nil }
+                if flag.changesValueOfDraft(since: before, under: rules) {
+                    try stamp.authority.demand(.release, in: environment)
+                }
                 if let experiment, settlesPhase {
                     try flag.settlePhase(
                         of: experiment,

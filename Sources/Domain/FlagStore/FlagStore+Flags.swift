@@ -38,6 +38,9 @@ extension FlagStore {
             actor: stamp.actor,
             revision: stamp.revision
         )
+        if flag.changesValueOfDraft(since: nil, under: self.rules) {
+            try stamp.authority.demand(.release, in: environment)
+        }
         flag.settleDates(since: nil, at: self.time)
         self.states[environment]?.create(flag)
         self.noteChange(from: nil, to: flag, in: environment)

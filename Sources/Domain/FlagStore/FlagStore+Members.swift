@@ -16,6 +16,7 @@ extension FlagStore {
         guard before != nil || count < FlagsLimits.membersPerOrganizationMax else {
             throw .tooMany(.membersOf(organization), FlagsLimits.membersPerOrganizationMax)
         }
+        if before == nil { try self.checkHasNoTwin(member) }
         after.revision = stamp.revision
         self.tenants[organization]?.members[member.name] = after
         let row = self.history(
@@ -27,6 +28,20 @@ extension FlagStore {
             stamp
         )
         return [.member(after), row]
+    }
+
+    /// Signing in ignores letter case, so a twin would keep its access when the person is removed.
+    private func checkHasNoTwin(_ member: TeamMember) throws(Refusal) {
+        guard self.rules.refusesMemberTwins else { return }
+        let name = member.name.utf8
+        // Names are ASCII, and only their letters can differ in this bit alone.
+        let twins = self.tenants[member.organization]?.members.keys.filter { other in
+            other.utf8.count == name.count
+                && other.utf8.elementsEqual(name) { $0 | 0x20 == $1 | 0x20 }
+        }
+        if let twin = twins?.min() {
+            throw Refusal(code: .alreadyExists, message: .memberTwin(member.name, twin))
+        }
     }
 
     /// Revokes the member's tokens, so that none comes back with another member of that name.

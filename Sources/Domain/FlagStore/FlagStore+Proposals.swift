@@ -85,7 +85,7 @@ extension FlagStore {
         for effect in effects {
             switch effect {
             case .flag(let row)
-            where row.action == .releaseStart || row.after.changesWhatUsersGet(since: row.before):
+            where row.action == .releaseStart || self.changesServedValues(row):
                 return row.environment
             case .segment(let environment, let segment)
             where self.isServed(segment: segment.key, in: environment):

@@ -21,8 +21,12 @@ package enum ServedChange: Int, Sendable {
             // The off variation itself was changed.
             self = was ? .loss : .gain
         } else {
-            // The default in the code is taken to be the off value while a flag is new or a draft.
-            let isUnused = before.map { $0.status == .draft } ?? true
+            // The default in the code is taken to be the off value of a new flag, and `false` for a draft.
+            let isUnused =
+                before.map {
+                    $0.status == .draft
+                        && ($0.isArchived == after?.isArchived || old ?? new == false)
+                } ?? true
             self = isUnused && (old == nil || new == nil) ? .same : .change
         }
     }

@@ -61,6 +61,10 @@ struct FormatRules {
     var limitsRebasedSchedules: Bool { self.level >= FormatLevel.fourth }
     /// An actor of no known kind has no permissions, instead of the platform's.
     var deniesUnknownActors: Bool { self.level >= FormatLevel.fourth }
+    /// A change of the value that a draft serves needs the permission to release, and approvals.
+    var guardsValuesOfDrafts: Bool { self.level >= FormatLevel.fourth }
+    /// No new member has the name of another in a different letter case.
+    var refusesMemberTwins: Bool { self.level >= FormatLevel.fourth }
 }
 
 extension FlagStore {

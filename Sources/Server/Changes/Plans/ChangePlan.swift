@@ -116,7 +116,13 @@ extension ChangePlan {
     /// Adds a write with its effects.
     mutating func add(_ write: WriteRequest, _ effects: [Effect], needing rights: [AccessQuestion])
     {
+        var rights = rights
         for case .flag(let row) in effects {
+            if self.before.changesServedValues(row) {
+                rights = rights.map {
+                    $0.action == .prepare ? AccessQuestion(.release, row.environment) : $0
+                }
+            }
             self.warn(row.warnings(causedBy: write.command, at: self.at ?? row.after.updatedAt))
         }
         self.rights += rights.filter { !self.rights.contains($0) }
@@ -154,6 +160,7 @@ extension ChangePlan {
             limit: self.source == FilePlan.source ? .max : ChangeImpact.flagsMax
         )
         self.checkSpelling(of: asked, in: context)
+        if asked.count == 1 { self.checkRestore(asked[0].command) }
         var intended = IntendedChange(asked, effects: self.effects)
         intended.at = self.at
         intended.source = self.source
@@ -176,6 +183,16 @@ extension ChangePlan {
             providers: context.providers,
             now: context.now
         )
+    }
+
+    /// Warns of the fields in which a restored flag differs from the revision that was asked for.
+    private mutating func checkRestore(_ command: Command) {
+        guard case .restoreFlag(let environment, let key, let wanted, let revision) = command,
+            let flag = self.after.flag(environment, key)?.flag
+        else { return }
+        let missed = flag.definition.changes(since: wanted).inOrder.map(\.rawValue)
+        guard !missed.isEmpty else { return }
+        self.warn([.notRestored(key, revision, Phrase.fieldNames(missed.joined(separator: ", ")))])
     }
 
     private mutating func checkSpelling(of parts: [ChangePart], in context: PlanningContext) {

@@ -2,6 +2,10 @@ internal import Flags
 
 /// Undoing.
 extension Phrase {
+    static let notRestored = Phrase(
+        en: "not restored: flag {0} still differs from revision {1} in {2}",
+        es: "sin restaurar: el flag {0} aún difiere de la revisión {1} en {2}"
+    )
     static let objectOf = Phrase(
         en: "{0} in {1}",
         es: "{0} de {1}"
