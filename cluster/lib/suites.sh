@@ -68,6 +68,7 @@ run_suite() {
         ClusterTests) run_tests .build/release --filter "^ClusterTests\..*$pattern" ;;
         Simulation) simulate 500 ;;
         LongSimulation) simulate 2000 ;;
+        TeamSimulation) simulate_teams 60 ;;
         Sanitizer) run_sanitized ;;
         Packaged*) tested_program="$package_folder/bandera/bin/bandera" run_suite "${1#Packaged}" ;;
         Package) Tests/EndToEnd/Package/run "$package_folder" ;;
@@ -112,6 +113,14 @@ simulate() {
     echo "TESTS: ${BANDERA_SIM_SEEDS:-$1}"
     .build/release/bandera-sim run --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" \
         --seeds "${BANDERA_SIM_SEEDS:-$1}"
+}
+
+# Skips the checks that the manual lists as failing.
+simulate_teams() {
+    local -a failing
+    mapfile -t failing < <(awk -F '`' '/\| no \|$/ { print $2 }' Sources/Documentation/Internals/Promises.md)
+    echo "TESTS: $1"
+    .build/release/bandera-sim teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1" "${failing[@]/#/--skip=}"
 }
 
 # Sets BANDERA_PORT_BASE to ports that no other suite takes until the calling subshell ends.

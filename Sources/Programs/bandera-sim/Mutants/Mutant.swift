@@ -1,3 +1,5 @@
+package import TeamSimulation
+
 /// One bug of others, put back into a copy of the sources, to prove that the simulator finds it.
 package struct Mutant: Sendable {
     /// A change of one place in the sources.
@@ -21,12 +23,20 @@ package struct Mutant: Sendable {
     /// What the mutant does wrong.
     package let sentence: String
     package let patches: [Patch]
+    /// The check of the simulated team that must find it; `nil` for a bug of the cluster.
+    package private(set) var check: Check?
 
     package init(_ name: String, _ sentence: String, _ patches: Patch...) {
         precondition(!patches.isEmpty, "\(name) changes nothing")
         self.name = name
         self.sentence = sentence
         self.patches = patches
+    }
+
+    func found(by check: Check) -> Mutant {
+        var mutant = self
+        mutant.check = check
+        return mutant
     }
 }
 
@@ -35,7 +45,7 @@ package enum MutantTable {
     package static let all: [Mutant] =
         [
             Self.elections, Self.replication, Self.linearizableReads, Self.memberships,
-            Self.storage, Self.clients,
+            Self.storage, Self.clients, Self.teams,
         ].flatMap { $0 }
 
     package static func named(_ name: String) -> Mutant? { self.all.first { $0.name == name } }

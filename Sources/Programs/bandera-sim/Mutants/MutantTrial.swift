@@ -1,4 +1,5 @@
 internal import Glibc
+internal import TeamSimulation
 
 /// What became of the search for one mutant.
 struct MutantTrial {
@@ -12,16 +13,18 @@ struct MutantTrial {
 
     let result: Result
 
-    /// Runs seeds from 1 on, with a mutant or without one.
+    /// Runs seeds from 1 on, with a mutant or without one; with `checks`, those of teams.
     static func run(
         _ mutant: String?,
+        checks: [Check],
         of copy: MutationCopy,
         seeds: UInt64,
         secondsMax: Double
     ) throws -> MutantTrial {
         let output = "\(copy.folder)/\(mutant ?? "no-mutant").log"
         let child = Child(
-            [copy.program, "search-seeds", "--seeds", "\(seeds)"],
+            [copy.program, "search-seeds", "--seeds", "\(seeds)"]
+                + checks.flatMap { ["--check", $0.rawValue] },
             environment: ["SWIFT_BACKTRACE=enable=no"]
                 + (mutant.map { ["\(MutantLimits.variable)=\($0)"] } ?? []),
             output: output

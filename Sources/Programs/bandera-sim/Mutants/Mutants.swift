@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Glibc
+internal import TeamSimulation
 
 extension BanderaSim {
     /// Proves that the simulator finds the bugs of others.
@@ -51,12 +52,15 @@ extension BanderaSim {
             try copy.prepare()
             complain("building \(copy.folder)")
             try copy.build()
-            try self.prove(copy)
+            let chosen = MutantTable.all.filter { self.only.isEmpty || self.only.contains($0.name) }
+            let checks = chosen.compactMap(\.check)
+            if checks.count < chosen.count { try self.prove(copy, checks: []) }
+            if !checks.isEmpty { try self.prove(copy, checks: checks) }
             var report = MutantReport(isMarkdown: self.markdown)
-            for mutant in MutantTable.all where self.only.isEmpty || self.only.contains(mutant.name)
-            {
+            for mutant in chosen {
                 let trial = try MutantTrial.run(
                     mutant.name,
+                    checks: mutant.check.map { [$0] } ?? [],
                     of: copy,
                     seeds: self.seeds,
                     secondsMax: self.secondsMax
@@ -68,9 +72,10 @@ extension BanderaSim {
         }
 
         /// The copy as such must hold, or what it finds proves nothing.
-        private func prove(_ copy: MutationCopy) throws {
+        private func prove(_ copy: MutationCopy, checks: [Check]) throws {
             let trial = try MutantTrial.run(
                 nil,
+                checks: checks,
                 of: copy,
                 seeds: self.seeds,
                 secondsMax: self.secondsMax

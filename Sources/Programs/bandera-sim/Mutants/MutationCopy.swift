@@ -50,7 +50,9 @@ struct MutationCopy {
     /// found the bug.
     func build() throws {
         let arguments = [
-            "env", "BANDERA_TARGETS=bandera-sim", "swift", "build", "-c", "release", "--product",
+            "env", "BANDERA_TARGETS=bandera-sim", "SWIFT_EXEC=\(self.root)/cluster/lib/swiftc",
+            "SWIFT_EXEC_MANIFEST=swiftc",
+            "swift", "build", "-c", "release", "-debug-info-format", "none", "--product",
             "bandera-sim", "--package-path",
             self.folder, "-Xswiftc", "-assert-config", "-Xswiftc", "Debug",
         ]

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Glibc
 internal import Simulation
+internal import TeamSimulation
 
 extension BanderaSim {
     /// What a child of `mutants` does: runs seeds until one fails.
@@ -18,17 +19,27 @@ extension BanderaSim {
 
         @Option(help: "How many seeds to run.")
         var seeds: UInt64
+        @Option(help: "Run teams instead of clusters, with this check.") var check: [Check] = []
 
         func run() throws {
             for offset in 0..<self.seeds {
                 let seed = self.firstSeed &+ offset
                 say("seed \(seed)")
                 alarm(MutantLimits.secondsPerSeed)
-                let result = SimulatedWorld(SimulationParameters(seed: seed)).run()
-                guard let violation = result.violations.first else { continue }
+                guard let violation = try self.violation(in: seed) else { continue }
                 say("violation \(violation)")
                 throw ExitCode.failure
             }
+        }
+
+        private func violation(in seed: UInt64) throws -> String? {
+            guard !self.check.isEmpty else {
+                return SimulatedWorld(SimulationParameters(seed: seed)).run().violations.first.map {
+                    "\($0)"
+                }
+            }
+            return try TeamRun(seed: seed).violations.first { self.check.contains($0.check) }?
+                .description
         }
 
         private func say(_ line: String) {

@@ -1,0 +1,88 @@
+internal import TeamSimulation
+
+extension MutantTable {
+    /// Faults in rights, approvals and changes, for the simulated team.
+    static let teams: [Mutant] = [
+        Mutant(
+            "dryRunCommits",
+            "A dry run makes its change.",
+            .init(
+                "Changes/WriteAnswers.swift",
+                "guard !write.isDryRun else { return prepared.answer }",
+                "if write.isDryRun, Mutation.is(.dryRunCommits) { _ = try await context.commit(WriteRequest(command: write.command), answer: prepared.answer) }; guard !write.isDryRun else { return prepared.answer }"
+            )
+        ).found(by: .sideEffect),
+        Mutant(
+            "silentRestore",
+            "A restore does not name what it left out.",
+            .init(
+                "Changes/ChangePlan.swift",
+                "guard !missed.isEmpty else { return }",
+                "guard !missed.isEmpty, !Mutation.is(.silentRestore) else { return }"
+            )
+        ).found(by: .restore),
+        Mutant(
+            "draftsAreFree",
+            "The value of a draft changes without an approval.",
+            .init(
+                "FlagStore/FormatRules.swift",
+                "var guardsValuesOfDrafts: Bool {",
+                "var guardsValuesOfDrafts: Bool { !Mutation.is(.draftsAreFree) &&"
+            )
+        ).found(by: .approval),
+        Mutant(
+            "developersRelease",
+            "A developer changes an active flag.",
+            .init(
+                "FlagStore/FlagStore+Flags.swift",
+                "if !mayRelease {",
+                "if !mayRelease, !Mutation.is(.developersRelease) {"
+            )
+        ).found(by: .role),
+        Mutant(
+            "segmentsNeedNoApproval",
+            "A segment that flags use changes without an approval.",
+            .init(
+                "FlagStore/FlagStore+Proposals.swift",
+                "where self.isServed(segment: segment.key, in: environment):",
+                "where self.isServed(segment: segment.key, in: environment) && !Mutation.is(.segmentsNeedNoApproval):"
+            )
+        ).found(by: .approval),
+        Mutant(
+            "authorsApprove",
+            "An author approves their own proposal.",
+            .init(
+                "BanderaReleases/Identities.swift",
+                "guard self.canBeOne(principal, other) else { return }",
+                "guard self.canBeOne(principal, other), !Mutation.is(.authorsApprove) else { return }"
+            )
+        ).found(by: .approval),
+        Mutant(
+            "valuesPassLocks",
+            "A new value of a variation changes what a lock forces.",
+            .init(
+                "FlagStore/FormatRules.swift",
+                "var protectsForcedValues: Bool {",
+                "var protectsForcedValues: Bool { !Mutation.is(.valuesPassLocks) &&"
+            )
+        ).found(by: .lock),
+        Mutant(
+            "setsOutliveAuthors",
+            "A waiting change set runs with the rights of the platform.",
+            .init(
+                "FlagStore/FlagStore+Authors.swift",
+                "guard let authority = self.authority(of: author) else {",
+                "guard let authority = Mutation.is(.setsOutliveAuthors) ? .platform : self.authority(of: author) else {"
+            )
+        ).found(by: .role),
+        Mutant(
+            "undoKeepsRollout",
+            "An undo leaves the percentage as it is.",
+            .init(
+                "Changes/UndoAnswer.swift",
+                "changed.inOrder.filter { $0 != .overrides }",
+                "changed.inOrder.filter { $0 != .overrides && ($0 != .rollout || !Mutation.is(.undoKeepsRollout)) }"
+            )
+        ).found(by: .undo),
+    ]
+}
