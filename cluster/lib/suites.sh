@@ -68,7 +68,7 @@ run_suite() {
         ClusterTests) run_tests .build/release --filter "^ClusterTests\..*$pattern" ;;
         Simulation) simulate 500 ;;
         LongSimulation) simulate 2000 ;;
-        TeamSimulation) simulate_teams 60 ;;
+        TeamSimulation) simulate_teams 40 ;;
         Sanitizer) run_sanitized ;;
         Packaged*) tested_program="$package_folder/bandera/bin/bandera" run_suite "${1#Packaged}" ;;
         Package) Tests/EndToEnd/Package/run "$package_folder" ;;

@@ -54,7 +54,7 @@ struct Turn {
     /// The flags that give somebody another value.
     var changed: [FlagID] { FlagID.all.filter { !self.moves(of: $0).isEmpty } }
 
-    /// The users who get another value. The off value of a new flag counts as the default in the code.
+    /// The users who get another value; the off value of a new flag counts as the default in the code.
     func moves(of id: FlagID) -> [(user: EvaluationContext, old: Value, new: Value)] {
         guard self.before[id] != self.after[id] else { return [] }
         let isNew = self.before.flag(id) == nil

@@ -162,7 +162,7 @@ extension Team {
             return onOrganization(
                 "PUT",
                 "/saved-metrics/orders",
-                ["definition": ["event": "order"]]
+                ["definition": "order"]
             )
         case .removeMetric: return onOrganization("DELETE", "/saved-metrics/orders")
         case .putEventSettings: return Call(operation, "PUT", "\(environment)/event-settings", [:])

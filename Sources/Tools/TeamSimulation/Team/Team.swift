@@ -43,6 +43,12 @@ final class Team {
         while true {
             guard var call = self.call(self.pick(self.operations)) else { continue }
             call.token = self.caller(of: call)
+            // Access that ends right after its use shows what the caller has left behind.
+            if self.chance(call.isApproval || call.name == "approve" ? 8 : 1) {
+                self.queue.append(
+                    Call(.revokeToken, "DELETE", "\(Self.organizationPath)/tokens/\(call.token)")
+                )
+            }
             guard call.operation.canWait else { return .call(call) }
             let isGuarded =
                 !call.path.contains("staging")
