@@ -52,8 +52,7 @@ extension ProposalsRequest: ServedRequest {
             var answer = answer
             let plan = ChangePlan(proposal, in: planning)
             answer.effects = plan.impact.onceApproved.effects
-            // Warnings quote the flags.
-            guard store.places(of: proposal).allSatisfy({ authority.permits(.readFlags, in: $0) })
+            guard authority.mayRead(proposal, in: store)
             else { return answer }
             answer.warnings = ((plan.problem.map { [$0] } ?? []) + plan.warnings).map(\.english)
             return answer

@@ -117,6 +117,38 @@ struct PlanTests {
         )
     }
 
+    @Test func aFileThatMovesAHostStillNamesItsLosses() throws {
+        let admin = try Acme.startWithPay()
+        try admin.send("PUT", "/api/v1/organizations/able", ["branding": ["host": "flags.example"]])
+        let file: JSON = [
+            "organizations": [
+                ["id": "able", "name": "Able"],
+                ["id": "acme", "name": "Acme", "branding": ["host": "flags.example"]],
+            ],
+            "flags": [["key": "pay", "status": "active"]],
+        ]
+        #expect(
+            try admin.command("apply -f - --dry-run", input: file.description).json["effects"].each(
+                "kind"
+            ) == ["loss"]
+        )
+    }
+
+    @Test func theWarningsOfAProposalNeedTheRightToReadAllOfIt() throws {
+        let admin = try Self.start()
+        let company: JSON = [
+            "operation": "putCompany", "organization": "acme", "id": "bank",
+            "attributes": ["city": "\(Self.composed)"],
+        ]
+        let id = try admin.submit(
+            [.part("updateFlag", ["key": "receipt", "enabled": false]), company],
+            query: "proposal=true"
+        ).success()["id"]
+        let path = "\(Acme.production)/proposals?effects_of=\(id)"
+        #expect(try admin.get(path)["warnings"].description.contains("company bank"))
+        #expect(try admin.limited(to: "release_manager").get(path)["warnings"] == .null)
+    }
+
     @Test func aPlanTellsAnotherTenantNothing() throws {
         let admin = try Self.start()
         let ana = try admin.addMember("ana")

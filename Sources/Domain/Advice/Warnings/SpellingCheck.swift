@@ -10,11 +10,14 @@ package struct SpellingCheck {
     /// The names in the commands; a dictionary takes all spellings for one key.
     private var typed: [String: [Use]] = [:]
     /// The objects and names that are still compared.
-    private var room = 50_000
+    private var room: Int
     private var found: Set<Phrase> = []
 
     /// `nil` if all names are ASCII, which has only one spelling.
-    package init?(_ commands: some Sequence<Command>) {
+    ///
+    /// - Parameter isBrief: whether to stop after a few hundred objects.
+    package init?(_ commands: some Sequence<Command>, isBrief: Bool = false) {
+        self.room = isBrief ? 4_000 : 400_000
         for command in commands {
             for name in command.comparedNames where !name.utf8.allSatisfy({ $0 < 0x80 }) {
                 guard self.typed[name]?.contains(where: { $0.name.isSame(as: name) }) != true else {
@@ -41,6 +44,8 @@ package struct SpellingCheck {
         }
     }
 
+    package var isDone: Bool { self.room <= 0 }
+
     /// The first warnings, sorted.
     package var warnings: [Phrase] { self.found.sorted { $0.english < $1.english } }
 
@@ -50,11 +55,17 @@ package struct SpellingCheck {
             guard let use = self.typed[name]?.first(where: { !$0.name.isSame(as: name) }) else {
                 continue
             }
-            self.found.insert(.spelledDifferently(use.name, use.object.phrase, object.phrase))
+            self.found.insert(
+                .spelledDifferently(
+                    String(use.name.unicodeScalars.prefix(100)),
+                    use.object.phrase,
+                    object.phrase
+                )
+            )
         }
         // Collecting the names of an object costs about as much as comparing ten.
         self.room -= names.count + 10
-        return self.room > 0
+        return !self.isDone
     }
 }
 

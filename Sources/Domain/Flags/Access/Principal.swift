@@ -1,4 +1,4 @@
-/// An actor, and the token of a member that they used. The history stores both, joined by `#`.
+/// An actor, and the token of a member that they used; the history stores both, joined by `#`.
 package struct Principal: Hashable, Sendable {
     package let actor: String
     /// The token's id; empty when it was no member's token.

@@ -53,10 +53,7 @@ extension ChangeSetsRequest: ServedRequest {
             revision: context.store.applied,
             changeSets: [set.seen(by: authority)]
         )
-        guard set.isWaiting, set.places.allSatisfy({ authority.permits(.readFlags, in: $0) }),
-            authority.permits(.readTenancy, organization: set.organization)
-                || stored.parts.allSatisfy({ $0.place != nil })
-        else { return answer }
+        guard set.isWaiting, authority.mayRead(stored) else { return answer }
         let plan = ChangePlan(waiting: stored, in: context)
         if let problem = plan.problem {
             answer.problem = problem.english
@@ -72,6 +69,21 @@ extension ChangeSetsRequest: ServedRequest {
         return answer
     }
 
+}
+
+extension Authority {
+    /// Whether it may read all that a set changes, and so its plan.
+    func mayRead(_ stored: StoredChangeSet) -> Bool {
+        stored.set.places.allSatisfy { self.permits(.readFlags, in: $0) }
+            && (self.permits(.readTenancy, organization: stored.set.organization)
+                || stored.parts.allSatisfy { $0.place != nil })
+    }
+
+    /// The same for a proposal.
+    func mayRead(_ proposal: Proposal, in store: FlagStore) -> Bool {
+        store.changeSet(of: proposal).map(self.mayRead)
+            ?? self.permits(.readFlags, in: proposal.environment)
+    }
 }
 
 extension ChangeSet {

@@ -1,6 +1,7 @@
 internal import Advice
 package import BanderaClientProtocol
 package import BanderaWire
+internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Service
@@ -70,6 +71,8 @@ extension ChangePlan {
             draft.writes.map(\.part),
             leaving: run.store,
             proposer: terms.isProposal ? context.caller.actor : nil,
+            // The author of a file learns of the losses in all its flags.
+            flagsMax: draft.source == FilePlan.source ? .max : ChangeImpact.flagsMax,
             in: context
         )
         if terms.isProposal { self.checkApprovers(in: context) }

@@ -25,6 +25,7 @@ extension ChangePlan {
             }
             guard !effects.isEmpty else { continue }
             if let proposal = context.store.proposal(approvedBy: command),
+                context.caller.authority.mayRead(proposal, in: context.store),
                 write.isDryRun || effects.contains(where: \.isServed)
             {
                 self.warn(

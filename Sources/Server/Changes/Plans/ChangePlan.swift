@@ -1,7 +1,6 @@
 package import Advice
 package import BanderaClientProtocol
 internal import BanderaWire
-internal import Declarative
 package import FlagStore
 package import Flags
 internal import Service
@@ -23,7 +22,7 @@ package struct ChangePlan: Sendable {
     package let outlook: Outlook
     /// The state after all changes.
     package private(set) var after: FlagStore
-    /// The writes to commit. A single write that needs approvals is a proposal.
+    /// The writes to commit; a single write that needs approvals is a proposal.
     package private(set) var writes: [WriteRequest] = []
     package private(set) var objects = ChangedObjects()
     package private(set) var impact = ChangeImpact()
@@ -143,11 +142,13 @@ extension ChangePlan {
     /// - Parameters:
     ///   - asked: all changes, also those without an effect today.
     ///   - proposer: the author, if the changes are only proposed.
+    ///   - flagsMax: the number of flags of each environment that are analyzed.
     ///   - context: its state has the other changes that wait.
     mutating func conclude(
         _ asked: [ChangePart],
         leaving after: FlagStore,
         proposer: String?,
+        flagsMax: Int = ChangeImpact.flagsMax,
         in context: PlanningContext
     ) {
         self.after = after
@@ -156,8 +157,7 @@ extension ChangePlan {
             causedBy: !self.isAtomic && asked.count == 1 ? asked[0].command : nil,
             since: self.before,
             at: self.at ?? context.now,
-            // A file can change any number of flags, and is planned on a thread of its own.
-            limit: self.source == FilePlan.source ? .max : ChangeImpact.flagsMax
+            limit: flagsMax
         )
         self.checkSpelling(of: asked, in: context)
         if asked.count == 1 { self.checkRestore(asked[0].command) }
@@ -196,12 +196,15 @@ extension ChangePlan {
     }
 
     private mutating func checkSpelling(of parts: [ChangePart], in context: PlanningContext) {
-        guard var check = SpellingCheck(parts.lazy.map(\.command)) else { return }
+        // Single writes are planned on an event loop.
+        guard var check = SpellingCheck(parts.lazy.map(\.command), isBrief: !self.isAtomic) else {
+            return
+        }
         let own = self.places
         let places =
             own.isEmpty ? self.after.environments(of: self.organization).map(\.id) : own.sorted()
         for environment in places
-        where context.caller.authority.permits(.readFlags, in: environment) {
+        where !check.isDone && context.caller.authority.permits(.readFlags, in: environment) {
             guard let view = self.after.view(of: environment) else { continue }
             check.compare(
                 flags: view.unsortedFlags.lazy.map(\.flag).filter { !$0.isArchived }.map(

@@ -15,10 +15,10 @@ struct ApplyRun {
     let subject: String
     private let terms: WriteTerms
     private var sets: [StepSet]
-    /// The state that the steps start from, for clusters without change sets.
+    /// The state that the steps start from, if the command line has read it.
     private var current = CurrentState()
-    /// The effects of writes that are made one by one, by organization.
-    private var singleEffects: [String: [UserEffect]] = [:]
+    /// The effects of sets that no node can plan, by organization.
+    private var ownEffects: [String: [UserEffect]] = [:]
     private var warnings: [String] = []
     /// A refusal that follows the list of the steps.
     var refusal: (any Error)?
@@ -64,7 +64,7 @@ struct ApplyRun {
     /// The effects on users, as far as the sets are planned.
     var effects: [UserEffect] {
         self.sets.flatMap { set in
-            var effects = self.singleEffects[set.organization] ?? set.answer?.effects ?? []
+            var effects = set.answer?.effects ?? self.ownEffects[set.organization] ?? []
             // A plan names environments only if it has several.
             let environments = Set(set.steps.compactMap(\.environment))
             guard self.sets.count > 1, environments.count == 1, let only = environments.first else {
@@ -151,16 +151,20 @@ struct ApplyRun {
             // A host is only free once an earlier organization has given it up.
             let own = set.steps.flatMap(\.claims)
             defer { claims.formUnion(own) }
-            guard claims.isDisjoint(with: own) else { continue }
-            if set.answer == nil { _ = try await self.send(index, isDryRun: true, in: session) }
+            let canPlan = claims.isDisjoint(with: own)
+            if set.answer == nil, canPlan {
+                _ = try await self.send(index, isDryRun: true, in: session)
+            }
             if let plan = self.sets[index].answer {
                 if !self.terms.isProposal { try set.checkApprovals(of: plan) }
             } else {
-                self.singleEffects[set.organization] = self.current.effects(
+                self.ownEffects[set.organization] = self.current.effects(
                     of: set.steps,
                     now: SystemClock.now
                 )
-                self.warn(try await self.singleWrites(set).check(in: session).sorted())
+                if canPlan {
+                    self.warn(try await self.singleWrites(set).check(in: session).sorted())
+                }
             }
         }
     }

@@ -12,7 +12,7 @@ extension ClusterSession {
     /// The node's answer; `nil` if it declines, so that nothing has changed.
     ///
     /// That happens during an upgrade, and for files that a node does not read: those of several organizations,
-    /// beyond its limits, or with errors, of which the command line then lists all. Other refusals are final.
+    /// beyond its limits on requests and answers, or with errors, of which the command line then lists all. Other refusals are final.
     func served<Request: MethodRequest>(
         _ request: Request
     ) async throws(BanderaError) -> Request.Answer? {
@@ -25,6 +25,8 @@ extension ClusterSession {
             guard
                 [.formatLevel, .invalidFile].contains(error.reason)
                     || error.status?.cause == .longHistory
+                    || error.status?.code == .resourceExhausted
+                        && [.unspecified, .tooLarge, .responseTooLarge].contains(error.reason)
             else { throw error }
             return nil
         }
