@@ -19,12 +19,12 @@ package enum Operation: String, CaseIterable, Sendable {
         case .applyFile, .controlRelease: 40
         case .createFlag, .startRelease, .setOverride: 20
         case .restoreFlag, .promoteFlags, .undo, .makeChanges, .putSegment, .createToken,
-            .putMember:
+            .putMember, .stopExperiment:
             12
         case .emergencyRollback, .archiveFlag, .deleteFlag, .removeOverride, .exportFile,
             .removeMember, .erasePerson, .updateEnvironment:
             6
-        case .startExperiment, .stopExperiment, .cancelChangeSet, .revokeToken, .putFlag,
+        case .startExperiment, .cancelChangeSet, .revokeToken, .putFlag,
             .cloneFlag:
             4
         default: 1

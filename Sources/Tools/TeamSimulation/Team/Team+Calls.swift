@@ -68,8 +68,16 @@ extension Team {
             return onFlag("POST", "/release/\(action)", ["step": .whole(release.step)])
         case .startExperiment: return onFlag("POST", "/experiment", ["goal": ["event": "order"]])
         case .stopExperiment:
-            return flag?.phase == nil
-                ? nil : onFlag("POST", "/experiment/stop", self.pick([[:], ["winner": "on"]]))
+            return self.any(of: FlagID.all.filter { self.world.present.flag($0)?.phase != nil }).map
+            {
+                Call(
+                    operation,
+                    "POST",
+                    "\($0.path)/experiment/stop",
+                    self.pick([[:], ["winner": "on"]]),
+                    flag: $0
+                )
+            }
         case .makeChanges:
             return onOrganization(
                 "POST",
@@ -162,7 +170,7 @@ extension Team {
             return onOrganization(
                 "PUT",
                 "/saved-metrics/orders",
-                ["definition": "order"]
+                ["definition": "sum(order)"]
             )
         case .removeMetric: return onOrganization("DELETE", "/saved-metrics/orders")
         case .putEventSettings: return Call(operation, "PUT", "\(environment)/event-settings", [:])
