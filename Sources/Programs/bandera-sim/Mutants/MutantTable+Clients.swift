@@ -113,7 +113,7 @@ extension MutantTable {
                     stamp.time = stamp.time.advanced(by: Int64(self.configuration.local.id.rawValue))
                 }
                 let applied = self.store.apply(
-                    request.command, stamp: stamp, key: write.command.key, note: write.command.note
+                    write.request.command, stamp: stamp, key: write.command.key, note: write.command.note
                 )
                 """
             )
