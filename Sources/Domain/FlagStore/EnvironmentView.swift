@@ -27,6 +27,11 @@ package struct EnvironmentView: Sendable, EvaluationScope {
     /// All flags, archived ones too, in no order: quicker than `flags` for a search.
     package var unsortedFlags: some Sequence<FlagStore.StoredFlag> { self.stored.values }
 
+    /// All segments, in no order.
+    package var unsortedSegments: some Sequence<Segment> {
+        self.storedSegments.values.lazy.map { $0.compiled.segment }
+    }
+
     /// The first `limit` segments whose keys come after one, sorted by key.
     package func segments(after key: String? = nil, limit: Int = .max) -> [Segment] {
         var found: [Segment] = []

@@ -210,7 +210,7 @@ extension ChangePlan {
                 flags: view.unsortedFlags.lazy.map(\.flag).filter { !$0.isArchived }.map(
                     \.definition
                 ),
-                segments: view.segments().lazy.map(\.definition)
+                segments: view.unsortedSegments.lazy.map(\.definition)
             )
         }
         self.warn(check.warnings)
