@@ -81,9 +81,9 @@ struct EffectTests {
 
     @Test func everyDoorWarnsOfAnInvertedFlag() throws {
         let admin = try Acme.startWithPay()
-        let variations: JSON = [["name": "off", "value": false], ["name": "on", "value": true]]
+        let variations: JSON = [["name": "no", "value": false], ["name": "yes", "value": true]]
         let response = try admin.send("POST", Acme.flags, ["key": "web", "variations": variations])
-        #expect(response["warnings"][0].string.contains("--on-variation on --off-variation off"))
+        #expect(response["warnings"][0].string.contains("--on-variation yes --off-variation no"))
         let created = try admin.outcome(
             "flag create cli --variation false=false --variation true=true"
         )

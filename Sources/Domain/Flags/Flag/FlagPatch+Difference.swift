@@ -25,6 +25,7 @@ extension FlagPatch {
         var target = after
         if target.salt.isEmpty { target.salt = before.salt }
         if target.bucketBy.isEmpty { target.bucketBy = before.bucketBy }
+        target.chooseVariationsByName(keeping: before)
         target = try target.validatedInAnyStatus()
         guard target.key == before.key else {
             throw FlagsError(.invalidName, .keyCannotChange(before.key, target.key))

@@ -17,11 +17,13 @@ extension WriteRequest {
         restoring past: Flag? = nil
     ) throws(Status) -> WriteRequest? {
         var command: Command?
-        if case .createFlag(let environment, var flag) = self.command, !self.choosesClientSide,
-            store.environment(environment)?.hidesNewFlags == true
-        {
-            flag.clientSide = false
-            command = .createFlag(environment, flag)
+        if case .createFlag(let environment, let given) = self.command {
+            var flag = given
+            flag.chooseVariationsByName()
+            if !self.choosesClientSide, store.environment(environment)?.hidesNewFlags == true {
+                flag.clientSide = false
+            }
+            if flag != given { command = .createFlag(environment, flag) }
         }
         if let past, case .restoreFlag(let environment, let key, _, let revision) = self.command {
             command = .restoreFlag(environment, key, past.definition, from: revision)

@@ -35,7 +35,7 @@ extension ApplyPlan {
         wanted.keepUnsaid(of: present, said: item.said)
         for field in item.ignored.inOrder { wanted.take(field, from: present) }
         wanted.keepControlled(of: known)
-        wanted = try self.completed(wanted)
+        wanted = try self.completed(wanted, replacing: present)
         let difference = Difference(
             kind: "flag",
             subject: wanted.key.rawValue,
@@ -77,8 +77,11 @@ extension ApplyPlan {
     }
 
     private static func completed(
-        _ definition: FlagDefinition
+        _ definition: FlagDefinition,
+        replacing present: FlagDefinition? = nil
     ) throws(FileFailure) -> FlagDefinition {
+        var definition = definition
+        definition.chooseVariationsByName(keeping: present)
         do throws(FlagsError) {
             return try definition.validatedInAnyStatus()
         } catch {

@@ -106,7 +106,7 @@ struct FlagFieldOptions: ParsableArguments {
     @Option(
         name: .customLong("on-variation"),
         help: ArgumentHelp(
-            "The variation for users in the rollout (default: the first one).",
+            "The variation for users in the rollout (default: the first one that is not off).",
             valueName: "name"
         )
     )
@@ -115,7 +115,7 @@ struct FlagFieldOptions: ParsableArguments {
     @Option(
         name: .customLong("off-variation"),
         help: ArgumentHelp(
-            "The variation for all other users (default: the last one).",
+            "The variation for all other users (default: the one named 'off' or 'control', or else the last one).",
             valueName: "name"
         )
     )

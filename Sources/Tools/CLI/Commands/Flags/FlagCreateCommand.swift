@@ -88,6 +88,7 @@ struct FlagCreateCommand: AsyncParsableCommand {
             bucketBy: self.bucketBy
         )
         try self.fields.patch(in: zone).fill(&definition)
+        definition.chooseVariationsByName()
         do throws(FlagsError) {
             return try definition.validated()
         } catch {
