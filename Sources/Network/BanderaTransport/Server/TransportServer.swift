@@ -38,9 +38,8 @@ package final class TransportServer: Sendable {
         service: @escaping @Sendable (any EventLoop) -> any TransportService
     ) async throws(TransportError) -> TransportServer {
         let limits = try limits.validated()
-        var hello = hello
-        hello.standby = true
-        let profile = ConnectionProfile(side: .server, limits: limits, settings: hello)
+
+        let profile = Self.profile(limits, hello)
         do {
             let admission = Admission(
                 connectionsMax: limits.connectionsMax,
@@ -70,16 +69,21 @@ package final class TransportServer: Sendable {
         hello: Settings,
         service: any TransportService
     ) -> (any Channel) throws -> Void {
-        var hello = hello
-        hello.standby = true
+
         let limits = TransportLimits()
         let server = ServerLoop(
             loop: TransportLoop.shared(on: eventLoop),
-            profile: ConnectionProfile(side: .server, limits: limits, settings: hello),
+            profile: Self.profile(limits, hello),
             admission: Admission(connectionsMax: limits.connectionsMax),
             service: service
         )
         return { try server.accept($0, tls: tls.current) }
+    }
+
+    private static func profile(_ limits: TransportLimits, _ hello: Settings) -> ConnectionProfile {
+        var hello = hello
+        hello.standby = true
+        return ConnectionProfile(side: .server, limits: limits, settings: hello)
     }
 
     private static func makeLoops(
