@@ -65,7 +65,7 @@ package struct PlainNames: Identities {
 
 extension Release {
     /// Who started it.
-    var starter: Principal { Principal(actor: self.startedBy, token: self.startedWith) }
+    package var starter: Principal { Principal(actor: self.startedBy, token: self.startedWith) }
 }
 
 extension Release.Approval {

@@ -43,6 +43,16 @@ extension Release {
         self.plan.steps.indices.contains(Int(self.step)) ? self.plan.steps[Int(self.step)] : nil
     }
 
+    /// Whether the current step waits for one person, who can be its starter.
+    package var isStepManual: Bool {
+        self.currentStep.map { $0.isManual && $0.approvals == 0 } ?? false
+    }
+
+    /// Whether it was rolled back, and was a release of this flag, not of a deleted one with its key.
+    package func canBeRetried(on flag: Flag) -> Bool {
+        self.state == .rolledBack && self.id > flag.createdRevision && !flag.isArchived
+    }
+
     /// Whether each step also waits for guardrails.
     ///
     /// Only a `SteeringDecision` then advances it.
@@ -65,7 +75,7 @@ extension Release {
         let counted = evaluations - min(evaluations, self.evaluationsBefore)
         return ReleaseGate(
             holdsUntil: self.stepStartedAt.advanced(by: max(0, step.holdMilliseconds)),
-            approvalsMissing: step.approvals - min(step.approvals, given),
+            approvalsMissing: step.approvalsNeeded - min(step.approvalsNeeded, given),
             evaluationsMissing: step.evaluationsMin - min(step.evaluationsMin, counted)
         )
     }

@@ -102,6 +102,20 @@ extension Release {
         return .none
     }
 
+    /// Pauses it, and gives it another author, whose approval of the current step no longer counts.
+    package mutating func handOver(
+        to principal: Principal,
+        at now: Timestamp,
+        identities: some Identities
+    ) {
+        self.pause(at: now, revision: self.revision)
+        self.startedBy = principal.actor
+        self.startedWith = principal.token
+        self.approvals.removeAll { [step] in
+            $0.step == step && identities.canBeOne($0.principal, principal)
+        }
+    }
+
     /// Stops its clock; does nothing when it does not run.
     package mutating func pause(at now: Timestamp, revision: Revision) {
         guard self.state == .running else { return }
@@ -152,12 +166,14 @@ extension Release {
         at now: Timestamp,
         _ identities: some Identities
     ) throws(ReleasesError) {
-        try identities.demandAnother(
-            than: self.starter,
-            for: principal,
-            who: .startedRelease(self.flag),
-            to: .toApprove
-        )
+        if !self.isStepManual {
+            try identities.demandAnother(
+                than: self.starter,
+                for: principal,
+                who: .startedRelease(self.flag),
+                to: .toApprove
+            )
+        }
         try self.checkApprovesOnce(principal, identities)
         guard self.gate(evaluations: self.evaluationsBefore).approvalsMissing > 0 else {
             throw ReleasesError(.approvedAlready, .enoughApprovals(self.number, self.flag))
@@ -174,7 +190,7 @@ extension Release {
         _ identities: some Identities
     ) throws(ReleasesError) {
         let missing = self.gate(evaluations: evaluations).approvalsMissing
-        guard missing > 0 else { return }
+        guard missing > 0, !self.isStepManual else { return }
         try identities.demandAnother(
             than: self.starter,
             for: principal,
@@ -213,7 +229,7 @@ extension Release {
         repeat {
             let startsAt = self.currentStep.flatMap { step -> Timestamp? in
                 // When people or evaluations opened a gate is not known: it is now.
-                guard step.approvals == 0, step.evaluationsMin == 0, !self.isGuarded else {
+                guard step.approvalsNeeded == 0, step.evaluationsMin == 0, !self.isGuarded else {
                     return nil
                 }
                 return self.gate(evaluations: evaluations).holdsUntil

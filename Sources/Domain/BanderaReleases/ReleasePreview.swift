@@ -16,6 +16,8 @@ package struct ReleasePreview: Hashable, Sendable {
     package let approvals: UInt32
     /// How many evaluations must be reported before the next step.
     package let evaluationsMin: UInt64
+    /// Whether a person must approve before the next step, who can be the starter.
+    package let isManual: Bool
 }
 
 extension ReleasePlan {
@@ -35,7 +37,8 @@ extension ReleasePlan {
                     earliestStart: time,
                     earliestEnd: end,
                     approvals: step.approvals,
-                    evaluationsMin: step.evaluationsMin
+                    evaluationsMin: step.evaluationsMin,
+                    isManual: step.isManual
                 )
             )
             time = end

@@ -67,6 +67,9 @@ package struct CommandStamp: Hashable, Sendable {
     /// The number of revisions right before this one that the log has reserved for the parts of a change set.
     var reserved = 0
 
+    /// Whether the change counts as approved.
+    var isApproved = false
+
     /// Who asked, for what takes two people.
     var principal: Principal { Principal(actor: self.actor, token: self.memberToken) }
 

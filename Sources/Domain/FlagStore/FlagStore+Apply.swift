@@ -78,7 +78,10 @@ extension FlagStore {
         // Counted even when the command is refused: a client that is always wrong uses it up too.
         var window: Effect?
         do {
-            let authority = try self.authority(of: stamp, for: command)
+            var authority = try self.authority(of: stamp, for: command)
+            if stamp.isProposal || stamp.isApproved, ChangePart(command).isAllowed {
+                authority = self.proposing(as: authority)
+            }
             try self.authorize(command, by: authority)
             if !stamp.reason.isEmpty {
                 try Refusal.checking { () throws(FlagsError) in

@@ -53,10 +53,11 @@ extension FlagStore {
         }
         for place in self.places(of: before) { try stamp.authority.demand(.release, in: place) }
         let needed = self.approvalsNeeded(for: before)
+        after = self.recounted(after)
         // When fewer are needed than before, one of those who approved can have it made.
         let isEnough =
             self.approvals(of: before) >= needed
-            && before.approvals.contains { $0.actor == stamp.actor }
+            && after.approvals.contains { $0.actor == stamp.actor }
         if !isEnough {
             try Refusal.releasing { () throws(ReleasesError) in
                 try after.approve(by: stamp.principal, at: self.time, identities: self)
@@ -67,9 +68,7 @@ extension FlagStore {
         }
         let made = try self.make(after, stamp)
         after.finish(.applied, by: stamp.principal, at: self.time, reason: stamp.reason)
-        // The row of a change set is the last of its revision.
-        let count = made.count - (made.appliedChangeSet == nil ? 0 : 1)
-        return made[..<count] + self.keep(after, since: before, .complete, stamp) + made[count...]
+        return made.followed(by: self.keep(after, since: before, .complete, stamp))
     }
 
     /// A proposal that changes an environment.
@@ -91,8 +90,10 @@ extension FlagStore {
     /// The open proposals of an organization that the stamp's actor can approve, oldest first.
     package func proposals(of organization: String, awaiting stamp: CommandStamp) -> [Proposal] {
         let stamp = self.current(stamp, stamp.authority)
-        return (self.tenants[organization]?.proposals.sorted ?? []).filter { proposal in
-            guard self.current(proposal).state == .open,
+        let obstacles = self.obstacles(in: organization, at: stamp.time)
+        return (self.tenants[organization]?.proposals.sorted ?? []).map(self.current).filter {
+            proposal in
+            guard proposal.state == .open, obstacles[proposal.id] == nil,
                 self.places(of: proposal).allSatisfy({ stamp.authority.permits(.release, in: $0) })
             else { return false }
             var trial = proposal
@@ -103,23 +104,34 @@ extension FlagStore {
     /// How many approved who may still do so.
     private func approvals(of proposal: Proposal) -> Int {
         let places = self.places(of: proposal)
-        return proposal.approvals.count { approval in
-            let authority = self.authority(of: approval.actor)
-            return places.allSatisfy { authority.permits(.release, in: $0) }
-        }
+        return proposal.approvals.count { self.isValid($0, in: places) }
+    }
+
+    /// An open proposal without the approvals that no longer count, so that their reviewers can give them again.
+    func recounted(_ proposal: Proposal) -> Proposal {
+        guard self.rules.checksMandates, proposal.state == .open else { return proposal }
+        let places = self.places(of: proposal)
+        var recounted = proposal
+        recounted.approvals.removeAll { !self.isValid($0, in: places) }
+        return recounted
     }
 
     /// Makes the change that was proposed, in the name of who proposed it.
     ///
     /// What it changes must be as it was then: so nothing else is made than what was approved.
-    private mutating func make(
+    mutating func make(
         _ proposal: Proposal,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         if let stored = self.changeSet(of: proposal) {
-            return try self.adopt(stored, reason: proposal.recordedReason, stamp)
+            return try self.adopt(stored, approvedAs: proposal, stamp)
         }
-        let author = try self.authorStamp(of: proposal, reason: proposal.recordedReason, stamp)
+        var author = try self.stamp(
+            under: Mandate(of: proposal),
+            reason: proposal.recordedReason,
+            stamp
+        )
+        author.basedOn = proposal.basedOn
         do {
             return try self.perform(proposal, as: author)
         } catch {
@@ -171,6 +183,10 @@ extension FlagStore {
             try flag.checkOverrides(since: previous, stamp.authority, in: environment)
             try flag.checkForced(since: previous, stamp.authority, in: environment)
             flag.isArchived = false
+            try stamp.authority.demand(
+                flag.changesWhatUsersGet(since: previous) ? .release : .prepare,
+                in: environment
+            )
             if action == .rollback || flag.status == .rolledBack { flag.release = nil }
             flag.settleDates(since: previous, at: time)
             return (flag, action)
@@ -217,8 +233,17 @@ extension Proposal {
             ? .definition(flag) : .command(.createFlag(self.environment, flag))
     }
 
+    /// A single proposed change as a part; the new state of a flag is a restore.
+    package var part: ChangePart {
+        switch self.change {
+        case .command(let command): ChangePart(command)
+        case .definition(let flag):
+            ChangePart(.restoreFlag(self.environment, flag.key, flag, from: self.basedOn))
+        }
+    }
+
     /// The reason of the change, and who approved it, if there is room for it.
-    fileprivate var recordedReason: String {
+    var recordedReason: String {
         let names = self.approvals.map { Principal(actor: $0.actor, token: $0.token).words }
         let list = names.joined(separator: ", ")
         let phrase: Phrase =

@@ -13,6 +13,7 @@ extension FlagStore {
         guard command != .openSession else { return ([], nil) }
         let before = self
         var stamp = stamp
+        stamp.isApproved = stamp.isProposal
         stamp.isProposal = false
         stamp.reserved = self.revisionsToReserve(for: command)
         self.applied = stamp.revision
@@ -42,10 +43,40 @@ extension FlagStore {
         return try self.perform(proposal, as: stamp)
     }
 
-    /// The state without a waiting set, so that its plan does not conflict with itself.
-    package func without(_ set: ChangeSet) -> FlagStore {
+    /// The state after the waiting changes have followed a trial's effects.
+    package func following(_ effects: [Effect], of organization: String) -> FlagStore {
         var store = self
-        _ = store.discard(set)
+        _ = store.followWaitingChanges(of: organization, after: effects, self.nextStamp)
+        return store
+    }
+
+    /// The state with one more schedule, which is not checked.
+    package func scheduling(
+        _ parts: [ChangePart],
+        at time: Timestamp,
+        source: String,
+        _ stamp: CommandStamp
+    ) -> FlagStore {
+        guard let organization = parts.first?.command.organization,
+            var stored = try? self.appending(
+                ChangeSetPortion(organization: organization, parts: parts),
+                stamp
+            )
+        else { return self }
+        stored.set.state = stamp.isProposal ? .proposed : .scheduled
+        stored.set.at = time
+        stored.set.createdAt = stamp.time
+        stored.set.source = source
+        var store = self
+        _ = store.keep(stored)
+        return store
+    }
+
+    /// The state without a proposal or a schedule, so that its plan does not conflict with itself.
+    package func without(_ id: Revision, of organization: String) -> FlagStore {
+        var store = self
+        store.changeSets.remove(of: organization) { $0.id == id }
+        store.tenants[organization]?.proposals.removeAll { $0.id == id }
         return store
     }
 }

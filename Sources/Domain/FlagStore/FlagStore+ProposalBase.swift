@@ -5,7 +5,7 @@ internal import Flags
 extension FlagStore {
     /// The proposal as it is shown: whether it can still be approved.
     package func current(_ proposal: Proposal) -> Proposal {
-        var current = proposal
+        var current = self.recounted(proposal)
         if proposal.state == .open, self.change(since: proposal) != nil {
             current.state = .outdated
         }

@@ -56,6 +56,23 @@ extension FlagStore {
         Int(self.states[environment]?.environment.approvals ?? 0)
     }
 
+    /// Refuses a higher number of approvals that the caller could not lower again, for lack of reviewers.
+    func checkTeam(canApprove environment: Environment, _ stamp: CommandStamp) throws(Refusal) {
+        let id = environment.id
+        let count = Int(environment.approvals ?? 0)
+        guard self.rules.limitsApprovalsToTeam, count > self.approvals(of: id),
+            !stamp.authority.permits(.managePlatform)
+        else { return }
+        let caller = self.person(behind: stamp.actor)
+        let reviewers = self.members(of: id.organization).count {
+            $0.authority.permits(.release, in: id)
+                && ActorID.member(organization: id.organization, name: $0.name).name != caller
+        }
+        guard count <= reviewers else {
+            throw Refusal(code: .invalid, message: .tooFewReviewers(id, count, reviewers))
+        }
+    }
+
     /// Whether a command is to be tried first, because its environment asks for approvals.
     ///
     /// An emergency rollback never waits, nor does what the cluster itself does.
@@ -127,6 +144,15 @@ extension FlagStore {
         return []
     }
 
+    /// The ID of the open proposal that a command with these effects repeats.
+    package func proposal(
+        repeatedBy command: Command,
+        _ effects: [Effect],
+        _ stamp: CommandStamp
+    ) -> Revision? {
+        self.proposal(of: command, effects, stamp).flatMap(self.openProposal(equalTo:))
+    }
+
     /// The ID of an open proposal by the same author with the same change; earlier releases open another.
     private func openProposal(equalTo new: Proposal) -> Revision? {
         guard self.rules.reusesEqualProposals else { return nil }
@@ -135,7 +161,7 @@ extension FlagStore {
                 && old.environment == new.environment && old.proposedBy == new.proposedBy
                 && old.flag == new.flag && old.segment == new.segment && old.plan == new.plan
                 && old.setting == new.setting && old.experiment == new.experiment
-                && self.current(old).state == .open && self.canStandIn(Author(of: old))
+                && self.current(old).state == .open && self.canStandIn(Mandate(of: old))
         }.map(\.id).min()
     }
 

@@ -163,7 +163,7 @@ extension FlagStore {
         return releases.reversed().map(\.release).filter { release in
             release.environment == environment && (flag == nil || release.flag == flag)
                 && (includeFinished || release.isUnfinished)
-        }
+        }.map(self.current)
     }
 
     /// The proposals of an environment, newest first; `nil` when there is no such environment.

@@ -9,7 +9,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         try Refusal.checking { () throws(FlagsError) in try plan.validate() }
-        let started = Release.start(
+        var started = Release.start(
             plan,
             of: key,
             in: environment,
@@ -19,6 +19,7 @@ extension FlagStore {
             at: self.time,
             evaluations: self.evaluations(of: key, in: environment)
         )
+        started.release.isApproved = stamp.isApproved && self.rules.checksMandates
         var experiment: Experiment?
         if started.release.isGuarded {
             try self.checkRoomForExperiment(of: environment.organization)
@@ -67,7 +68,10 @@ extension FlagStore {
             try flag.checkServing()
         }
         let evaluations = self.evaluations(of: key, in: environment)
-        var after = before
+        var after = self.current(before)
+        if action == .resume, self.obstacle(to: before) != nil {
+            after.handOver(to: stamp.principal, at: self.time, identities: self)
+        }
         let effect = try Refusal.releasing { () throws(ReleasesError) in
             try after.control(
                 action,
@@ -108,6 +112,7 @@ extension FlagStore {
                 message: .anotherReleaseRuns(key, before.id, id)
             )
         }
+        if step == before.step, let held = self.hold(before, stamp) { return held }
         let evaluations = self.evaluations(of: key, in: environment)
         var after = before
         let effect = try Refusal.releasing { () throws(ReleasesError) in
@@ -177,7 +182,7 @@ extension FlagStore {
     }
 
     /// Keeps a release as it is now, and forgets the oldest of too many that have ended.
-    private mutating func keep(
+    mutating func keep(
         _ after: Release,
         since before: Release?,
         _ action: HistoryAction,

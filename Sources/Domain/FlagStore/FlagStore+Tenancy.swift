@@ -72,6 +72,7 @@ extension FlagStore {
         guard before != nil || count < countMax else {
             throw .tooMany(.environmentsOf(id.organization), countMax)
         }
+        try self.checkTeam(canApprove: after, stamp)
         after.revision = stamp.revision
         self.noteApprovals(before, after)
         if before == nil {

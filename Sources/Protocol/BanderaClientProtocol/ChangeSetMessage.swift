@@ -22,6 +22,8 @@ extension ChangeRequest: ChangeSetMessage {}
 extension PromoteRequest: ChangeSetMessage {}
 extension CloneFlagRequest: ChangeSetMessage {}
 extension UndoRequest: ChangeSetMessage {}
+extension ResubmitRequest: ChangeSetMessage {}
+extension RetryReleaseRequest: ChangeSetMessage {}
 
 extension ApplyRequest: ChangeSetMessage {
     /// Everybody who reads flags can compare them with a file.
@@ -71,8 +73,17 @@ extension ClientMethod {
     package var isTransferred: Bool {
         switch self {
         case .change, .promote, .cloneFlag, .undo, .compareEnvironments, .changeSets: true
-        case .apply, .exportFile: true
+        case .resubmit, .retryRelease, .apply, .exportFile: true
         default: false
         }
+    }
+}
+
+extension ChangeTerms {
+    /// Asks for exactly the changes and the time of a plan.
+    package mutating func confirm(_ plan: ChangeResponse) {
+        self.digest = plan.digest
+        // A duration would count from the answer.
+        self.at = plan.at?.rfc3339 ?? self.at
     }
 }

@@ -49,8 +49,14 @@ extension WriteRequest {
         var environment = self.command.environment
         // Where an alert is only the state knows.
         if case .acknowledgeAlert = self.command { environment = own.environment }
+        var action = self.command.leastAction
+        if self.isProposal, ChangePart(self.command).isAllowed, let place = self.command.place,
+            own.proposing.permits(action, in: place)
+        {
+            action = .prepare
+        }
         return AccessQuestion(
-            self.command.leastAction,
+            action,
             organization: self.command.organization,
             environment: environment
         )

@@ -15,8 +15,14 @@ extension ReleasesRequest: ServedRequest {
         )
         guard let releases else { throw .noEnvironment(self.environment) }
         let revision = context.store.applied
+        let marked = releases.lazy.filter { self.after == .zero || $0.id < self.after }.map {
+            release in
+            var release = release
+            release.problem = context.store.obstacle(to: release)?.english ?? ""
+            return release
+        }
         let page = AnswerPage(
-            releases.lazy.filter { self.after == .zero || $0.id < self.after },
+            marked,
             for: context,
             limit: self.limit
         ) { ReleasesResponse(revision: revision, releases: [$0]) }
@@ -32,8 +38,18 @@ extension ProposalsRequest: ServedRequest {
         )
         guard let proposals else { throw .noEnvironment(self.environment) }
         let revision = context.store.applied
+        let problems = try await context.problems(
+            in: self.environment.organization,
+            if: proposals.contains { $0.finishedAt == nil }
+        )
+        let marked = proposals.lazy.filter { self.after == .zero || $0.id < self.after }.map {
+            proposal in
+            var proposal = proposal
+            proposal.problem = problems[proposal.id] ?? ""
+            return proposal
+        }
         let page = AnswerPage(
-            proposals.lazy.filter { self.after == .zero || $0.id < self.after },
+            marked,
             for: context,
             limit: self.limit
         ) { ProposalsResponse(revision: revision, proposals: [$0]) }

@@ -33,8 +33,19 @@ extension CallerView {
         return obstacle
     }
 
-    /// The same for anything that an author has started, such as the step of a release.
-    package func obstacle(
+    /// The same for the current step of a release.
+    package func obstacle(toApproving release: Release) -> ApprovalObstacle? {
+        guard !release.isStepManual || self.store(.release, in: release.environment) == nil else {
+            return nil
+        }
+        return self.obstacle(
+            toApproving: release.starter,
+            after: release.approvals.filter { $0.step == release.step },
+            in: [release.environment]
+        )
+    }
+
+    private func obstacle(
         toApproving author: Principal,
         after approvals: [Release.Approval],
         in places: [EnvironmentID]

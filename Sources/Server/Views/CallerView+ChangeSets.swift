@@ -59,6 +59,23 @@ extension CallerView {
             .flatMap { self.visible($0.set, in: environment) }
     }
 
+    /// The reasons why waiting changes would not run, by ID; `objects` limits them to those about these.
+    package func problems(
+        in environment: EnvironmentID,
+        about objects: Set<ChangedObject>? = nil
+    ) -> [Revision: Phrase] {
+        self.store(.readReleases, in: environment)?.obstacles(
+            in: environment.organization,
+            at: self.now,
+            about: objects
+        ).mapValues { $0.cause(for: self.caller.authority) } ?? [:]
+    }
+
+    /// The reason why the next step of a release would not start.
+    package func problem(of release: Release) -> Phrase? {
+        self.store(.readReleases, in: release.environment)?.obstacle(to: release)
+    }
+
     /// The number of approvals that a proposal needs.
     package func approvalsNeeded(for proposal: Proposal) -> Int {
         self.store(.readReleases, in: proposal.environment)?.approvalsNeeded(for: proposal) ?? 1

@@ -72,7 +72,11 @@ extension CallerView {
             try write.checkCommand(at: self.format)
             return try write.completed(on: self.store) ?? write
         }
-        return self.view(of: try ChangePlan(writes: completed, in: self.planning))
+        return try self.proposingIfNeeded { isProposal throws(Status) in
+            var writes = completed
+            for index in writes.indices where isProposal { writes[index].isProposal = true }
+            return try ChangePlan(writes: writes, in: self.planning)
+        }
     }
 
     /// The plan of a request, with the caller's permissions.
@@ -82,9 +86,32 @@ extension CallerView {
     ) throws(Status) -> PlanView {
         var context = self.planning
         context.ledger = records?.ledger
-        let draft = try request.draft(in: context)
-        let plan = try ChangePlan(draft, of: request.organization, request.terms, in: context)
-        return self.view(of: plan)
+        return try self.proposingIfNeeded { isProposal throws(Status) in
+            var request = request
+            request.terms.isProposal = request.terms.isProposal || isProposal
+            return try request.plan(in: context)
+        }
+    }
+
+    /// Whether a change that needs a permission would become the caller's proposal.
+    package func mayPropose(_ action: AccessAction, in environment: EnvironmentID) -> Bool {
+        self.store.approvals(of: environment) > 0
+            && self.store.proposing(as: self.caller.authority).permits(action, in: environment)
+    }
+
+    /// Plans a change that the caller may not make as a proposal, if it needs approvals anyway.
+    private func proposingIfNeeded(
+        _ plan: (_ isProposal: Bool) throws(Status) -> ChangePlan
+    ) throws(Status) -> PlanView {
+        do { return self.view(of: try plan(false)) } catch {
+            let own = self.caller.authority
+            guard error.code == .permissionDenied, self.store.proposing(as: own) != own else {
+                throw error
+            }
+            let proposed = try plan(true)
+            guard proposed.environmentToAsk != nil else { throw error }
+            return self.view(of: proposed)
+        }
     }
 
     var planning: PlanningContext {

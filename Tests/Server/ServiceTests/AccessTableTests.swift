@@ -26,7 +26,8 @@ struct AccessTableTests {
         ]
         let viewer = everybody.union(reads).union([.signInLink])
         let developer = viewer.union([
-            .write, .scanKeys, .change, .promote, .cloneFlag, .undo, .apply,
+            .write, .scanKeys, .change, .promote, .cloneFlag, .undo, .resubmit, .retryRelease,
+            .apply,
         ])
         let releaseManager = developer.union([
             .saveReleasePlan, .removeReleasePlan, .saveMetric, .removeMetric,
@@ -352,6 +353,16 @@ struct AccessTableTests {
                 environment: environment.environment,
                 key: key,
                 newKey: FlagKey("copy"),
+                terms: ChangeTerms()
+            ).encode()
+        case .resubmit:
+            ResubmitRequest(organization: organization, id: Revision(1), terms: ChangeTerms())
+                .encode()
+        case .retryRelease:
+            RetryReleaseRequest(
+                organization: organization,
+                environment: environment.environment,
+                key: FlagKey("flag"),
                 terms: ChangeTerms()
             ).encode()
         case .undo:

@@ -8,7 +8,8 @@ extension Alert {
             switch self.kind {
             case .emergencyRollback: [.alertRollbackBecause, .alertRollback]
             case .rollback: [.alertRestore]
-            case .releaseStopped: self.isAboutSchedule ? [.changeSetFailed] : [.alertReleaseEnded]
+            case .releaseStopped:
+                self.isAboutSchedule ? [.changeSetFailed] : [.alertReleaseEnded, .releaseHeld]
             }
         return Phrase(stored: self.message, among: entries)
     }

@@ -12,6 +12,8 @@ package struct IntendedChange: Sendable {
     package var proposer: String?
     /// As in `ChangeSet`.
     package var source = ""
+    /// The obstacles that it adds to waiting changes, by their IDs.
+    package var obstacles: [Revision: Obstacle] = [:]
 
     package init(_ parts: [ChangePart], effects: [Effect]) {
         self.parts = parts
@@ -26,6 +28,24 @@ extension FlagStore {
     package func warnings(
         about change: IntendedChange,
         in organization: String,
+        to reader: Authority,
+        show: (Timestamp) -> Phrase
+    ) -> [Phrase] {
+        let blocked = change.obstacles.sorted { $0.key < $1.key }.map { id, obstacle -> Phrase in
+            let name: Phrase =
+                switch obstacle.subject {
+                case .proposal: .proposedSet(id, obstacle.author)
+                case .schedule(let time): .scheduledSet(id, obstacle.author, show(time))
+                case .release(let key): .nextStepOf(key)
+                }
+            return .blocks(name, obstacle.cause(for: reader))
+        }
+        return blocked + self.overlapWarnings(about: change, in: organization, show: show)
+    }
+
+    private func overlapWarnings(
+        about change: IntendedChange,
+        in organization: String,
         show: (Timestamp) -> Phrase
     ) -> [Phrase] {
         guard let waiting = self.claims(of: organization) else { return [] }
@@ -34,21 +54,12 @@ extension FlagStore {
             uniqueKeysWithValues: self.conflicts(in: organization, with: change.effects)
         )
         return waiting.sorted { $0.key < $1.key }.compactMap { id, claims -> Phrase? in
-            guard let stored = self.changeSet(id, of: organization) else { return nil }
+            guard change.obstacles[id] == nil, let stored = self.changeSet(id, of: organization)
+            else { return nil }
             let set = stored.set
             let name = set.name(show: show)
             if let mine = change.at, let theirs = set.at {
-                // Only an approved set can prepare the way for another.
-                if let conflict = conflicts[id], mine < theirs, change.proposer == nil,
-                    set.isReviewed
-                {
-                    return .stopsSchedule(name, conflict.object)
-                }
-                if mine < theirs, change.proposer != nil, !set.isReviewed,
-                    let object = self.draft(of: organization, activatedBy: own, changedBy: claims)
-                {
-                    return .needsApprovalThen(name, object.phrase)
-                }
+
                 guard let object = own.sharedObject(with: claims, among: FlagPatch.lists) else {
                     return nil
                 }
@@ -89,25 +100,6 @@ extension FlagStore {
         }
     }
 
-    /// A draft that one set activates, so that the changes of another need an approval.
-    private func draft(
-        of organization: String,
-        activatedBy first: Claims,
-        changedBy second: Claims
-    ) -> ChangedObject? {
-        first.objects.filter { object, claim in
-            let environment = EnvironmentID(
-                organization: organization,
-                environment: object.environment
-            )
-            return claim.fields.contains(.status) && self.approvals(of: environment) > 0
-                && self.flag(environment, FlagKey(object.subject))?.flag.status == .draft
-                && second.objects[object]?.fields.inOrder.contains {
-                    $0 != .archived && Flag.evaluatedFields.contains($0)
-                } == true
-        }.keys.min { $0.subject < $1.subject }
-    }
-
     /// The waiting set that a command cancels or rejects.
     package func changeSet(endedBy command: Command) -> StoredChangeSet? {
         guard case .tenancy(let tenancy) = command else { return nil }
@@ -126,4 +118,12 @@ extension ChangeSet {
         self.at.map { .scheduledSet(self.id, self.author, show($0)) }
             ?? .proposedSet(self.id, self.author)
     }
+}
+
+extension Phrase {
+    fileprivate static let blocks = Phrase(en: "this stops {0}: {1}", es: "esto detiene {0}: {1}")
+    fileprivate static let nextStepOf = Phrase(
+        en: "the next step of the release of {0}",
+        es: "el siguiente paso del lanzamiento de {0}"
+    )
 }

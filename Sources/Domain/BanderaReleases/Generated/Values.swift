@@ -78,7 +78,7 @@ package struct Release: Hashable, Sendable {
     /// The flag's evaluations that do not count for the step: earlier ones, and those that
     /// `servers_only` excludes.
     package var evaluationsBefore: UInt64
-    /// The actor who started the release, and who therefore cannot approve it.
+    /// The actor who started the release or took it over, and who therefore cannot approve it.
     package var startedBy: String
     /// The time of the start.
     package var startedAt: Timestamp
@@ -88,6 +88,10 @@ package struct Release: Hashable, Sendable {
     package var revision: Revision
     /// The ID of the member's token that started it; empty for other callers.
     package var startedWith: String
+    /// Whether an approved proposal started it.
+    package var isApproved: Bool
+    /// In lists, the reason why its next step would not start; empty if there is none.
+    package var problem: String
 
     package init(
         id: Revision,
@@ -104,7 +108,9 @@ package struct Release: Hashable, Sendable {
         startedAt: Timestamp,
         finishedAt: Timestamp? = nil,
         revision: Revision,
-        startedWith: String = ""
+        startedWith: String = "",
+        isApproved: Bool = false,
+        problem: String = ""
     ) {
         self.id = id
         self.environment = environment
@@ -121,6 +127,8 @@ package struct Release: Hashable, Sendable {
         self.finishedAt = finishedAt
         self.revision = revision
         self.startedWith = startedWith
+        self.isApproved = isApproved
+        self.problem = problem
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -131,7 +139,8 @@ package struct Release: Hashable, Sendable {
             && lhs.approvals == rhs.approvals && lhs.evaluationsBefore == rhs.evaluationsBefore
             && lhs.startedBy.isSame(as: rhs.startedBy) && lhs.startedAt == rhs.startedAt
             && lhs.finishedAt == rhs.finishedAt && lhs.revision == rhs.revision
-            && lhs.startedWith.isSame(as: rhs.startedWith)
+            && lhs.startedWith.isSame(as: rhs.startedWith) && lhs.isApproved == rhs.isApproved
+            && lhs.problem.isSame(as: rhs.problem)
     }
 }
 
@@ -139,12 +148,12 @@ extension Release: Documented {
     private static let names = [
         "id", "environment", "flag", "plan", "state", "step", "step_started_at", "paused_at",
         "approvals", "evaluations_before", "started_by", "started_at", "finished_at", "revision",
-        "started_with",
+        "started_with", "approved", "problem",
     ]
 
     /// An object of `id`, `environment`, `flag`, `plan`, `state`, `step`, `step_started_at`,
     /// `paused_at`, `approvals`, `evaluations_before`, `started_by`, `started_at`,
-    /// `finished_at`, `revision`, `started_with`.
+    /// `finished_at`, `revision`, `started_with`, `approved`, `problem`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -155,7 +164,8 @@ extension Release: Documented {
             "evaluations_before": .wholeIfAny(self.evaluationsBefore),
             "started_by": .text(self.startedBy), "started_at": .moment(self.startedAt),
             "finished_at": .moment(self.finishedAt), "revision": .revision(self.revision),
-            "started_with": .text(self.startedWith),
+            "started_with": .text(self.startedWith), "approved": .ifTrue(self.isApproved),
+            "problem": .text(self.problem),
         ])
     }
 
@@ -181,7 +191,9 @@ extension Release: Documented {
             startedAt: try reader.moment("started_at"),
             finishedAt: try reader.momentIfAny("finished_at"),
             revision: try reader.revision("revision"),
-            startedWith: try reader.text("started_with", default: "")
+            startedWith: try reader.text("started_with", default: ""),
+            isApproved: try reader.bool("approved", default: false),
+            problem: try reader.text("problem", default: "")
         )
     }
 }
@@ -235,6 +247,8 @@ package struct Proposal: Hashable, Sendable {
     package var experiment: ExperimentPlan?
     /// The comments, oldest first.
     package var comments: [Proposal.Comment]
+    /// In lists, the reason why its approval would fail; empty if there is none.
+    package var problem: String
 
     package init(
         id: Revision,
@@ -258,7 +272,8 @@ package struct Proposal: Hashable, Sendable {
         revision: Revision,
         finishedReason: String = "",
         experiment: ExperimentPlan? = nil,
-        comments: [Proposal.Comment] = []
+        comments: [Proposal.Comment] = [],
+        problem: String = ""
     ) {
         self.id = id
         self.environment = environment
@@ -282,6 +297,7 @@ package struct Proposal: Hashable, Sendable {
         self.finishedReason = finishedReason
         self.experiment = experiment
         self.comments = comments
+        self.problem = problem
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -295,7 +311,7 @@ package struct Proposal: Hashable, Sendable {
             && lhs.approvals == rhs.approvals && lhs.finishedAt == rhs.finishedAt
             && lhs.finishedBy.isSame(as: rhs.finishedBy) && lhs.revision == rhs.revision
             && lhs.finishedReason.isSame(as: rhs.finishedReason) && lhs.experiment == rhs.experiment
-            && lhs.comments == rhs.comments
+            && lhs.comments == rhs.comments && lhs.problem.isSame(as: rhs.problem)
     }
 }
 
@@ -304,12 +320,13 @@ extension Proposal: Documented {
         "id", "environment", "kind", "subject", "action", "based_on", "flag", "segment", "plan",
         "setting", "state", "reason", "proposed_by", "proposed_with", "proposed_at", "approvals",
         "finished_at", "finished_by", "revision", "finished_reason", "experiment", "comments",
+        "problem",
     ]
 
     /// An object of `id`, `environment`, `kind`, `subject`, `action`, `based_on`, `flag`,
     /// `segment`, `plan`, `setting`, `state`, `reason`, `proposed_by`, `proposed_with`,
     /// `proposed_at`, `approvals`, `finished_at`, `finished_by`, `revision`, `finished_reason`,
-    /// `experiment`, `comments`.
+    /// `experiment`, `comments`, `problem`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -325,7 +342,7 @@ extension Proposal: Documented {
             "finished_by": .text(self.finishedBy), "revision": .whole(self.revision.rawValue),
             "finished_reason": .text(self.finishedReason),
             "experiment": self.experiment.map(\.document) ?? .null,
-            "comments": .documents(self.comments),
+            "comments": .documents(self.comments), "problem": .text(self.problem),
         ])
     }
 
@@ -358,7 +375,8 @@ extension Proposal: Documented {
             revision: try Revision(reader.whole("revision")),
             finishedReason: try reader.text("finished_reason", default: ""),
             experiment: try reader.itemIfAny("experiment"),
-            comments: try reader.items("comments")
+            comments: try reader.items("comments"),
+            problem: try reader.text("problem", default: "")
         )
     }
 }

@@ -22,6 +22,9 @@ package struct Claims: Sendable {
     /// The segments in new rules, which reviewers approve as they are.
     private(set) var segments: Set<ChangedObject> = []
 
+    /// The segments and prerequisites that its parts name.
+    private var used: Set<ChangedObject> = []
+
     package init(of parts: some Sequence<ChangePart>) {
         let singles = parts.lazy.flatMap { part in
             part.command.singleChanges.map { ChangePart($0, basedOn: part.basedOn) }
@@ -54,10 +57,19 @@ package struct Claims: Sendable {
                 claim.isEdit = true
             }
             self.objects[part.object] = claim
+            self.used.formUnion(part.objectsRead.dropFirst())
             for key in keys {
                 self.segments.insert(ChangedObject(.segment, key, in: part.command.environment))
             }
         }
+    }
+
+    /// Whether the set changes or names one of some objects.
+    func usesAny(of others: Set<ChangedObject>) -> Bool {
+        !self.used.isDisjoint(with: others)
+            || (others.count < self.objects.count
+                ? others.contains { self.objects[$0] != nil }
+                : self.objects.keys.contains(where: others.contains))
     }
 
     /// Whether the set names a segment in new rules, or changes a flag.

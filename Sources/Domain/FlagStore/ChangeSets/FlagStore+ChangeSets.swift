@@ -64,7 +64,8 @@ extension FlagStore {
         try self.checkRoom(for: stored.set)
         for part in portion.parts {
             try part.check(belongsTo: portion.organization)
-            try self.authorize(part.command, by: stamp.authority)
+            // The submission may be a proposal, and is checked again.
+            try self.authorize(part.command, by: self.proposing(as: stamp.authority))
         }
         return self.keep(stored) + [.changeSetPortion(portion, of: stored.set.id)]
     }
@@ -81,18 +82,41 @@ extension FlagStore {
         (stored.set.source, stored.set.undoes) = (submission.source, submission.undoes)
         (stored.set.reason, stored.set.createdAt) = (stamp.reason, self.time)
         (stored.set.at, answer) = (submission.at, stored.set.id)
-        guard stamp.isProposal || submission.at != nil else {
+        stored.set.sourceName = submission.sourceName
+        if stamp.isProposal || submission.at != nil {
+            stored.set.home = submission.home
+            stored.set.state = stamp.isProposal ? .proposed : .scheduled
+            answer = self.waitingSet(equalTo: stored) ?? answer
+        }
+        guard submission.replaces != .zero, submission.replaces != answer else {
+            return try self.accept(stored, endingWith: submission.portion, as: answer, stamp)
+        }
+        var store = self
+        let withdrawn = try store.withdraw(
+            submission.replaces,
+            of: stored.set.organization,
+            for: answer,
+            stamp
+        )
+        let effects = try store.accept(stored, endingWith: submission.portion, as: answer, stamp)
+        self = store
+        return effects.appliedChangeSet == nil
+            ? withdrawn + effects : effects.followed(by: withdrawn)
+    }
+
+    /// Applies or keeps a submitted set, or discards it if the set `id` is another, equal one.
+    private mutating func accept(
+        _ stored: StoredChangeSet,
+        endingWith last: ChangeSetPortion,
+        as id: Revision,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        guard id == stored.set.id else { return self.discard(stored.set) }
+        guard stored.set.isWaiting else {
             return try self.run(stored, as: stamp, isApproved: false)
         }
-        (stored.set.home, stored.set.state) = (
-            submission.home, stamp.isProposal ? .proposed : .scheduled
-        )
-        if let equal = self.waitingSet(equalTo: stored) {
-            answer = equal
-            return self.discard(stored.set)
-        }
-        try self.checkPostponing(stored, stamp)
-        let portion = Effect.changeSetPortion(submission.portion, of: stored.set.id)
+        try self.checkPostponing(stored, self.proposing(with: stamp))
+        let portion = Effect.changeSetPortion(last, of: id)
         guard stamp.isProposal else {
             return self.keep(stored) + [portion, self.history(of: stored.set, .create, stamp)]
         }
@@ -190,7 +214,7 @@ extension FlagStore {
     }
 
     /// The set of a portion, with the portion.
-    private func appending(
+    func appending(
         _ portion: ChangeSetPortion,
         _ stamp: CommandStamp
     ) throws(Refusal) -> StoredChangeSet {
@@ -251,7 +275,8 @@ extension FlagStore {
         self.changeSets.unfinished(of: new.set.organization).filter { old in
             old.set.state == new.set.state && old.set.conflict == nil
                 && old.set.author == new.set.author && old.set.at == new.set.at
-                && old.set.counts == new.set.counts && self.canStandIn(Author(of: old.set))
+                && old.set.sourceName == new.set.sourceName
+                && old.set.counts == new.set.counts && self.canStandIn(Mandate(of: old.set))
                 && old.parts.elementsEqual(new.parts) { $0.command == $1.command }
         }.map(\.set.id).min()
     }

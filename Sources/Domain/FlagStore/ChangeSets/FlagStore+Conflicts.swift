@@ -129,6 +129,12 @@ extension Proposal {
 }
 
 extension [Effect] {
+    /// These effects and later ones; the row of an applied set stays the last of its revision.
+    func followed(by later: [Effect]) -> [Effect] {
+        let count = self.count - (self.appliedChangeSet == nil ? 0 : 1)
+        return self[..<count] + later + self[count...]
+    }
+
     /// The change set that these effects apply.
     package var appliedChangeSet: ChangeSet? {
         for case .changeSet(let set) in self.reversed() where set.state == .applied { return set }

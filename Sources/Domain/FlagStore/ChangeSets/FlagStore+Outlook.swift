@@ -55,7 +55,9 @@ package struct Outlook: Sendable {
     private func running(_ parts: [ChangePart], of set: ChangeSet) -> FlagStore? {
         let next = Revision(self.present.applied.rawValue + 1)
         let stamp = CommandStamp(revision: next, time: self.present.time, actor: set.author)
-        guard let author = try? self.present.authorStamp(of: set, reason: set.reason, stamp) else {
+        guard
+            let author = try? self.present.stamp(under: Mandate(of: set), reason: set.reason, stamp)
+        else {
             return nil
         }
         var run = ChangeSetRun(parts.count, of: set.organization, on: self.store, author)
@@ -136,7 +138,7 @@ extension ChangeSet {
 
 extension ChangePart {
     /// Its object, and the segments and prerequisites that it names.
-    fileprivate var objectsRead: [ChangedObject] {
+    var objectsRead: [ChangedObject] {
         var (segments, prerequisites): ([String], [Prerequisite]) = ([], [])
         switch self.command {
         case .updateFlag(_, _, let patch):

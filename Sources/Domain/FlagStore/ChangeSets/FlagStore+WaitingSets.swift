@@ -15,19 +15,20 @@ extension FlagStore {
         return [proposal.environment] + others.filter { $0 != proposal.environment }
     }
 
-    /// The number of approvals that a proposal needs: that of its strictest environment.
+    /// The number of approvals that a proposal needs.
     package func approvalsNeeded(for proposal: Proposal) -> Int {
-        self.places(of: proposal).reduce(1) { max($0, self.approvals(of: $1)) }
+        self.approvalsNeeded(in: self.places(of: proposal))
     }
 
     /// Applies an approved set, or lets it wait for its time.
     mutating func adopt(
         _ stored: StoredChangeSet,
-        reason: String,
+        approvedAs proposal: Proposal,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
+        let reason = proposal.recordedReason
         guard let at = stored.set.at else {
-            let author = try self.authorStamp(of: stored.set, reason: reason, stamp)
+            let author = try self.stamp(under: Mandate(of: stored.set), reason: reason, stamp)
             return try self.run(stored, as: author, isApproved: true)
         }
         try Self.checkScheduling(at, now: self.time)
@@ -35,7 +36,24 @@ extension FlagStore {
         (scheduled.set.state, scheduled.set.revision) = (.scheduled, stamp.revision)
         // The history must name the reviewers, even if the proposal is forgotten by then.
         (scheduled.set.reason, scheduled.set.isApproved) = (reason, true)
+        if self.rules.checksMandates {
+            scheduled.set.approvals = proposal.approvals.map {
+                ChangeApproval(actor: $0.actor, token: $0.token, time: $0.time)
+            }
+        }
         return self.keep(scheduled)
+    }
+
+    /// Applies a scheduled set in its author's name, and carries its effects into the later ones.
+    mutating func runSchedule(
+        _ stored: StoredChangeSet,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        let set = stored.set
+        let author = try self.stamp(under: Mandate(of: set), reason: set.reason, stamp)
+        let before = self
+        let effects = try self.run(stored, as: author, isApproved: set.isApproved)
+        return effects + self.rebaseSchedules(of: set.organization, after: effects, since: before)
     }
 
     /// By the leader: runs a set whose time has come, or raises an alert that says why not.
@@ -52,11 +70,7 @@ extension FlagStore {
         var problem = set.conflict?.phrase ?? .notApprovedInTime
         if set.state == .scheduled, set.conflict == nil {
             do {
-                let author = try self.authorStamp(of: set, reason: set.reason, stamp)
-                let before = self
-                let effects = try self.run(stored, as: author, isApproved: set.isApproved)
-                return effects
-                    + self.rebaseSchedules(of: organization, after: effects, since: before)
+                return try self.runSchedule(stored, stamp)
             } catch {
                 guard error.retryAfterMilliseconds == 0 else { throw error }
                 problem = error.phrase
@@ -118,6 +132,25 @@ extension FlagStore {
             throw Refusal(code: .illegalTransition, message: message(id))
         }
         return self.end(set, as: .cancelled, stamp)
+    }
+
+    /// Cancels a proposal or a schedule for the set that replaces it.
+    package mutating func withdraw(
+        _ id: Revision,
+        of organization: String,
+        for successor: Revision,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        var stamp = stamp.withoutBase
+        stamp.reason = Phrase.replacedBy(successor).english
+        if self.changeSets[organization, id]?.set.isWaiting == true {
+            return try self.cancelChangeSet(id, of: organization, stamp)
+        }
+        guard let proposal = self.tenants[organization]?.proposals[id], proposal.state == .open
+        else {
+            throw Refusal(code: .stale, message: .noLongerWaits(id))
+        }
+        return try self.decide(id, in: proposal.environment, isApproved: false, stamp)
     }
 
     /// Ends a set without applying it, and its proposal if that is open; the stamp has the reason.

@@ -36,6 +36,12 @@ extension FlagStore {
             return [.experiment(.unitsRemoved(experiment.id))] + self.keep(stored, stamp)
                 + [self.history(of: experiment, .update, "result", result.document, stamp)]
         }
+        if command.decision?.cause == .passed,
+            let release = self.release(experiment.id, of: experiment.environment.organization),
+            let held = self.hold(release, stamp)
+        {
+            return held
+        }
         var effects: [Effect] = []
         if let decision = command.decision {
             effects = try self.carryOut(decision, experiment, stamp.withoutBase)

@@ -57,6 +57,12 @@ struct FormatRules {
 
     /// A proposal runs with its author's current permissions and token, not with the platform's.
     var checksProposalAuthors: Bool { self.level >= FormatLevel.fourth }
+    /// Schedules and steps of releases run only while their author and their approvals are valid.
+    var checksMandates: Bool { self.level >= FormatLevel.fourth }
+    /// A developer can propose what a release manager can change.
+    var letsDevelopersPropose: Bool { self.level >= FormatLevel.fourth }
+    /// An administrator cannot require more approvals than the other members can give.
+    var limitsApprovalsToTeam: Bool { self.level >= FormatLevel.fourth }
     /// Rebased schedules keep the limits of change sets.
     var limitsRebasedSchedules: Bool { self.level >= FormatLevel.fourth }
     /// An actor of no known kind has no permissions, instead of the platform's.
@@ -65,6 +71,8 @@ struct FormatRules {
     var guardsValuesOfDrafts: Bool { self.level >= FormatLevel.fourth }
     /// No new member has the name of another in a different letter case.
     var refusesMemberTwins: Bool { self.level >= FormatLevel.fourth }
+    /// Removals and erasures reach everything that a person holds, created or waits for.
+    var completesRemovals: Bool { self.level >= FormatLevel.fourth }
 }
 
 extension FlagStore {

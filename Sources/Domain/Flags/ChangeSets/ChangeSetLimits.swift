@@ -20,6 +20,8 @@ package enum ChangeSetLimits {
     package static let scheduleDaysMax: Int64 = 730
     /// The flags that a set names in its summary.
     package static let flagsNamedMax = 20
+    /// The parts of proposals, and of schedules, that one forecast tries; of further sets it checks only the mandate.
+    package static let forecastPartsMax = 1_000
     /// The comments on one proposal.
     package static let commentsMax = 100
 }

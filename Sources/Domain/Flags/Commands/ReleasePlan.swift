@@ -23,3 +23,8 @@ public enum ScheduleEdge: String, Hashable, Sendable, CaseIterable {
     case start
     case end
 }
+
+extension ReleaseStep {
+    /// The number of approvals that end the step, including that of a manual step.
+    package var approvalsNeeded: UInt32 { max(self.approvals, self.isManual ? 1 : 0) }
+}

@@ -1,11 +1,11 @@
 extension ReleaseStep: Documented {
     private static let names = [
         "rollout_percentage", "audience", "regions", "hold", "hold_ms", "approvals",
-        "evaluations_min",
+        "evaluations_min", "manual",
     ]
 
     /// A JSON object with `rollout_percentage`, `audience`, `regions`, `hold` (such as `1h30m`),
-    /// `approvals` and `evaluations_min`.
+    /// `approvals`, `evaluations_min` and `manual`.
     public var document: Value {
         let hold = HoldText.text(milliseconds: self.holdMilliseconds)
         return .document([
@@ -16,6 +16,7 @@ extension ReleaseStep: Documented {
             "hold_ms": hold == nil ? .wholeIfAny(self.holdMilliseconds) : .null,
             "approvals": .wholeIfAny(self.approvals),
             "evaluations_min": .wholeIfAny(self.evaluationsMin),
+            "manual": self.isManual ? true : .null,
         ])
     }
 
@@ -35,7 +36,8 @@ extension ReleaseStep: Documented {
             regions: try reader.texts("regions"),
             holdMilliseconds: hold,
             approvals: try reader.whole("approvals", default: 0),
-            evaluationsMin: try reader.whole("evaluations_min", default: 0)
+            evaluationsMin: try reader.whole("evaluations_min", default: 0),
+            isManual: try reader.bool("manual", default: false)
         )
     }
 }

@@ -805,6 +805,10 @@ public struct ReleaseStep: Hashable, Sendable {
     public var approvals: UInt32
     /// How many evaluations of the flag must be reported during the step.
     public var evaluationsMin: UInt64
+    /// Whether the step waits until a person approves it.
+    ///
+    /// That can be the person who started the release.
+    public var isManual: Bool
 
     /// Creates a value without validating it.
     public init(
@@ -813,7 +817,8 @@ public struct ReleaseStep: Hashable, Sendable {
         regions: [String] = [],
         holdMilliseconds: Int64 = 0,
         approvals: UInt32 = 0,
-        evaluationsMin: UInt64 = 0
+        evaluationsMin: UInt64 = 0,
+        isManual: Bool = false
     ) {
         self.rollout = rollout
         self.audience = audience
@@ -821,6 +826,7 @@ public struct ReleaseStep: Hashable, Sendable {
         self.holdMilliseconds = holdMilliseconds
         self.approvals = approvals
         self.evaluationsMin = evaluationsMin
+        self.isManual = isManual
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -828,13 +834,14 @@ public struct ReleaseStep: Hashable, Sendable {
         lhs.rollout == rhs.rollout && lhs.audience == rhs.audience
             && lhs.regions.isSame(as: rhs.regions) && lhs.holdMilliseconds == rhs.holdMilliseconds
             && lhs.approvals == rhs.approvals && lhs.evaluationsMin == rhs.evaluationsMin
+            && lhs.isManual == rhs.isManual
     }
 }
 
 extension ReleaseStep: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 6 + self.audience.packedBytesMax + self.regions.packedBytesMax
+        fieldBytesMax * 7 + self.audience.packedBytesMax + self.regions.packedBytesMax
     }
 }
 

@@ -139,6 +139,7 @@ extension [Clause] {
 extension ReleasePlan {
     var formatLevel: UInt32 {
         var level: UInt32 = 1
+        for one in self.steps { level = Swift.max(level, one.formatLevel) }
         if !self.guardrails.isEmpty { level = Swift.max(level, 2) }
         for one in self.guardrails { level = Swift.max(level, one.formatLevel) }
         if self.serversOnly { level = Swift.max(level, 3) }
@@ -161,6 +162,14 @@ extension ExperimentPlan {
         if self.serversOnly { level = Swift.max(level, 3) }
         if !self.secondaryGoals.isEmpty { level = Swift.max(level, 3) }
         return self.formatLevel(ofFields: level)
+    }
+}
+
+extension ReleaseStep {
+    var formatLevel: UInt32 {
+        var level: UInt32 = 1
+        if self.isManual { level = Swift.max(level, 4) }
+        return level
     }
 }
 
@@ -293,6 +302,8 @@ extension ChangeSubmission {
     var formatLevel: UInt32 {
         var level: UInt32 = 1
         level = Swift.max(level, self.portion.formatLevel)
+        if self.replaces != .zero { level = Swift.max(level, 4) }
+        if !self.sourceName.isEmpty { level = Swift.max(level, 4) }
         return level
     }
 }

@@ -1482,6 +1482,10 @@ package struct ChangeSubmission: Hashable, Sendable {
     package var source: String
     /// As in `ChangeSet`.
     package var undoes: Revision
+    /// The proposal or schedule that is cancelled with this submission; 0 if there is none.
+    package var replaces: Revision
+    /// As in `ChangeSet`.
+    package var sourceName: String
 
     package init(
         organization: String,
@@ -1489,7 +1493,9 @@ package struct ChangeSubmission: Hashable, Sendable {
         home: String = "",
         at: Timestamp? = nil,
         source: String = "",
-        undoes: Revision = .zero
+        undoes: Revision = .zero,
+        replaces: Revision = .zero,
+        sourceName: String = ""
     ) {
         self.organization = organization
         self.portion = portion
@@ -1497,6 +1503,8 @@ package struct ChangeSubmission: Hashable, Sendable {
         self.at = at
         self.source = source
         self.undoes = undoes
+        self.replaces = replaces
+        self.sourceName = sourceName
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1504,6 +1512,7 @@ package struct ChangeSubmission: Hashable, Sendable {
         lhs.organization.isSame(as: rhs.organization) && lhs.portion == rhs.portion
             && lhs.home.isSame(as: rhs.home) && lhs.at == rhs.at
             && lhs.source.isSame(as: rhs.source) && lhs.undoes == rhs.undoes
+            && lhs.replaces == rhs.replaces && lhs.sourceName.isSame(as: rhs.sourceName)
     }
 }
 
@@ -1542,6 +1551,8 @@ package struct ChangeSet: Hashable, Sendable {
     /// The later change that keeps it from running; absent if there is none.
     package var conflict: ChangeConflict?
     /// The cause of its failure, or the reason for its cancellation.
+    ///
+    /// While it waits, the reason why it would not run.
     package var problem: String
     /// Once it is applied, its changes have the revisions from this one through `revision`.
     package var firstRevision: Revision
@@ -1558,6 +1569,11 @@ package struct ChangeSet: Hashable, Sendable {
     package var home: String
     /// Whether it was approved for its time.
     package var isApproved: Bool
+    /// The approvals of a schedule, which are counted again when it runs.
+    package var approvals: [ChangeApproval]
+    /// The name of the files that it applies, such as that of a repository; empty if they have
+    /// none.
+    package var sourceName: String
 
     package init(
         id: Revision,
@@ -1581,7 +1597,9 @@ package struct ChangeSet: Hashable, Sendable {
         revision: Revision,
         undoes: Revision = .zero,
         home: String = "",
-        isApproved: Bool = false
+        isApproved: Bool = false,
+        approvals: [ChangeApproval] = [],
+        sourceName: String = ""
     ) {
         self.id = id
         self.organization = organization
@@ -1605,6 +1623,8 @@ package struct ChangeSet: Hashable, Sendable {
         self.undoes = undoes
         self.home = home
         self.isApproved = isApproved
+        self.approvals = approvals
+        self.sourceName = sourceName
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1619,18 +1639,20 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.finishedAt == rhs.finishedAt && lhs.finishedBy.isSame(as: rhs.finishedBy)
             && lhs.revision == rhs.revision && lhs.undoes == rhs.undoes
             && lhs.home.isSame(as: rhs.home) && lhs.isApproved == rhs.isApproved
+            && lhs.approvals == rhs.approvals && lhs.sourceName.isSame(as: rhs.sourceName)
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 22 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 24 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
             + self.problem.packedBytesMax + self.finishedBy.packedBytesMax
-            + self.home.packedBytesMax
+            + self.home.packedBytesMax + self.approvals.packedBytesMax
+            + self.sourceName.packedBytesMax
     }
 }
 
@@ -1638,13 +1660,14 @@ extension ChangeSet: Documented {
     private static let names = [
         "id", "organization", "state", "source", "reason", "author", "author_token", "created_at",
         "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
-        "finished_at", "finished_by", "revision", "undoes", "home", "approved",
+        "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
+        "source_name",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
     /// `author_token`, `created_at`, `at`, `environments`, `flags`, `counts`, `bytes`,
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
-    /// `undoes`, `home`, `approved`.
+    /// `undoes`, `home`, `approved`, `approvals`, `source_name`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -1658,6 +1681,7 @@ extension ChangeSet: Documented {
             "finished_at": .moment(self.finishedAt), "finished_by": .text(self.finishedBy),
             "revision": .whole(self.revision.rawValue), "undoes": .revision(self.undoes),
             "home": .text(self.home), "approved": .ifTrue(self.isApproved),
+            "approvals": .documents(self.approvals), "source_name": .text(self.sourceName),
         ])
     }
 
@@ -1690,7 +1714,62 @@ extension ChangeSet: Documented {
             revision: try Revision(reader.whole("revision")),
             undoes: try reader.revision("undoes"),
             home: try reader.text("home", default: ""),
-            isApproved: try reader.bool("approved", default: false)
+            isApproved: try reader.bool("approved", default: false),
+            approvals: try reader.items("approvals"),
+            sourceName: try reader.text("source_name", default: "")
+        )
+    }
+}
+
+/// An approval of a scheduled change set.
+package struct ChangeApproval: Hashable, Sendable {
+    /// The actor who approved.
+    package var actor: String
+    /// The ID of the member's token; empty for other callers.
+    package var token: String
+    /// The time of the approval.
+    package var time: Timestamp
+
+    package init(actor: String, token: String = "", time: Timestamp) {
+        self.actor = actor
+        self.token = token
+        self.time = time
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.actor.isSame(as: rhs.actor) && lhs.token.isSame(as: rhs.token) && lhs.time == rhs.time
+    }
+}
+
+extension ChangeApproval: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 3 + self.actor.packedBytesMax + self.token.packedBytesMax
+    }
+}
+
+extension ChangeApproval: Documented {
+    private static let names = ["actor", "token", "time"]
+
+    /// An object of `actor`, `token`, `time`.
+    package var document: Value {
+        .document([
+            "actor": .string(self.actor), "token": .text(self.token), "time": .moment(self.time),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "an approval", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            actor: try reader.text("actor"),
+            token: try reader.text("token", default: ""),
+            time: try reader.moment("time")
         )
     }
 }

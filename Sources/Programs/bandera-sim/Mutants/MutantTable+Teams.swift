@@ -70,11 +70,29 @@ extension MutantTable {
             "setsOutliveAuthors",
             "A waiting change set runs with the rights of the platform.",
             .init(
-                "FlagStore/FlagStore+Authors.swift",
-                "guard let authority = self.authority(of: author) else {",
-                "guard let authority = Mutation.is(.setsOutliveAuthors) ? .platform : self.authority(of: author) else {"
+                "FlagStore/FlagStore+Mandates.swift",
+                "guard let authority = self.authority(under: mandate) else {",
+                "guard let authority = Mutation.is(.setsOutliveAuthors) ? .platform : self.authority(under: mandate) else {"
             )
         ).found(by: .role),
+        Mutant(
+            "approvalsNeverLapse",
+            "Schedules and steps run with approvals that are no longer valid.",
+            .init(
+                "FlagStore/FormatRules.swift",
+                "var checksMandates: Bool {",
+                "var checksMandates: Bool { !Mutation.is(.approvalsNeverLapse) &&"
+            )
+        ).found(by: .lapsedApproval),
+        Mutant(
+            "silentSchedules",
+            "A schedule that would fail is not marked.",
+            .init(
+                "FlagStore/FlagStore+Forecast.swift",
+                "guard budget >= 0 else { continue }",
+                "guard budget >= 0, !Mutation.is(.silentSchedules) else { continue }"
+            )
+        ).found(by: .schedule),
         Mutant(
             "undoKeepsRollout",
             "An undo leaves the percentage as it is.",

@@ -835,6 +835,7 @@ extension PreviewedStep: JSONAnswer {
         json.member("audience", self.audience.document)
         json.member("approvals", self.approvals)
         json.member("evaluations_min", self.evaluationsMin)
+        if self.isManual { json.member("manual", self.isManual) }
         json.endObject()
     }
 }

@@ -243,6 +243,131 @@ extension UndoRequest: WireMessage {
     }
 }
 
+/// A proposal or a schedule to replace.
+package struct ResubmitRequest: Hashable, Sendable {
+    /// The organization.
+    package var organization: String
+    /// The ID of the proposal or the change set.
+    package var id: Revision
+    /// The options.
+    ///
+    /// The time and the reason stay unless they are given; the time can be `now`. A change that
+    /// was proposed is proposed again, without its approvals.
+    package var terms: ChangeTerms
+
+    package init(organization: String, id: Revision, terms: ChangeTerms) {
+        self.organization = organization
+        self.id = id
+        self.terms = terms
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.id == rhs.id && lhs.terms == rhs.terms
+    }
+}
+
+extension ResubmitRequest: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ResubmitRequest>?) {
+        bandera__v1__resubmit_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__ResubmitRequest, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.id = self.id.rawValue
+        message.terms = self.terms.build(in: arena)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__ResubmitRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            id: Revision(raw.id),
+            terms: try readMessage(raw.terms, "terms")
+        )
+    }
+}
+
+extension ResubmitRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ResubmitRequest {
+        try arena.unpack(bytes, with: bandera__v1__resubmit_request__unpack) {
+            (message) throws(WireError) -> ResubmitRequest in try ResubmitRequest(message)
+        }
+    }
+}
+
+/// A flag whose last release was rolled back.
+package struct RetryReleaseRequest: Hashable, Sendable {
+    /// The organization.
+    package var organization: String
+    /// The environment of the flag, without the organization.
+    package var environment: String
+    /// The key of the flag.
+    package var key: FlagKey
+    /// The options.
+    package var terms: ChangeTerms
+
+    package init(organization: String, environment: String, key: FlagKey, terms: ChangeTerms) {
+        self.organization = organization
+        self.environment = environment
+        self.key = key
+        self.terms = terms
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.environment.isSame(as: rhs.environment)
+            && lhs.key == rhs.key && lhs.terms == rhs.terms
+    }
+}
+
+extension RetryReleaseRequest: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__V1__RetryReleaseRequest>?
+    ) {
+        bandera__v1__retry_release_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__RetryReleaseRequest, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.environment = arena.bytes(self.environment)
+        message.key = arena.bytes(self.key.rawValue)
+        message.terms = self.terms.build(in: arena)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__RetryReleaseRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            environment: try raw.environment.identifier("environment"),
+            key: try FlagKey(raw.key.identifier("key")),
+            terms: try readMessage(raw.terms, "terms")
+        )
+    }
+}
+
+extension RetryReleaseRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> RetryReleaseRequest {
+        try arena.unpack(bytes, with: bandera__v1__retry_release_request__unpack) {
+            (message) throws(WireError) -> RetryReleaseRequest in try RetryReleaseRequest(message)
+        }
+    }
+}
+
 /// Files to apply.
 package struct ApplyRequest: Hashable, Sendable {
     /// The organization that all objects belong to.

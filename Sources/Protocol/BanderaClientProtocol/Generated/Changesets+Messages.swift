@@ -42,6 +42,9 @@ extension ChangeSet: WireStruct {
         message.undoes = self.undoes.rawValue
         message.home = arena.bytes(self.home)
         message.approved = self.isApproved ? 1 : 0
+        message.n_approvals = self.approvals.count
+        message.approvals = arena.messages(self.approvals)
+        message.source_name = arena.bytes(self.sourceName)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -75,7 +78,37 @@ extension ChangeSet: WireStruct {
             revision: Revision(raw.revision),
             undoes: Revision(raw.undoes),
             home: try raw.home.identifier("home"),
-            isApproved: raw.approved != 0
+            isApproved: raw.approved != 0,
+            approvals: try readMessages(
+                raw.n_approvals,
+                raw.approvals,
+                max: ListMax.changeApproval,
+                "approvals"
+            ),
+            sourceName: try raw.source_name.identifier("source name")
+        )
+    }
+}
+
+extension ChangeApproval: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__Flags__V1__ChangeApproval>?
+    ) {
+        bandera__flags__v1__change_approval__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__ChangeApproval, in arena: Arena) {
+        message.actor = arena.bytes(self.actor)
+        message.token = arena.bytes(self.token)
+        message.time_ms = self.time.milliseconds
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeApproval>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            actor: try raw.actor.identifier("actor"),
+            token: try raw.token.identifier("token"),
+            time: Timestamp(milliseconds: raw.time_ms)
         )
     }
 }

@@ -712,6 +712,8 @@ extension ChangeSubmission: WireStruct {
         }
         message.source = arena.bytes(self.source)
         message.undoes = self.undoes.rawValue
+        message.replaces = self.replaces.rawValue
+        message.source_name = arena.bytes(self.sourceName)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ChangeSubmission>) throws(WireError) {
@@ -723,7 +725,9 @@ extension ChangeSubmission: WireStruct {
             at: raw.scheduled_case == BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED_AT_MS
                 ? Timestamp(milliseconds: raw.at_ms) : nil,
             source: try raw.source.identifier("source"),
-            undoes: Revision(raw.undoes)
+            undoes: Revision(raw.undoes),
+            replaces: Revision(raw.replaces),
+            sourceName: try raw.source_name.identifier("source name")
         )
     }
 }

@@ -616,6 +616,7 @@ extension ReleaseStep: WireStruct {
         message.hold_ms = self.holdMilliseconds
         message.approvals = self.approvals
         message.evaluations_min = self.evaluationsMin
+        message.manual = self.isManual ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ReleaseStep>) throws(WireError) {
@@ -627,7 +628,8 @@ extension ReleaseStep: WireStruct {
             regions: try readIdentifiers(raw.n_regions, raw.regions, max: 4096, "regions"),
             holdMilliseconds: raw.hold_ms,
             approvals: raw.approvals,
-            evaluationsMin: raw.evaluations_min
+            evaluationsMin: raw.evaluations_min,
+            isManual: raw.manual != 0
         )
     }
 }
@@ -684,6 +686,8 @@ extension Release: WireStruct {
         }
         message.revision = self.revision.rawValue
         message.started_with = arena.bytes(self.startedWith)
+        message.approved = self.isApproved ? 1 : 0
+        message.problem = arena.bytes(self.problem)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__Release>) throws(WireError) {
@@ -710,7 +714,9 @@ extension Release: WireStruct {
             finishedAt: raw.finished_case == BANDERA__FLAGS__V1__RELEASE__FINISHED_FINISHED_AT_MS
                 ? Timestamp(milliseconds: raw.finished_at_ms) : nil,
             revision: Revision(raw.revision),
-            startedWith: try raw.started_with.identifier("started with")
+            startedWith: try raw.started_with.identifier("started with"),
+            isApproved: raw.approved != 0,
+            problem: try raw.problem.text("problem")
         )
     }
 }
@@ -748,6 +754,7 @@ extension Proposal: WireStruct {
         message.experiment = self.experiment?.build(in: arena)
         message.n_comments = self.comments.count
         message.comments = arena.messages(self.comments)
+        message.problem = arena.bytes(self.problem)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__Proposal>) throws(WireError) {
@@ -785,7 +792,8 @@ extension Proposal: WireStruct {
                 raw.comments,
                 max: ListMax.proposalComment,
                 "comments"
-            )
+            ),
+            problem: try raw.problem.text("problem")
         )
     }
 }

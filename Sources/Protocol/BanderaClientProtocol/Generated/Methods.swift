@@ -51,6 +51,8 @@ extension ClientMethod {
         case .promote: PromoteRequest.self
         case .cloneFlag: CloneFlagRequest.self
         case .undo: UndoRequest.self
+        case .resubmit: ResubmitRequest.self
+        case .retryRelease: RetryReleaseRequest.self
         case .apply: ApplyRequest.self
         case .exportFile: ExportRequest.self
         case .compareEnvironments: CompareRequest.self
@@ -92,10 +94,10 @@ extension ClientMethod {
     /// Whether it changes something: it is not simply asked again.
     package var isWrite: Bool {
         switch self {
-        case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .apply,
-            .testNotification, .putChannel, .removeChannel, .testChannel, .putEventSettings,
-            .eraseEvents, .saveMetric, .removeMetric, .invite, .withdrawInvitation,
-            .saveReleasePlan, .removeReleasePlan:
+        case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .resubmit,
+            .retryRelease, .apply, .testNotification, .putChannel, .removeChannel, .testChannel,
+            .putEventSettings, .eraseEvents, .saveMetric, .removeMetric, .invite,
+            .withdrawInvitation, .saveReleasePlan, .removeReleasePlan:
             true
         default: false
         }
@@ -225,6 +227,11 @@ package enum MethodCall: Hashable, Sendable {
     ///
     /// Later changes of other fields stay.
     case undo(UndoRequest)
+    /// Take over or move a proposal or a schedule: a change set in the caller's name replaces
+    /// it.
+    case resubmit(ResubmitRequest)
+    /// Start a release that was rolled back again, from its first step.
+    case retryRelease(RetryReleaseRequest)
     /// Apply YAML or JSON files.
     ///
     /// Objects that already match are not changed.
@@ -380,6 +387,8 @@ package enum MethodCall: Hashable, Sendable {
         case .promote: self = .promote(try PromoteRequest.decode(body))
         case .cloneFlag: self = .cloneFlag(try CloneFlagRequest.decode(body))
         case .undo: self = .undo(try UndoRequest.decode(body))
+        case .resubmit: self = .resubmit(try ResubmitRequest.decode(body))
+        case .retryRelease: self = .retryRelease(try RetryReleaseRequest.decode(body))
         case .apply: self = .apply(try ApplyRequest.decode(body))
         case .exportFile: self = .exportFile(try ExportRequest.decode(body))
         case .compareEnvironments: self = .compareEnvironments(try CompareRequest.decode(body))
@@ -467,6 +476,8 @@ package enum MethodCall: Hashable, Sendable {
         case .promote(let request): request
         case .cloneFlag(let request): request
         case .undo(let request): request
+        case .resubmit(let request): request
+        case .retryRelease(let request): request
         case .apply(let request): request
         case .exportFile(let request): request
         case .compareEnvironments(let request): request
@@ -552,6 +563,8 @@ package enum MethodCall: Hashable, Sendable {
         case .promote(let request): request.question(own: own)
         case .cloneFlag(let request): request.question(own: own)
         case .undo(let request): request.question(own: own)
+        case .resubmit(let request): request.question(own: own)
+        case .retryRelease(let request): request.question(own: own)
         case .apply(let request): request.question(own: own)
         case .exportFile(let request): request.question(own: own)
         case .compareEnvironments(let request): request.question(own: own)
@@ -1264,6 +1277,20 @@ extension UndoRequest: MethodRequest {
 }
 
 extension UndoRequest: JSONRequest {}
+
+extension ResubmitRequest: MethodRequest {
+    package typealias Answer = ChangeResponse
+    package static let method = ClientMethod.resubmit
+}
+
+extension ResubmitRequest: JSONRequest {}
+
+extension RetryReleaseRequest: MethodRequest {
+    package typealias Answer = ChangeResponse
+    package static let method = ClientMethod.retryRelease
+}
+
+extension RetryReleaseRequest: JSONRequest {}
 
 extension ApplyRequest: MethodRequest {
     package typealias Answer = ChangeResponse

@@ -428,6 +428,9 @@ package struct PreviewedStep: Hashable, Sendable {
     package var approvals: UInt32
     /// The number of evaluations that must be reported before the next step.
     package var evaluationsMin: UInt64
+    /// Whether a person must approve before the next step, who can be the one who started the
+    /// release.
+    package var isManual: Bool
 
     package init(
         step: UInt32,
@@ -436,7 +439,8 @@ package struct PreviewedStep: Hashable, Sendable {
         rollout: RolloutPercentage,
         audience: Audience,
         approvals: UInt32,
-        evaluationsMin: UInt64
+        evaluationsMin: UInt64,
+        isManual: Bool = false
     ) {
         self.step = step
         self.earliestStart = earliestStart
@@ -445,6 +449,7 @@ package struct PreviewedStep: Hashable, Sendable {
         self.audience = audience
         self.approvals = approvals
         self.evaluationsMin = evaluationsMin
+        self.isManual = isManual
     }
 }
 
@@ -461,6 +466,7 @@ extension PreviewedStep: WireStruct {
         message.audience = self.audience.build(in: arena)
         message.approvals = self.approvals
         message.evaluations_min = self.evaluationsMin
+        message.manual = self.isManual ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__PreviewedStep>) throws(WireError) {
@@ -472,7 +478,8 @@ extension PreviewedStep: WireStruct {
             rollout: try RolloutPercentage(received: raw.rollout),
             audience: try readMessage(raw.audience, "audience"),
             approvals: raw.approvals,
-            evaluationsMin: raw.evaluations_min
+            evaluationsMin: raw.evaluations_min,
+            isManual: raw.manual != 0
         )
     }
 }

@@ -45,6 +45,8 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     case promote = "bandera.v1.Changes/Promote"
     case cloneFlag = "bandera.v1.Changes/CloneFlag"
     case undo = "bandera.v1.Changes/Undo"
+    case resubmit = "bandera.v1.Changes/Resubmit"
+    case retryRelease = "bandera.v1.Changes/RetryRelease"
     case apply = "bandera.v1.Changes/Apply"
     case exportFile = "bandera.v1.Changes/Export"
     case compareEnvironments = "bandera.v1.Changes/Compare"

@@ -84,6 +84,7 @@ package enum ListMax {
     package static let hourlyCalls = 4_096
     package static let tokenUse = 262_144
     package static let changeSet = 16_384
+    package static let changeApproval = 16_384
     package static let changeTally = 64
     package static let fileText = 1_000
     package static let objectChange = 125_000

@@ -28,8 +28,17 @@ extension ChangeSetsRequest: ServedRequest {
             isVisible(set) && (self.after == .zero || set.id < self.after)
                 && (self.includeFinished || set.isWaiting) && (!self.scheduled || set.at != nil)
         }
+        let problems = try await context.problems(
+            in: self.organization,
+            if: sets.contains(where: \.isWaiting)
+        )
+        let marked = sets.lazy.map { set in
+            var set = set.seen(by: authority)
+            if set.isWaiting { set.problem = problems[set.id] ?? "" }
+            return set
+        }
         let page = AnswerPage(
-            sets.lazy.map { $0.seen(by: authority) },
+            marked,
             for: context,
             limit: self.limit
         ) {
@@ -55,7 +64,8 @@ extension ChangeSetsRequest: ServedRequest {
         )
         guard set.isWaiting, authority.mayRead(stored) else { return answer }
         let plan = ChangePlan(waiting: stored, in: context)
-        if let problem = plan.problem {
+        let obstacle = context.store.obstacles(in: set.organization, at: context.now)[set.id]
+        if let problem = obstacle?.cause(for: authority) ?? plan.problem {
             answer.problem = problem.english
         } else {
             var shown = ChangeResponse(
@@ -108,7 +118,10 @@ extension InboxRequest: ServedRequest {
         let revision = context.store.applied
         let stamp = WriteRequest(command: .openSession)
             .stamp(after: context.store, by: caller, at: context.now)
-        let proposals = context.store.proposals(of: self.organization, awaiting: stamp)
+        let store = context.store
+        let proposals = try await context.host.compute(.query) {
+            store.proposals(of: self.organization, awaiting: stamp)
+        }
         let page = AnswerPage(
             proposals.filter { $0.id > self.after },
             for: context,
@@ -117,5 +130,22 @@ extension InboxRequest: ServedRequest {
             InboxResponse(revision: revision, proposals: [$0])
         }
         return InboxResponse(revision: revision, proposals: page.elements, hasMore: page.hasMore)
+    }
+}
+
+extension ServiceContext {
+    /// The reasons why waiting changes would not run, by ID, as the caller may read them.
+    func problems(
+        in organization: String,
+        if isNeeded: Bool
+    ) async throws(Status) -> [Revision: String] {
+        guard isNeeded else { return [:] }
+        let context = PlanningContext(self)
+        // The forecast is bounded, so lists need no limit of concurrent calls.
+        return try await self.host.compute(.query) {
+            context.store.obstacles(in: organization, at: context.now).mapValues {
+                $0.cause(for: context.caller.authority).english
+            }
+        }
     }
 }

@@ -1,6 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
-internal import FlagStore
+package import FlagStore
 package import Flags
 internal import Ledger
 package import Service
@@ -14,6 +14,9 @@ package protocol ChangeSetRequest: ChangeSetMessage {
 
     /// The changes, given the current state. It runs on a worker thread, and checks the caller's right to read.
     func draft(in context: PlanningContext) throws(Status) -> ChangeDraft
+
+    /// The options, completed from the state.
+    func terms(in store: FlagStore) -> ChangeTerms
 
     /// Plans the changes outside the event loop.
     func prepare(in context: ServiceContext) async throws(Status) -> Preparation
@@ -29,6 +32,18 @@ package enum Preparation: Sendable {
 extension ChangeSetRequest {
     package var readsRecords: Bool { false }
 
+    package func terms(in store: FlagStore) -> ChangeTerms { self.terms }
+
+    /// Drafts and plans the changes.
+    package func plan(in context: PlanningContext) throws(Status) -> ChangePlan {
+        try ChangePlan(
+            self.draft(in: context),
+            of: self.organization,
+            self.terms(in: context.store),
+            in: context
+        )
+    }
+
     package func prepare(in context: ServiceContext) async throws(Status) -> Preparation {
         guard self.terms.isDryRun || context.store.cluster.format >= FormatLevel.events else {
             throw .formatTooLow
@@ -36,9 +51,9 @@ extension ChangeSetRequest {
         let plan = { @Sendable (ledger: Ledger?) throws(Status) -> Preparation in
             var planning = PlanningContext(context)
             planning.ledger = ledger
-            let draft = try self.draft(in: planning)
-            let plan = try ChangePlan(draft, of: self.organization, self.terms, in: planning)
-            return .planned(try PreparedChangeSet(plan, self.terms))
+            return .planned(
+                try PreparedChangeSet(self.plan(in: planning), self.terms(in: planning.store))
+            )
         }
         if self.readsRecords { return try await context.records(of: self.organization, plan) }
         return try await context.compute(for: self.organization, isPlan: true) {
@@ -76,6 +91,10 @@ package struct ChangeDraft: Sendable {
     package var warnings: [Phrase] = []
     /// As in `ChangeSet`.
     package var undoes = Revision.zero
+    /// As in `ChangeSet`.
+    package var sourceName = ""
+    /// The proposal or schedule that the set replaces; needs format level 4.
+    package var replaces = Revision.zero
 
     package init(_ writes: [WriteRequest], source: String = "") {
         self.writes = writes

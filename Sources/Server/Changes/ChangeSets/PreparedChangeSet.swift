@@ -31,7 +31,9 @@ package struct PreparedChangeSet: Sendable {
             home: plan.home?.environment ?? "",
             at: plan.at,
             source: plan.source,
-            undoes: plan.undoes
+            undoes: plan.undoes,
+            replaces: plan.replaces,
+            sourceName: plan.sourceName
         )
         self.answer = ChangeResponse(plan, terms)
         let packed = self.cut(plan.parts)

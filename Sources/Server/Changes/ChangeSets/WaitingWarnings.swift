@@ -16,16 +16,3 @@ extension FlagStore {
         return [.offUntilStart(key, start.rfc3339)]
     }
 }
-
-extension WriteRequest {
-    /// The warning that the caller's proposal of the same change is still open.
-    func repetitionWarnings(in context: PlanningContext) -> [Phrase] {
-        guard self.isProposal else { return [] }
-        var copy = context.store
-        let stamp = self.stamp(after: copy, by: context.caller, at: context.now)
-        guard case .done(let id) = copy.apply(self.command, stamp: stamp).outcome,
-            id <= context.store.applied
-        else { return [] }
-        return [.alreadyProposed(id)]
-    }
-}

@@ -14,6 +14,12 @@ extension ChangePlan {
         _ terms: ChangeTerms,
         in context: PlanningContext
     ) throws(Status) {
+        let asking = WriteRequest(
+            command: .openSession,
+            reason: terms.reason,
+            isProposal: terms.isProposal
+        ).stamp(after: context.store, by: context.caller, at: context.now)
+        let (context, stopped) = try context.replacing(draft.replaces, of: organization, asking)
         let schedule = try ScheduledTime(terms.at, of: organization, in: context)
         try Status.refusing { () throws(Refusal) in
             try FlagStore.checkSize(parts: draft.writes.count, bytes: 0)
@@ -28,12 +34,14 @@ extension ChangePlan {
         self.isAtomic = true
         self.source = draft.source
         self.undoes = draft.undoes
+        self.sourceName = draft.sourceName
+        self.replaces = draft.replaces
+        self.conflicts = stopped
         self.at = schedule?.time
         self.warn(draft.warnings)
         self.warnOfEarlierSets(in: context)
 
-        let stamp = WriteRequest(command: .openSession, reason: terms.reason)
-            .stamp(after: context.store, by: context.caller, at: context.now)
+        let stamp = context.store.proposing(with: asking)
         var run = ChangeSetRun(draft.writes.count, of: organization, on: self.before, stamp)
         var changed: Set<ChangedObject> = []
         for (write, count) in writes {
@@ -129,13 +137,32 @@ extension ChangeTerms {
 }
 
 extension PlanningContext {
+    /// The context after a proposal or a schedule was withdrawn, and warnings about those that were planned on it.
+    fileprivate func replacing(
+        _ id: Revision,
+        of organization: String,
+        _ stamp: CommandStamp
+    ) throws(Status) -> (PlanningContext, [Phrase]) {
+        guard id != .zero else { return (self, []) }
+        guard self.store.cluster.format >= FormatLevel.fourth else { throw .formatTooLow }
+        var store = self.store
+        _ = try self.advising { () throws(Refusal) in
+            try store.withdraw(id, of: organization, for: stamp.revision, stamp)
+        }
+        let warnings = self.store.dependentWarnings(
+            about: .tenancy(TenancyCommand(kind: .cancelChangeSet(organization, id))),
+            to: self.caller.authority
+        ) { self.scheduledTime($0, of: organization) }
+        return (self.with(store), warnings)
+    }
+
     /// The earlier flag that a command restores; `nil` for other commands, and without records.
     fileprivate func flag(restoredBy command: Command, in store: FlagStore) throws(Status) -> Flag?
     {
         guard case .restoreFlag(let environment, let key, _, let past) = command, let ledger else {
             return nil
         }
-        try self.demand(.release, in: environment)
+        try self.demand(.readHistory, in: environment)
         guard past <= store.applied else { throw .notYet(past, store.applied) }
         return try ledger.pastFlag(key, in: environment, asOf: past)
     }

@@ -24,30 +24,38 @@ extension ChangePlan {
     ) {
         let set = stored.set
         let parts = some ?? Array(stored.parts)
-        let store = reader.store.without(set)
-        let context = PlanningContext(
-            store: store,
-            caller: reader.caller,
-            now: reader.now,
-            on: reader.node
-        )
+        let store = reader.store.without(set.id, of: set.organization)
+        let context = reader.with(store)
         self.init(of: set.organization, from: store.outlook(for: parts, of: set))
         self.isAtomic = true
         self.source = set.source
         self.at = set.at.map { max($0, context.now) }
         self.warnOfEarlierSets(in: context)
         let due = parts.map { self.outlook.rebased($0, source: set.source) }
-        var run = ChangeSetRun(
-            set.count,
-            of: set.organization,
-            on: self.before,
-            context.stamp(of: set.author)
+        let start = self
+        let author = self.author(under: Mandate(of: set), in: context)
+        var run = self.run(
+            due,
+            of: set,
+            hiding: hidden,
+            as: author ?? context.stamp(of: set.author),
+            in: context
         )
-        for part in due.prefix(hidden) { _ = try? run.apply(part) }
-        for part in due.dropFirst(hidden) {
-            let write = WriteRequest(command: part.command)
-            let rights = self.inspect(write, on: run.store, isOneOfMany: set.count > 1, in: context)
-            self.add(write, (try? run.apply(part)) ?? [], needing: rights)
+        if author != nil, let problem = self.problem {
+            self = start
+            run = self.run(
+                due,
+                of: set,
+                hiding: hidden,
+                as: context.stamp(of: set.author),
+                in: context
+            )
+            // A part can depend on one that was left out.
+            self.problem = stored.parts.starts(with: parts) ? problem : nil
+        }
+        self.environmentToAsk = run.environmentToAsk
+        if !set.isReviewed, let environment = run.environmentToAsk {
+            self.problem = self.problem ?? store.approvalRefusal(in: environment).phrase
         }
         self.conclude(
             parts,
@@ -55,9 +63,13 @@ extension ChangePlan {
             proposer: set.at == nil ? nil : set.author,
             in: context
         )
-        if set.state == .proposed { self.conflicts = self.conflicts.map { .onceApproved($0) } }
-        // A part can depend on one that was left out.
-        if stored.parts.starts(with: parts) { self.checkAuthor(of: set, making: due, in: context) }
+        guard set.state == .proposed else { return }
+        self.conflicts = self.conflicts.map { .onceApproved($0) }
+        guard let author, context.caller.mayReadNames else { return }
+        let caller = Caller(actor: author.actor, authority: author.authority)
+        self.checkApprovers(
+            in: PlanningContext(store: store, caller: caller, now: context.now, on: context.node)
+        )
     }
 
     /// Plans a proposal; the plan is empty unless it can still be approved.
@@ -70,6 +82,12 @@ extension ChangePlan {
         }
         self.init(of: proposal.environment.organization, from: Outlook(store))
         guard isOpen else { return }
+        self.problem = store.obstacles(
+            in: self.organization,
+            at: context.now,
+            about: [proposal.part.object]
+        )[proposal.id]?.cause(for: context.caller.authority)
+        store = store.without(proposal.id, of: self.organization)
         let writes = proposal.commands(in: store).map { WriteRequest(command: $0) }
         let rights = writes.flatMap { self.inspect($0, on: store, isOneOfMany: false, in: context) }
         do throws(Refusal) {
@@ -81,45 +99,41 @@ extension ChangePlan {
         }
         self.conclude(writes.map(\.part), leaving: store, proposer: nil, in: context)
         self.conflicts = self.conflicts.map { .onceApproved($0) }
-        do throws(Refusal) {
-            _ = try context.store.authorStamp(
-                of: proposal,
-                reason: "",
-                context.stamp(of: proposal.proposedBy)
-            )
-        } catch {
+
+    }
+
+    /// The stamp with which a change would run; `nil` if its mandate has ended, which is then the plan's problem.
+    private mutating func author(
+        under mandate: Mandate,
+        in context: PlanningContext
+    ) -> CommandStamp? {
+        do { return try context.store.stamp(under: mandate, context.stamp(of: "")) } catch {
             self.problem = error.phrase
+            return nil
         }
     }
 
-    /// Finds the refusal and the approvals that follow from the author's current rights.
-    private mutating func checkAuthor(
+    /// Adds the parts that can be applied; the first refusal is the plan's problem.
+    private mutating func run(
+        _ parts: [ChangePart],
         of set: ChangeSet,
-        making parts: [ChangePart],
+        hiding hidden: Int,
+        as stamp: CommandStamp,
         in context: PlanningContext
-    ) {
-        do throws(Refusal) {
-            let stamp = try context.store.authorStamp(
-                of: set,
-                reason: set.reason,
-                context.stamp(of: set.author)
-            )
-            var run = ChangeSetRun(set.count, of: set.organization, on: self.before, stamp)
-            for part in parts { _ = try run.apply(part) }
-            self.environmentToAsk = run.environmentToAsk
-            guard set.state == .proposed, context.caller.mayReadNames else { return }
-            let author = Caller(actor: stamp.actor, authority: stamp.authority)
-            self.checkApprovers(
-                in: PlanningContext(
-                    store: context.store,
-                    caller: author,
-                    now: context.now,
-                    on: context.node
-                )
-            )
-        } catch {
-            self.problem = error.phrase
+    ) -> ChangeSetRun {
+        var run = ChangeSetRun(set.count, of: set.organization, on: self.before, stamp)
+        for (index, part) in parts.enumerated() {
+            let write = WriteRequest(command: part.command)
+            let rights =
+                index < hidden
+                ? nil : self.inspect(write, on: run.store, isOneOfMany: set.count > 1, in: context)
+            var effects: [Effect] = []
+            do { effects = try run.apply(part) } catch {
+                self.problem = self.problem ?? error.phrase
+            }
+            if let rights { self.add(write, effects, needing: rights) }
         }
+        return run
     }
 }
 
@@ -136,15 +150,16 @@ extension PlanningContext {
 
 extension Proposal {
     /// The commands that make a single proposed change; at least one.
-    fileprivate func commands(in store: FlagStore) -> [Command] {
+    func commands(in store: FlagStore) -> [Command] {
         switch self.change {
         case .command(let command):
             return [command]
         case .definition(let flag):
+            guard self.action != HistoryAction.rollback.rawValue else { return [self.part.command] }
             let present = store.flag(self.environment, flag.key)?.flag.definition
             let edits = present.flatMap { try? flag.update(from: $0, in: self.environment) } ?? []
             return edits.isEmpty
-                ? [.restoreFlag(self.environment, flag.key, flag, from: self.basedOn)] : edits
+                ? [self.part.command] : edits
         }
     }
 }

@@ -32,6 +32,11 @@ extension ChangePlan {
                     ChangePlan(proposal, partsMax: ServiceLimits.listedChanges, in: context).advice
                 )
             }
+            if write.isProposal,
+                let id = context.store.proposal(repeatedBy: command, effects, stamp)
+            {
+                self.warn([.alreadyProposed(id)])
+            }
             self.environmentToAsk = self.environmentToAsk ?? environmentToAsk
             write.isProposal = write.isProposal || environmentToAsk != nil
             // The approval of one proposal would outdate the other.

@@ -14,6 +14,9 @@ package struct ChangePlan: Sendable {
     /// As in `ChangeSet`.
     var source = ""
     var undoes = Revision.zero
+    var sourceName = ""
+    /// As in `ChangeDraft`.
+    var replaces = Revision.zero
     /// Whether the changes are one change set.
     package internal(set) var isAtomic = false
     /// The time for which they are scheduled.
@@ -166,12 +169,41 @@ extension ChangePlan {
         intended.source = self.source
         intended.proposer = proposer
         // A set that an approval applies does not conflict with itself.
-        let others = self.effects.appliedChangeSet.map(context.store.without) ?? context.store
-        self.conflicts += others.warnings(about: intended, in: self.organization) {
-            [organization] in
-            context.scheduledTime($0, of: organization)
-        }
+        let organization = self.organization
+        let others =
+            self.effects.appliedChangeSet.map { context.store.without($0.id, of: organization) }
+            ?? context.store
+        intended.obstacles = self.obstacles(proposer: proposer, among: others, in: context)
+        self.conflicts += others.warnings(
+            about: intended,
+            in: organization,
+            to: context.caller.authority
+        ) { context.scheduledTime($0, of: organization) }
         self.effects = []
+    }
+
+    /// The obstacles that the changes add to those that wait, unless they only wait for an approval themselves.
+    private func obstacles(
+        proposer: String?,
+        among others: FlagStore,
+        in context: PlanningContext
+    ) -> [Revision: Obstacle] {
+        guard self.at != nil || proposer == nil, others.hasWaitingChanges(in: self.organization)
+        else { return [:] }
+        let stamp = WriteRequest(command: .openSession, isProposal: proposer != nil).stamp(
+            after: others,
+            by: context.caller,
+            at: context.now
+        )
+        let next =
+            self.at.map { others.scheduling(self.parts, at: $0, source: self.source, stamp) }
+            ?? self.after.following(self.effects, of: self.organization)
+        return next.obstacles(
+            in: self.organization,
+            at: context.now,
+            causedBy: self.effects,
+            since: others
+        )
     }
 
     /// Warns if too few members could approve the caller's proposal.

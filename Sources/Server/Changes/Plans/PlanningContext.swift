@@ -41,6 +41,13 @@ package struct PlanningContext: Sendable {
     /// The fingerprints of the identity providers, by organization.
     var providers: [String: String] { self.node.access.providers }
 
+    /// The same context in another state.
+    func with(_ store: FlagStore) -> PlanningContext {
+        var context = self
+        context.shared = SharedStore(store)
+        return context
+    }
+
     /// The time zone of an organization.
     package func zone(of organization: String) throws(Status) -> TimeZoneRules {
         let name = self.store.organization(organization)?.timeZone ?? ""
@@ -68,9 +75,7 @@ package struct PlanningContext: Sendable {
             !$0.set.environments.contains(kept)
                 && !(schedule.mayRepeat($0.set, by: self.caller) && $0.set.source == source)
         }
-        var context = self
-        context.shared = SharedStore(Outlook(self.store, after: earlier, for: nil).store)
-        return context
+        return self.with(Outlook(self.store, after: earlier, for: nil).store)
     }
 
     /// The time of a schedule in a message: in the organization's zone, or in UTC if the node lacks that.

@@ -73,6 +73,7 @@ extension ReleasePlan {
         for step in plan.steps.prefix(passed.count) {
             first.holdMilliseconds = max(first.holdMilliseconds, step.holdMilliseconds)
             first.approvals = max(first.approvals, step.approvals)
+            first.isManual = first.isManual || step.isManual
             first.evaluationsMin = max(first.evaluationsMin, step.evaluationsMin)
         }
         plan.steps.replaceSubrange(..<passed.count, with: [first])

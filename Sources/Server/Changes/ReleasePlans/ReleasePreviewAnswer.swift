@@ -39,7 +39,8 @@ extension PreviewReleaseResponse {
                 rollout: $0.rollout,
                 audience: $0.audience,
                 approvals: $0.approvals,
-                evaluationsMin: $0.evaluationsMin
+                evaluationsMin: $0.evaluationsMin,
+                isManual: $0.isManual
             )
         }
         self.init(

@@ -24,6 +24,16 @@ extension Phrase {
         es:
             "el conjunto de cambios {0} cambia {1} antes, el {2}: las diferencias y los efectos mostrados suponen que se ejecuta"
     )
+    static let outdatedStays = Phrase(
+        en: "change {0} is outdated, and would overwrite a later change: make a new one",
+        es: "el cambio {0} está desactualizado y sobrescribiría uno posterior: crea uno nuevo"
+    )
+    static let nothingToRetry = Phrase(
+        en:
+            "flag {0} has no release to retry: only its last release can be retried, after a rollback",
+        es:
+            "el flag {0} no tiene un lanzamiento que reintentar: solo se reintenta el último, tras un rollback"
+    )
     static let alreadyProposed = Phrase(
         en: "you already proposed this change: it is the same proposal, {0}",
         es: "ya propusiste este cambio: es la misma propuesta, {0}"

@@ -125,7 +125,7 @@ extension ChangesFeature {
         if write.needsPlan(in: context.store),
             let plan = try? ChangePlan(writes: [write], in: context)
         {
-            warnings = plan.warnings + write.repetitionWarnings(in: context)
+            warnings = plan.warnings
             if write.isDryRun || write.command.mayAffectUsers {
                 answer.effects = (write.isProposal ? plan.impact.onceApproved : plan.impact).effects
             }
@@ -184,9 +184,7 @@ extension WriteRequest {
     fileprivate func needsPlan(in store: FlagStore) -> Bool {
         if self.isDryRun || self.isProposal || self.command.mayAffectUsers { return true }
         if case .putCompany = self.command, SpellingCheck([self.command]) != nil { return true }
-        guard store.claims(of: self.command.organization) != nil else { return false }
-        return self.command.place != nil || self.part.isAllowed
-            || store.changeSet(endedBy: self.command) != nil
+        return store.hasWaitingChanges(in: self.command.organization)
     }
 
     /// Refuses commands that no caller may send, or not at this format level.

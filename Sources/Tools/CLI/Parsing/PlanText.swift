@@ -38,6 +38,8 @@ enum PlanText {
             let part = part.trimmingSpaces
             if part.hasSuffix("%") {
                 step.rollout = try FlagFields.rollout(part)
+            } else if part == "manual" {
+                step.isManual = true
             } else if let equals = part.firstIndex(of: "=") {
                 try self.assign(
                     String(part[..<equals]),
@@ -80,7 +82,7 @@ enum PlanText {
     private static func invalid(_ step: String, part: String) -> CommandFailure {
         .usage(
             "invalid part '\(part)' in step '\(step)': a step has a percentage, a duration and "
-                + "conditions, separated by colons, such as 25%:1h:approvals=1"
+                + "conditions, separated by colons, such as 25%:1h:approvals=1 or 5%:manual"
         )
     }
 
@@ -89,6 +91,7 @@ enum PlanText {
         var parts: [String] = []
         if let rollout = step.rollout { parts.append("\(rollout)%") }
         if let hold = HoldText.text(milliseconds: step.holdMilliseconds) { parts.append(hold) }
+        if step.isManual { parts.append("manual") }
         if step.approvals > 0 { parts.append("approvals=\(step.approvals)") }
         if step.evaluationsMin > 0 { parts.append("evaluations=\(step.evaluationsMin)") }
         let lists = [

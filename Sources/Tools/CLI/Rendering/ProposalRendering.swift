@@ -26,7 +26,8 @@ enum ProposalRendering {
             rows: response.proposals.map { proposal in
                 [
                     proposal.id.description, self.sentence(proposal, byID[proposal.id], in: zone),
-                    self.state(proposal, byID[proposal.id]),
+                    proposal.state != .outdated && !proposal.problem.isEmpty
+                        ? "blocked" : self.state(proposal, byID[proposal.id]),
                     "\(zone.rfc3339(proposal.proposedAt)) \(proposal.proposedBy)",
                     self.approvals(of: proposal, needed: needed), proposal.reason,
                 ]

@@ -15,7 +15,8 @@ enum ReleaseRendering {
             ],
             rows: response.releases.map { release in
                 [
-                    release.id.description, release.flag.rawValue, release.state.rawValue,
+                    release.id.description, release.flag.rawValue,
+                    release.problem.isEmpty ? release.state.rawValue : "blocked",
                     self.number(release),
                     release.currentStep.map(PlanText.text) ?? "",
                     "\(release.startedAt.rfc3339) \(release.startedBy)",
@@ -70,7 +71,14 @@ enum ReleaseRendering {
         )
         let waits = release.isUnfinished ? self.waits(release, evaluations, now: now) : ""
         let source = release.plan.serversOnly ? "only reports of servers count" : ""
-        let lines = [heading, table.text, waits, source] + self.guardrails(of: release, measured)
+        let problem =
+            release.problem.isEmpty
+            ? ""
+            : Table.printable(
+                "problem: \(release.problem); take it over with 'bandera release resume \(release.flag)'"
+            )
+        let lines =
+            [heading, table.text, waits, problem, source] + self.guardrails(of: release, measured)
         let text = lines.filter { !$0.isEmpty }.joined(separator: "\n")
         return Document(text: text, json: release.document)
     }
@@ -149,6 +157,7 @@ enum ReleaseRendering {
     private static func conditions(_ step: PreviewedStep) -> String {
         var parts: [String] = []
         if step.earliestEnd > step.earliestStart { parts.append(step.earliestEnd.rfc3339) }
+        if step.isManual { parts.append("a person") }
         if step.approvals > 0 {
             parts.append("\(step.approvals) \(step.approvals == 1 ? "approval" : "approvals")")
         }

@@ -34,7 +34,8 @@ struct ScheduleRendering {
             ],
             rows: response.changeSets.map { set in
                 [
-                    set.id.description, set.at.map(self.zone.rfc3339) ?? "", set.state.rawValue,
+                    set.id.description, set.at.map(self.zone.rfc3339) ?? "",
+                    set.isWaiting && !set.problem.isEmpty ? "blocked" : set.state.rawValue,
                     set.environments.joined(separator: ", "),
                     Self.summary(set), set.author,
                     set.reason,

@@ -44,12 +44,6 @@ extension ChangeTerms {
         self.isProposal = terms.isProposal
     }
 
-    /// Asks for exactly the changes and the time of a plan.
-    mutating func confirm(_ plan: ChangeResponse) {
-        self.digest = plan.digest
-        // A duration would count from the answer.
-        self.at = plan.at?.rfc3339 ?? self.at
-    }
 }
 
 extension ChangeRequest {

@@ -7,6 +7,7 @@ internal import Service
 extension APIRoute {
     static let ofChangeSets: [APIRoute] = [
         .makeChanges, .getChangeSet, .undo, .promoteFlags, .cloneFlag, .compareEnvironments,
+        .resubmit, .retryRelease,
     ]
 
     static let terms = ["reason", "dry_run", "proposal", "at", "digest", "listed"]
@@ -58,6 +59,39 @@ extension APIRoute {
             terms: try ChangeTerms(reading: reader)
         )
         return .read(request, MethodCall.undo)
+    }
+
+    private static let resubmit = APIRoute(
+        .post,
+        Self.sets + [.name("id"), .word("resubmit")],
+        body: .members,
+        names: ["organization", "id"] + Self.terms
+    ) { reader throws(FlagsError) in
+        let request = ResubmitRequest(
+            organization: try reader.text("organization"),
+            id: try reader.revision("id"),
+            terms: try ChangeTerms(reading: reader)
+        )
+        return .read(request, MethodCall.resubmit)
+    }
+
+    private static let retryRelease = APIRoute(
+        .post,
+        [
+            .word("environments"), .pair("environment"), .word("flags"), .name("key"),
+            .word("retry-release"),
+        ],
+        body: .members,
+        names: ["environment", "key"] + Self.terms
+    ) { reader throws(FlagsError) in
+        let environment = try reader.environment("environment")
+        let request = RetryReleaseRequest(
+            organization: environment.organization,
+            environment: environment.environment,
+            key: FlagKey(try reader.text("key")),
+            terms: try ChangeTerms(reading: reader)
+        )
+        return .read(request, MethodCall.retryRelease)
     }
 
     private static let promoteFlags = APIRoute(

@@ -18,8 +18,8 @@ extension ToolBackend {
         }
         set.terms.listed = 1
         set.terms.isProposal = set.terms.isProposal || plan.approvals > 0
-        (set.terms.isDryRun, set.terms.digest) = (false, plan.digest)
-        set.terms.at = plan.at?.rfc3339 ?? set.terms.at
+        set.terms.isDryRun = false
+        set.terms.confirm(plan)
         var outcome: Value = ["outcome": "unchanged"]
         if plan.state == ChangeResponse.planned, request.terms.isDryRun {
             outcome = ["outcome": "preview", "needs_approval": .bool(set.terms.isProposal)]

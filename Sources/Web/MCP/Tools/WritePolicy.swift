@@ -46,10 +46,12 @@ struct WritePolicy {
                     + "organization with the role developer or release_manager"
             )
         }
-        // The cluster would store a developer's proposal, but nobody could approve it.
-        if Self.isProduction(environment), !self.authority.permits(.release, in: environment) {
+
+        if Self.isProduction(environment),
+            !self.authority.proposing.permits(.release, in: environment)
+        {
             throw ToolFailure(
-                "proposing a change in \(environment) requires the role release_manager there"
+                "proposing a change in \(environment) requires the role developer there, and no scope but release"
             )
         }
     }

@@ -7,6 +7,10 @@ extension AuditWords {
         "promote": (("promoted", "promovió"), ("the promotion of", "la promoción de")),
         "clone": (("cloned a flag as", "clonó un flag como"), ("the clone", "el clon")),
         "import": (("imported", "importó"), ("the import of", "la importación de")),
+        "retry": (
+            ("retried the release of", "reintentó el lanzamiento de"),
+            ("retrying the release of", "el reintento del lanzamiento de")
+        ),
         "undo": (
             ("undid a change of", "deshizo un cambio de"),
             ("undoing a change of", "la reversión de un cambio de")

@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import Changes
 internal import Flags
 internal import Markup
+internal import TimeZones
 internal import Views
 
 /// Cancels a scheduled change set.
@@ -28,6 +29,43 @@ struct ChangeSetCancelAction: PanelAction {
             summary: "<div><p>\(view.time)</p>\(view.difference())</div>",
             isDestructive: true
         )
+    }
+}
+
+/// Takes over a proposal or a schedule, or moves it to another time.
+struct ChangeResubmitAction: PanelAction {
+    static let name = "change-resubmit"
+    static let right = AccessAction.prepare
+    let context: PanelContext
+
+    /// The button, whose review starts with the change's own time.
+    func button(_ id: Revision, at time: Timestamp?, isBlocked: Bool) -> HTML {
+        guard self.store.format >= FormatLevel.fourth else { return "" }
+        let local = time.map { String(self.context.organizationFormat.zone.rfc3339($0).prefix(16)) }
+        return self.button(
+            isBlocked ? self.tell("Take over…", "Asumir…") : self.tell("Move…", "Mover…"),
+            Self.self,
+            [("id", id.description)] + (local.map { [("_when", "later"), ("_at", $0)] } ?? [])
+        )
+    }
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let id = try form.revision("id")
+        var change = PanelChange(
+            title: self.say("Take over or move change \(id)", "Asumir o mover el cambio \(id)"),
+            verb: self.here("Save", "Guardar"),
+            writes: [],
+            effect: self.say(
+                "A change in your name replaces it. Earlier approvals do not carry over.",
+                "Un cambio a tu nombre lo reemplaza. Las aprobaciones anteriores no se conservan."
+            )
+        )
+        change.request = ResubmitRequest(
+            organization: self.environment.organization,
+            id: id,
+            terms: ChangeTerms(at: form["_when"] == "now" ? ResubmitRequest.now : "")
+        )
+        return change
     }
 }
 

@@ -65,14 +65,17 @@ struct ChangeSetView: PanelView {
     func difference(
         of only: Set<ChangedObject>? = nil,
         showsEffects: Bool = false,
-        page: Range<Int>? = nil
+        page: Range<Int>? = nil,
+        planned: PlanView? = nil
     ) -> HTML {
-        let run = self.store.plan(
-            ofSet: self.set.id,
-            in: self.environment,
-            changing: only,
-            parts: page ?? 0..<PanelLimits.previewPartsMax
-        )
+        let run =
+            planned
+            ?? self.store.plan(
+                ofSet: self.set.id,
+                in: self.environment,
+                changing: only,
+                parts: page ?? 0..<PanelLimits.previewPartsMax
+            )
         guard let run else { return "" }
         let plan = run.plan
         let omitted = only == nil ? self.set.count - plan.writes.count : 0
@@ -91,7 +94,8 @@ struct ChangeSetView: PanelView {
                 isProposed: self.set.state == .proposed,
                 isScheduled: self.set.at != nil
             ) : ""
-        var warnings = only == nil ? plan.problem.map { [$0] } ?? [] : []
+        // Lists mark the problem themselves.
+        var warnings = page != nil ? plan.problem.map { [$0] } ?? [] : []
         if showsEffects { warnings += plan.conflicts + plan.advice }
         let assumption = self.tell(
             "<p class=\"any\">If the changes that are scheduled earlier run:</p>",

@@ -6,6 +6,8 @@ internal import Views
 struct ComingChanges: PanelView {
     let context: PanelContext
     let sets: [ChangeSet]
+    /// The reasons why sets would not run.
+    let problems: [Revision: Phrase]
     /// The only objects whose changes are shown; `nil` for all.
     private let objects: Set<ChangedObject>?
 
@@ -33,6 +35,7 @@ struct ComingChanges: PanelView {
         let place = { (set: ChangeSet) -> (Timestamp, Revision) in (set.at ?? set.createdAt, set.id)
         }
         self.sets = all.filter { $0.state == .scheduled }.sorted { place($0) < place($1) }
+        self.problems = self.sets.isEmpty ? [:] : store.problems(in: id, about: objects)
     }
 
     private static func segments(_ keys: [String], _ context: PanelContext) -> Set<ChangedObject> {
@@ -45,10 +48,16 @@ struct ComingChanges: PanelView {
         guard !self.sets.isEmpty else { return "" }
         let rows = self.sets.prefix(PanelLimits.rowsMax).enumerated().map { index, set -> HTML in
             let view = ChangeSetView(context: self.context, set: set)
+            let resubmit = ChangeResubmitAction(context: self.context).button(
+                set.id,
+                at: set.at,
+                isBlocked: self.problems[set.id] != nil
+            )
             return """
                 <li id="set-\(set.id.description)">\(icon: .clock)<div><p><b>\(view.title)</b>\(view.time). \
                 \(self.say("Scheduled by", "Programado por")) \(self.person(set.author))\(self.quotation(ofReason: set.reason)).</p>\
-                \(index < Self.detailedMax ? view.difference(of: self.objects) : view.allChanges)</div>\(view.cancelButton)</li>
+                \(index < Self.detailedMax ? view.difference(of: self.objects) : view.allChanges)\(self.notice(ofProblem: self.problems[set.id]))</div>\
+                <div class="acts">\(resubmit)\(view.cancelButton)</div></li>
                 """
         }
         let hidden = self.sets.count - rows.count

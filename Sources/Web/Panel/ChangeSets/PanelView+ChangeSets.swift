@@ -3,6 +3,7 @@ internal import BanderaWire
 internal import Changes
 internal import FlagStore
 internal import Flags
+internal import Markup
 internal import Views
 
 extension PanelView {
@@ -17,6 +18,21 @@ extension PanelView {
         return run.plan.writes.map(\.part).allSatisfy {
             $0.isAllowed && [.flag, .segment].contains($0.object.kind)
         }
+    }
+
+    /// The permission that a control needs whose change can be proposed.
+    func proposable(_ right: AccessAction) -> AccessAction {
+        self.store.mayPropose(right, in: self.environment) ? .prepare : right
+    }
+
+    /// The mark of a waiting change that would not run; empty without a problem.
+    func notice(ofProblem problem: Phrase?) -> HTML {
+        problem.map {
+            .notice(
+                .warn,
+                "<p><b>\(self.say("Blocked.", "Bloqueado."))</b> \(self.clusterMessage($0)).</p>"
+            )
+        } ?? ""
     }
 
     /// The request that makes writes together; `nil` if they can only be made one by one.

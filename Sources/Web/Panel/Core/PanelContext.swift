@@ -86,6 +86,7 @@ struct PanelContext: Sendable {
 
     /// The plan of writes that are made one by one, with the caller's rights.
     func plan(_ writes: [WriteRequest]) throws -> PlanView {
+        try Task.checkCancellation()
         try Self.checkLimits(of: writes)
         return try self.store.plan(writes)
     }

@@ -44,7 +44,7 @@ struct FlagNotices: PanelView {
         )
         return """
             <div id="notices">\(measured ?? "")\(unstarted ?? "")\(self.overdue)\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
-            \(if: self.flag.status == .rolledBack && !self.flag.isArchived, .notice(.undo, rolledBack))</div>
+            \(if: self.flag.status == .rolledBack && !self.flag.isArchived, .notice(.undo, "\(rolledBack)\(ReleaseRetryAction(context: self.context).button(self.flag))"))</div>
             """
     }
 

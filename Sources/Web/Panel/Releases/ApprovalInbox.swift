@@ -21,7 +21,9 @@ struct ApprovalInbox: PanelView {
             guard there.may(.release) else { continue }
             let view = ProposalsView(there)
             for proposal in view.proposals.reversed()
-            where self.store.canApprove(proposal) && seen.insert(proposal.id).inserted {
+            where self.store.canApprove(proposal) && view.problems[proposal.id] == nil
+                && seen.insert(proposal.id).inserted
+            {
                 total += 1
                 guard rows.count < PanelLimits.rowsMax else { continue }
                 rows.append(
@@ -30,9 +32,7 @@ struct ApprovalInbox: PanelView {
             }
             let releases = AttentionList(there).unapproved.filter {
                 self.store.obstacle(
-                    toApproving: Principal(actor: $0.startedBy, token: $0.startedWith),
-                    after: $0.approvals,
-                    in: [id]
+                    toApproving: $0
                 ) == nil
             }
             total += releases.count

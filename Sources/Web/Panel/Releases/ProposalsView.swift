@@ -13,6 +13,8 @@ internal import Views
 struct ProposalsView: PanelView {
     let context: PanelContext
     let proposals: [Proposal]
+    /// The reasons why open proposals cannot be approved.
+    let problems: [Revision: Phrase]
 
     private static let decidedMax = 10
     /// The oldest open proposals that show their effects, each of which takes an analysis.
@@ -21,6 +23,9 @@ struct ProposalsView: PanelView {
     init(_ context: PanelContext) {
         self.context = context
         self.proposals = context.store.proposals(in: context.environment)
+        self.problems =
+            self.proposals.contains { $0.state == .open }
+            ? context.store.problems(in: context.environment) : [:]
     }
 
     var open: HTML {
@@ -126,23 +131,29 @@ struct ProposalsView: PanelView {
         return "<p class=\"diff\">\(text)</p>"
     }
 
-    private func difference(_ set: ChangeSetView, showsEffects: Bool) -> HTML {
+    private func difference(
+        _ set: ChangeSetView,
+        showsEffects: Bool,
+        planned: PlanView? = nil
+    ) -> HTML {
         let time: HTML =
             "<p class=\"diff\">\(icon: .clock)\(self.say("Scheduled for", "Programado para el")) \(set.time)</p>"
-        return "\(if: set.set.at != nil, time)\(set.difference(showsEffects: showsEffects))"
+        return
+            "\(if: set.set.at != nil, time)\(set.difference(showsEffects: showsEffects, planned: planned))"
     }
 
     /// The differences, effects and warnings of a proposal, as far as they are cheap unless `isDetailed`.
-    func details(_ proposal: Proposal, isDetailed: Bool) -> HTML {
+    func details(_ proposal: Proposal, isDetailed: Bool, planned: PlanView? = nil) -> HTML {
         if let set = self.changeSet(of: proposal) {
-            return isDetailed ? self.difference(set, showsEffects: true) : set.allChanges
+            return isDetailed
+                ? self.difference(set, showsEffects: true, planned: planned) : set.allChanges
         }
-        guard isDetailed, let plan = self.plan(of: proposal)?.plan else {
+        guard isDetailed, let plan = (planned ?? self.plan(of: proposal))?.plan else {
             return self.difference(proposal)
         }
         let effects = self.consequences(plan.impact, isProposed: true, isScheduled: false)
         return
-            "\(self.difference(proposal))\(effects)\(self.notices((plan.problem.map { [$0] } ?? []) + plan.conflicts + plan.advice))"
+            "\(self.difference(proposal))\(effects)\(self.notices(plan.conflicts + plan.advice))"
     }
 
     fileprivate func plan(of proposal: Proposal) -> PlanView? {
@@ -163,6 +174,12 @@ struct ProposalsView: PanelView {
             "Outdated: its subject has changed since this proposal. Reject it, and ask again.",
             "Desactualizada: su objeto cambió después de esta propuesta. Recházala y proponla de nuevo."
         )
+        let problem = proposal.state == .open ? self.problems[proposal.id] : nil
+        let takeOver = ChangeResubmitAction(context: self.context).button(
+            proposal.id,
+            at: self.changeSet(of: proposal)?.set.at,
+            isBlocked: true
+        )
         let isOwn = proposal.proposedBy == self.context.caller.actor
         let approvers = ApproversView(context: self.context)
         let obstacle = self.store.obstacle(toApproving: proposal)
@@ -176,10 +193,10 @@ struct ProposalsView: PanelView {
             \(self.format.time(proposal.proposedAt))\(if: !proposal.reason.isEmpty, ": “\(proposal.reason)”"). \
             \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(UInt32(needed))).</p>\(self.details(proposal, isDetailed: isDetailed))\
             \(if: proposal.state == .outdated, .notice(.warn, conflict ?? outdated))\
-            \(if: isDetailed, approvers.html(proposal))\(if: reason != nil, "<p class=\"any\">\(reason ?? "")</p>")\
+            \(self.notice(ofProblem: problem))\(if: problem != nil, takeOver)\(if: isDetailed && problem == nil, approvers.html(proposal))\(if: reason != nil, "<p class=\"any\">\(reason ?? "")</p>")\
             \(ProposalCommentAction(context: self.context).html(proposal))</div>
             <form class="acts" method="post" action="\(self.link(to: ProposalDecideAction.self))">\(HTML.hidden([("proposal", proposal.id.description)]))\
-            \(if: proposal.state == .open, approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\
+            \(if: proposal.state == .open && problem == nil, approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\
             \(isOwn ? self.say("Withdraw…", "Retirar…") : self.say("Reject…", "Rechazar…"))</button></form></li>
             """
     }
@@ -237,10 +254,11 @@ struct ProposalDecideAction: PanelAction {
         let isLast = proposal.approvals.count + 1 >= self.store.approvalsNeeded(for: proposal)
         let set = self.changeSet(of: proposal)?.set
         guard !isLast || set?.at != nil else { return view.difference(proposal) }
-        let reach = view.plan(of: proposal).map {
+        let planned = view.plan(of: proposal)
+        let reach = planned.map {
             ReachView(context: self.context).effect(of: $0, $0.previews(seenFrom: self.environment))
         }
-        return "\(view.details(proposal, isDetailed: true))\(reach ?? "")"
+        return "\(view.details(proposal, isDetailed: true, planned: planned))\(reach ?? "")"
     }
 
     /// The settings of environments that a proposal would replace.

@@ -81,6 +81,11 @@ struct ReleaseControlAction: PanelAction {
                 .pause, self.say("Pause", "Pausar"),
                 self.say("stays at \(now), clock stops", "se queda en \(now), el reloj se detiene")
             )
+        case .resume where self.store.problem(of: release) != nil:
+            (
+                .play, self.say("Take over", "Asumir"),
+                self.say("it continues in your name", "continúa a tu nombre")
+            )
         case .resume:
             (
                 .play, self.say("Resume", "Reanudar"),

@@ -51,6 +51,7 @@ struct ReleasePlanFields: PanelView {
             \(HTML.field(self.say("Then wait", "Luego esperar"), "hold", hold, "placeholder=\"30m, 2h, 1d\""))\
             \(HTML.field(self.say("Approvals", "Aprobaciones"), "approvals", "", "inputmode=\"numeric\""))\
             \(HTML.field(self.say("Evaluations", "Evaluaciones"), "evaluations", "", "inputmode=\"numeric\""))\
+            <label><input type="checkbox" name="manual"> \(self.say("Wait for a person", "Esperar a una persona"))</label>\
             <details class="fold"><summary>\(self.say("Who gets it in this step", "Quién lo recibe en este paso"))</summary><small>\(hint)</small>\
             <div>\(each: lists, { self.listField($0.0, "step.\($0.1)", [], suggestions: $0.1) })</div></details>
             """
@@ -153,7 +154,9 @@ struct ReleasePlanFields: PanelView {
                 )
             )
         }
-        (step.approvals, step.evaluationsMin) = (approvals, evaluations)
+        step.approvals = approvals
+        step.evaluationsMin = evaluations
+        step.isManual = row.has("manual")
         let list = { (name: String) -> [String] in
             let names = row.texts("step." + name)
             return names.contains(ReleasePlan.everybody) ? [ReleasePlan.everybody] : names

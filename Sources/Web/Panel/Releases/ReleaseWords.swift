@@ -26,6 +26,9 @@ struct ReleaseWords: PanelView {
                 self.say("for ", "por ") + self.format.duration(milliseconds: step.holdMilliseconds)
             )
         }
+        if step.isManual {
+            parts.append(self.say("until somebody approves", "hasta que alguien apruebe"))
+        }
         if step.approvals > 0 { parts.append(self.approvals(step.approvals)) }
         if step.evaluationsMin > 0 { parts.append(self.evaluations(step.evaluationsMin)) }
         return parts.joined(separator: ", ")
@@ -70,13 +73,6 @@ struct ReleaseWords: PanelView {
         }
     }
 
-    /// Attributes for a button that approves; nobody approves their own change, or twice.
-    func approving(_ release: Release, _ approvals: [Release.Approval]) -> HTML {
-        let starter = Principal(actor: release.startedBy, token: release.startedWith)
-        return ApproversView(context: self.context).attributes(
-            self.store.obstacle(toApproving: starter, after: approvals, in: [release.environment])
-        )
-    }
 }
 
 extension Release {

@@ -30,7 +30,11 @@ struct ReleasesPage: PanelPage {
             "\(proposals.open)\(ApprovalInbox(context: self.context).html)\(coming.html)"
         let pagination = Pagination(self.context, total: self.releases.count)
         let shown = Array(self.releases[pagination.range])
-        let timeline = ReleaseTimeline(self.context, releases: shown, coming: coming.sets)
+        let timeline = ReleaseTimeline(
+            self.context,
+            releases: shown,
+            coming: coming.sets.filter { coming.problems[$0.id] == nil }
+        )
         guard !timeline.isEmpty else {
             let text = self.say(
                 "A release raises the percentage of a flag step by step, and waits for time or approvals in between.",

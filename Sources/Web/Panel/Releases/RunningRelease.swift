@@ -38,7 +38,7 @@ struct RunningRelease: PanelView {
             <section class="running" id="release-\(release.flag.rawValue)"><header><span class="state \(icon.rawValue)">\(icon: icon)</span>
             <h2>\(self.flagWords.anchor(release.flag))</h2><p><b>\(state)</b>, \(self.words.position(release)). \
             \(self.say("Started by", "Iniciado por")) \(self.person(release.startedBy)), \(self.format.time(release.startedAt)).</p></header>
-            <ol class="stairs">\(each: release.shares.enumerated(), { self.stair($0.offset, share: $0.element) })</ol>
+            \(self.notice(ofProblem: self.store.problem(of: release)))<ol class="stairs">\(each: release.shares.enumerated(), { self.stair($0.offset, share: $0.element) })</ol>
             <div class="cols"><div><h3>\(self.say("This step waits for", "Este paso espera"))</h3><ul class="waits">\(self.waits)</ul></div>
             <div>\(self.figures)</div></div>
             \(self.measurement.map(GuardrailsView(context: self.context).summary) ?? "")
@@ -93,7 +93,7 @@ struct RunningRelease: PanelView {
                 )
             )
         }
-        if self.step.approvals > 0 {
+        if self.step.approvalsNeeded > 0 {
             let names = self.approvals.map { self.person($0.actor) }.joined(separator: ", ")
             let who =
                 names.isEmpty
@@ -102,7 +102,8 @@ struct RunningRelease: PanelView {
             lines.append(
                 wait(
                     .person,
-                    self.words.approvals(self.step.approvals) + who,
+                    self.words.approvals(self.step.approvalsNeeded)
+                        + (names.isEmpty && self.release.isStepManual ? "" : who),
                     isOver: self.gate.approvalsMissing == 0,
                     missing(UInt64(self.gate.approvalsMissing))
                 )
@@ -179,13 +180,16 @@ struct RunningRelease: PanelView {
         let (release, lacksApproval) = (self.release, self.gate.approvalsMissing > 0)
         let actions: [ReleaseAction] =
             (lacksApproval ? [.approve] : [])
-            + (release.state == .paused ? [.resume] : [.skip, .pause]) + [.abort]
+            + (release.state == .paused || self.store.problem(of: release) != nil
+                ? [.resume] : [.skip, .pause]) + [.abort]
         let moves = actions.map { action -> HTML in
             let move = ReleaseControlAction(context: self.context).words(action, release)
             let approves = lacksApproval && (action == .approve || action == .skip)
             var needs =
                 approves
-                ? self.words.approving(release, self.approvals)
+                ? ApproversView(context: self.context).attributes(
+                    self.store.obstacle(toApproving: release)
+                )
                 : self.needs(.release)
             if action == .skip, self.store.environment(self.environment)?.approvals ?? 0 > 0 {
                 needs = .disabled(

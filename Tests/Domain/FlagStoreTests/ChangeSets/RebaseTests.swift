@@ -20,7 +20,12 @@ import Testing
     {
         var change = IntendedChange([ChangePart(command)], effects: [])
         change.at = at
-        return log.store.warnings(about: change, in: "acme", show: { .verbatim($0.rfc3339) }).map(
+        return log.store.warnings(
+            about: change,
+            in: "acme",
+            to: .platform,
+            show: { .verbatim($0.rfc3339) }
+        ).map(
             \.english
         )
     }

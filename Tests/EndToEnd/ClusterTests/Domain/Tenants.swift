@@ -152,6 +152,19 @@ enum EveryMethod {
                     terms: ChangeTerms()
                 )
             )
+        case .resubmit:
+            _ = try await client.call(
+                ResubmitRequest(organization: owner, id: Revision(1), terms: ChangeTerms())
+            )
+        case .retryRelease:
+            _ = try await client.call(
+                RetryReleaseRequest(
+                    organization: owner,
+                    environment: place.environment,
+                    key: FlagKey("flag"),
+                    terms: ChangeTerms()
+                )
+            )
         case .undo:
             _ = try await client.call(
                 UndoRequest(organization: owner, id: Revision(1), terms: ChangeTerms())

@@ -25,7 +25,7 @@ struct ProposalCommand: AsyncParsableCommand {
             """,
         subcommands: [
             List.self, Show.self, Comment.self, Decide<ProposalDecisions.Approve>.self,
-            Decide<ProposalDecisions.Reject>.self,
+            Decide<ProposalDecisions.Reject>.self, TakeOverCommand.self,
         ]
     )
 

@@ -13,7 +13,8 @@ struct ReleaseCommand: AsyncParsableCommand {
             ReleaseControlCommand<ReleaseControls.Pause>.self,
             ReleaseControlCommand<ReleaseControls.Resume>.self,
             ReleaseControlCommand<ReleaseControls.Skip>.self,
-            ReleaseControlCommand<ReleaseControls.Abort>.self, ReleasePlanCommand.self,
+            ReleaseControlCommand<ReleaseControls.Abort>.self, ReleaseRetryCommand.self,
+            ReleasePlanCommand.self,
         ]
     )
 }

@@ -14,12 +14,13 @@ struct ScheduleCommand: AsyncParsableCommand {
 
               bandera flag rollout new_checkout 50 --at '2027-03-01 09:00'
               bandera schedule list
-              bandera schedule cancel 120
+              bandera schedule move 120 --at 2d
+              bandera schedule cancel 121
 
             The cluster makes the change once, in your name. If the same fields changed meanwhile, \
             the flag was rolled back or you lost the permission, it raises an alert instead.
             """,
-        subcommands: [List.self, Show.self, Cancel.self]
+        subcommands: [List.self, Show.self, TakeOverCommand.self, Cancel.self]
     )
 
     /// The change set that a command is about.

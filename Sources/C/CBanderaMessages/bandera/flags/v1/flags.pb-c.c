@@ -7137,7 +7137,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_phase__descripto
   (ProtobufCMessageInit) bandera__flags__v1__experiment_phase__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__release_step__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__release_step__field_descriptors[7] =
 {
   {
     "rollout",
@@ -7211,19 +7211,32 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__release_step__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "manual",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ReleaseStep, manual),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__release_step__field_indices_by_name[] = {
   4,   /* field[4] = approvals */
   1,   /* field[1] = audience */
   5,   /* field[5] = evaluations_min */
   3,   /* field[3] = hold_ms */
+  6,   /* field[6] = manual */
   2,   /* field[2] = regions */
   0,   /* field[0] = rollout */
 };
 static const ProtobufCIntRange bandera__flags__v1__release_step__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__release_step__descriptor =
 {
@@ -7233,7 +7246,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release_step__descriptor =
   "Bandera__Flags__V1__ReleaseStep",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ReleaseStep),
-  6,
+  7,
   bandera__flags__v1__release_step__field_descriptors,
   bandera__flags__v1__release_step__field_indices_by_name,
   1,  bandera__flags__v1__release_step__number_ranges,
@@ -7317,7 +7330,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release_approval__descripto
   (ProtobufCMessageInit) bandera__flags__v1__release_approval__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__release__field_descriptors[14] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__release__field_descriptors[16] =
 {
   {
     "id",
@@ -7487,15 +7500,41 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__release__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "approved",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Release, approved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "problem",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Release, problem),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__release__field_indices_by_name[] = {
   7,   /* field[7] = approvals */
+  14,   /* field[14] = approved */
   8,   /* field[8] = evaluations_before */
   11,   /* field[11] = finished_at_ms */
   1,   /* field[1] = flag */
   0,   /* field[0] = id */
   6,   /* field[6] = paused_at_ms */
   2,   /* field[2] = plan */
+  15,   /* field[15] = problem */
   12,   /* field[12] = revision */
   10,   /* field[10] = started_at_ms */
   9,   /* field[9] = started_by */
@@ -7507,7 +7546,7 @@ static const unsigned bandera__flags__v1__release__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__flags__v1__release__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 14 }
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__release__descriptor =
 {
@@ -7517,14 +7556,14 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release__descriptor =
   "Bandera__Flags__V1__Release",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Release),
-  14,
+  16,
   bandera__flags__v1__release__field_descriptors,
   bandera__flags__v1__release__field_indices_by_name,
   1,  bandera__flags__v1__release__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__release__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__proposal__field_descriptors[22] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__proposal__field_descriptors[23] =
 {
   {
     "id",
@@ -7779,6 +7818,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__proposal__field_descri
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "problem",
+    22,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Proposal, problem),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "comments",
     180,
     PROTOBUF_C_LABEL_REPEATED,
@@ -7795,7 +7846,7 @@ static const unsigned bandera__flags__v1__proposal__field_indices_by_name[] = {
   4,   /* field[4] = action */
   15,   /* field[15] = approvals */
   5,   /* field[5] = based_on */
-  21,   /* field[21] = comments */
+  22,   /* field[22] = comments */
   1,   /* field[1] = environment */
   20,   /* field[20] = experiment */
   16,   /* field[16] = finished_at_ms */
@@ -7805,6 +7856,7 @@ static const unsigned bandera__flags__v1__proposal__field_indices_by_name[] = {
   0,   /* field[0] = id */
   2,   /* field[2] = kind */
   8,   /* field[8] = plan */
+  21,   /* field[21] = problem */
   14,   /* field[14] = proposed_at_ms */
   12,   /* field[12] = proposed_by */
   13,   /* field[13] = proposed_with */
@@ -7818,8 +7870,8 @@ static const unsigned bandera__flags__v1__proposal__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__flags__v1__proposal__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 180, 21 },
-  { 0, 22 }
+  { 180, 22 },
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__proposal__descriptor =
 {
@@ -7829,7 +7881,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__proposal__descriptor =
   "Bandera__Flags__V1__Proposal",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Proposal),
-  22,
+  23,
   bandera__flags__v1__proposal__field_descriptors,
   bandera__flags__v1__proposal__field_indices_by_name,
   2,  bandera__flags__v1__proposal__number_ranges,

@@ -142,6 +142,96 @@ void   bandera__v1__undo_request__free_unpacked
   assert(message->base.descriptor == &bandera__v1__undo_request__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__resubmit_request__init
+                     (Bandera__V1__ResubmitRequest         *message)
+{
+  static const Bandera__V1__ResubmitRequest init_value = BANDERA__V1__RESUBMIT_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__resubmit_request__get_packed_size
+                     (const Bandera__V1__ResubmitRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__resubmit_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__resubmit_request__pack
+                     (const Bandera__V1__ResubmitRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__resubmit_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__resubmit_request__pack_to_buffer
+                     (const Bandera__V1__ResubmitRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__resubmit_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ResubmitRequest *
+       bandera__v1__resubmit_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ResubmitRequest *)
+     protobuf_c_message_unpack (&bandera__v1__resubmit_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__resubmit_request__free_unpacked
+                     (Bandera__V1__ResubmitRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__resubmit_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__retry_release_request__init
+                     (Bandera__V1__RetryReleaseRequest         *message)
+{
+  static const Bandera__V1__RetryReleaseRequest init_value = BANDERA__V1__RETRY_RELEASE_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__retry_release_request__get_packed_size
+                     (const Bandera__V1__RetryReleaseRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__retry_release_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__retry_release_request__pack
+                     (const Bandera__V1__RetryReleaseRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__retry_release_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__retry_release_request__pack_to_buffer
+                     (const Bandera__V1__RetryReleaseRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__retry_release_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RetryReleaseRequest *
+       bandera__v1__retry_release_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RetryReleaseRequest *)
+     protobuf_c_message_unpack (&bandera__v1__retry_release_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__retry_release_request__free_unpacked
+                     (Bandera__V1__RetryReleaseRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__retry_release_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__apply_request__init
                      (Bandera__V1__ApplyRequest         *message)
 {
@@ -1156,6 +1246,147 @@ const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor =
   bandera__v1__undo_request__field_indices_by_name,
   1,  bandera__v1__undo_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__undo_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__resubmit_request__field_descriptors[3] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ResubmitRequest, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "id",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ResubmitRequest, id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "terms",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ResubmitRequest, terms),
+    &bandera__v1__change_terms__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__resubmit_request__field_indices_by_name[] = {
+  1,   /* field[1] = id */
+  0,   /* field[0] = organization */
+  2,   /* field[2] = terms */
+};
+static const ProtobufCIntRange bandera__v1__resubmit_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__resubmit_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ResubmitRequest",
+  "ResubmitRequest",
+  "Bandera__V1__ResubmitRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__ResubmitRequest),
+  3,
+  bandera__v1__resubmit_request__field_descriptors,
+  bandera__v1__resubmit_request__field_indices_by_name,
+  1,  bandera__v1__resubmit_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__resubmit_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__retry_release_request__field_descriptors[4] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RetryReleaseRequest, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RetryReleaseRequest, environment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RetryReleaseRequest, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "terms",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RetryReleaseRequest, terms),
+    &bandera__v1__change_terms__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__retry_release_request__field_indices_by_name[] = {
+  1,   /* field[1] = environment */
+  2,   /* field[2] = key */
+  0,   /* field[0] = organization */
+  3,   /* field[3] = terms */
+};
+static const ProtobufCIntRange bandera__v1__retry_release_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__retry_release_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RetryReleaseRequest",
+  "RetryReleaseRequest",
+  "Bandera__V1__RetryReleaseRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__RetryReleaseRequest),
+  4,
+  bandera__v1__retry_release_request__field_descriptors,
+  bandera__v1__retry_release_request__field_indices_by_name,
+  1,  bandera__v1__retry_release_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__retry_release_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__apply_request__field_descriptors[15] =
@@ -2780,12 +3011,14 @@ const ProtobufCMessageDescriptor bandera__v1__object_change__descriptor =
   (ProtobufCMessageInit) bandera__v1__object_change__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[10] =
+static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[12] =
 {
   { "Change", &bandera__v1__change_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Promote", &bandera__v1__promote_request__descriptor, &bandera__v1__change_response__descriptor },
   { "CloneFlag", &bandera__v1__clone_flag_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Undo", &bandera__v1__undo_request__descriptor, &bandera__v1__change_response__descriptor },
+  { "Resubmit", &bandera__v1__resubmit_request__descriptor, &bandera__v1__change_response__descriptor },
+  { "RetryRelease", &bandera__v1__retry_release_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Apply", &bandera__v1__apply_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Export", &bandera__v1__export_request__descriptor, &bandera__v1__export_response__descriptor },
   { "Compare", &bandera__v1__compare_request__descriptor, &bandera__v1__compare_response__descriptor },
@@ -2794,15 +3027,17 @@ static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[
   { "Transfer", &bandera__v1__transfer_request__descriptor, &bandera__v1__transfer_response__descriptor },
 };
 const unsigned bandera__v1__changes__method_indices_by_name[] = {
-  4,        /* Apply */
+  6,        /* Apply */
   0,        /* Change */
   2,        /* CloneFlag */
-  6,        /* Compare */
-  5,        /* Export */
-  8,        /* Inbox */
-  7,        /* List */
+  8,        /* Compare */
+  7,        /* Export */
+  10,        /* Inbox */
+  9,        /* List */
   1,        /* Promote */
-  9,        /* Transfer */
+  4,        /* Resubmit */
+  5,        /* RetryRelease */
+  11,        /* Transfer */
   3         /* Undo */
 };
 const ProtobufCServiceDescriptor bandera__v1__changes__descriptor =
@@ -2812,7 +3047,7 @@ const ProtobufCServiceDescriptor bandera__v1__changes__descriptor =
   "Changes",
   "Bandera__V1__Changes",
   "bandera.v1",
-  10,
+  12,
   bandera__v1__changes__method_descriptors,
   bandera__v1__changes__method_indices_by_name
 };
@@ -2848,13 +3083,29 @@ void bandera__v1__changes__undo(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__changes__descriptor);
   service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__changes__resubmit(ProtobufCService *service,
+                                    const Bandera__V1__ResubmitRequest *input,
+                                    Bandera__V1__ChangeResponse_Closure closure,
+                                    void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__changes__descriptor);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__changes__retry_release(ProtobufCService *service,
+                                         const Bandera__V1__RetryReleaseRequest *input,
+                                         Bandera__V1__ChangeResponse_Closure closure,
+                                         void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__changes__descriptor);
+  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__changes__apply(ProtobufCService *service,
                                  const Bandera__V1__ApplyRequest *input,
                                  Bandera__V1__ChangeResponse_Closure closure,
                                  void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__export(ProtobufCService *service,
                                   const Bandera__V1__ExportRequest *input,
@@ -2862,7 +3113,7 @@ void bandera__v1__changes__export(ProtobufCService *service,
                                   void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__compare(ProtobufCService *service,
                                    const Bandera__V1__CompareRequest *input,
@@ -2870,7 +3121,7 @@ void bandera__v1__changes__compare(ProtobufCService *service,
                                    void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__list(ProtobufCService *service,
                                 const Bandera__V1__ChangeSetsRequest *input,
@@ -2878,7 +3129,7 @@ void bandera__v1__changes__list(ProtobufCService *service,
                                 void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__inbox(ProtobufCService *service,
                                  const Bandera__V1__InboxRequest *input,
@@ -2886,7 +3137,7 @@ void bandera__v1__changes__inbox(ProtobufCService *service,
                                  void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 10, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__transfer(ProtobufCService *service,
                                     const Bandera__V1__TransferRequest *input,
@@ -2894,7 +3145,7 @@ void bandera__v1__changes__transfer(ProtobufCService *service,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 11, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__init (Bandera__V1__Changes_Service *service,
                                  Bandera__V1__Changes_ServiceDestroy destroy)

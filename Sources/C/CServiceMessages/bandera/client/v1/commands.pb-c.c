@@ -3008,7 +3008,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_set_portion__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_set_portion__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_descriptors[8] =
 {
   {
     "organization",
@@ -3082,19 +3082,45 @@ static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "replaces",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSubmission, replaces),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "source_name",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSubmission, source_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__change_submission__field_indices_by_name[] = {
   3,   /* field[3] = at_ms */
   2,   /* field[2] = home */
   0,   /* field[0] = organization */
   1,   /* field[1] = portion */
+  6,   /* field[6] = replaces */
   4,   /* field[4] = source */
+  7,   /* field[7] = source_name */
   5,   /* field[5] = undoes */
 };
 static const ProtobufCIntRange bandera__v1__change_submission__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor =
 {
@@ -3104,7 +3130,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor =
   "Bandera__V1__ChangeSubmission",
   "bandera.v1",
   sizeof(Bandera__V1__ChangeSubmission),
-  6,
+  8,
   bandera__v1__change_submission__field_descriptors,
   bandera__v1__change_submission__field_indices_by_name,
   1,  bandera__v1__change_submission__number_ranges,

@@ -892,7 +892,7 @@ const ProtobufCMessageDescriptor bandera__v1__preview_release_response__descript
   (ProtobufCMessageInit) bandera__v1__preview_release_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__previewed_step__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__v1__previewed_step__field_descriptors[8] =
 {
   {
     "step",
@@ -978,6 +978,18 @@ static const ProtobufCFieldDescriptor bandera__v1__previewed_step__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "manual",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewedStep, manual),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__previewed_step__field_indices_by_name[] = {
   5,   /* field[5] = approvals */
@@ -985,13 +997,14 @@ static const unsigned bandera__v1__previewed_step__field_indices_by_name[] = {
   2,   /* field[2] = earliest_end_ms */
   1,   /* field[1] = earliest_start_ms */
   6,   /* field[6] = evaluations_min */
+  7,   /* field[7] = manual */
   3,   /* field[3] = rollout */
   0,   /* field[0] = step */
 };
 static const ProtobufCIntRange bandera__v1__previewed_step__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__v1__previewed_step__descriptor =
 {
@@ -1001,7 +1014,7 @@ const ProtobufCMessageDescriptor bandera__v1__previewed_step__descriptor =
   "Bandera__V1__PreviewedStep",
   "bandera.v1",
   sizeof(Bandera__V1__PreviewedStep),
-  7,
+  8,
   bandera__v1__previewed_step__field_descriptors,
   bandera__v1__previewed_step__field_indices_by_name,
   1,  bandera__v1__previewed_step__number_ranges,

@@ -52,6 +52,51 @@ void   bandera__flags__v1__change_set__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__change_set__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__change_approval__init
+                     (Bandera__Flags__V1__ChangeApproval         *message)
+{
+  static const Bandera__Flags__V1__ChangeApproval init_value = BANDERA__FLAGS__V1__CHANGE_APPROVAL__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__change_approval__get_packed_size
+                     (const Bandera__Flags__V1__ChangeApproval *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__change_approval__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__change_approval__pack
+                     (const Bandera__Flags__V1__ChangeApproval *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__change_approval__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__change_approval__pack_to_buffer
+                     (const Bandera__Flags__V1__ChangeApproval *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__change_approval__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__ChangeApproval *
+       bandera__flags__v1__change_approval__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__ChangeApproval *)
+     protobuf_c_message_unpack (&bandera__flags__v1__change_approval__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__change_approval__free_unpacked
+                     (Bandera__Flags__V1__ChangeApproval *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__change_approval__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__change_tally__init
                      (Bandera__Flags__V1__ChangeTally         *message)
 {
@@ -142,7 +187,7 @@ void   bandera__flags__v1__change_conflict__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__change_conflict__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[22] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[24] =
 {
   {
     "id",
@@ -408,8 +453,33 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "approvals",
+    23,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__ChangeSet, n_approvals),
+    offsetof(Bandera__Flags__V1__ChangeSet, approvals),
+    &bandera__flags__v1__change_approval__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "source_name",
+    24,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeSet, source_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = {
+  22,   /* field[22] = approvals */
   21,   /* field[21] = approved */
   8,   /* field[8] = at_ms */
   5,   /* field[5] = author */
@@ -430,13 +500,14 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
   4,   /* field[4] = reason */
   18,   /* field[18] = revision */
   3,   /* field[3] = source */
+  23,   /* field[23] = source_name */
   2,   /* field[2] = state */
   19,   /* field[19] = undoes */
 };
 static const ProtobufCIntRange bandera__flags__v1__change_set__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 22 }
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
 {
@@ -446,11 +517,75 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
   "Bandera__Flags__V1__ChangeSet",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ChangeSet),
-  22,
+  24,
   bandera__flags__v1__change_set__field_descriptors,
   bandera__flags__v1__change_set__field_indices_by_name,
   1,  bandera__flags__v1__change_set__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__change_set__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__change_approval__field_descriptors[3] =
+{
+  {
+    "actor",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeApproval, actor),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeApproval, token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "time_ms",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeApproval, time_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__change_approval__field_indices_by_name[] = {
+  0,   /* field[0] = actor */
+  2,   /* field[2] = time_ms */
+  1,   /* field[1] = token */
+};
+static const ProtobufCIntRange bandera__flags__v1__change_approval__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__change_approval__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.ChangeApproval",
+  "ChangeApproval",
+  "Bandera__Flags__V1__ChangeApproval",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__ChangeApproval),
+  3,
+  bandera__flags__v1__change_approval__field_descriptors,
+  bandera__flags__v1__change_approval__field_indices_by_name,
+  1,  bandera__flags__v1__change_approval__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__change_approval__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__change_tally__field_descriptors[3] =

@@ -1883,6 +1883,10 @@ struct  Bandera__Flags__V1__ReleaseStep
    * How many evaluations of the flag must be reported during the step.
    */
   uint64_t evaluations_min;
+  /*
+   * Whether the step waits until a person approves it. That can be the person who started the release.
+   */
+  protobuf_c_boolean manual;
   Bandera__Flags__V1__ReleaseStep__SetRolloutCase set_rollout_case;
   union {
     /*
@@ -1894,7 +1898,7 @@ struct  Bandera__Flags__V1__ReleaseStep
 };
 #define BANDERA__FLAGS__V1__RELEASE_STEP__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__release_step__descriptor) \
-    , NULL, 0,NULL, 0, 0, 0, BANDERA__FLAGS__V1__RELEASE_STEP__SET_ROLLOUT__NOT_SET, {0} }
+    , NULL, 0,NULL, 0, 0, 0, 0, BANDERA__FLAGS__V1__RELEASE_STEP__SET_ROLLOUT__NOT_SET, {0} }
 
 
 /*
@@ -1979,7 +1983,7 @@ struct  Bandera__Flags__V1__Release
    */
   uint64_t evaluations_before;
   /*
-   * The actor who started the release, and who therefore cannot approve it.
+   * The actor who started the release or took it over, and who therefore cannot approve it.
    */
   ProtobufCBinaryData started_by;
   /*
@@ -1995,6 +1999,14 @@ struct  Bandera__Flags__V1__Release
    * The ID of the member's token that started it; empty for other callers.
    */
   ProtobufCBinaryData started_with;
+  /*
+   * Whether an approved proposal started it.
+   */
+  protobuf_c_boolean approved;
+  /*
+   * In lists, the reason why its next step would not start; empty if there is none.
+   */
+  ProtobufCBinaryData problem;
   Bandera__Flags__V1__Release__PausedCase paused_case;
   union {
     /*
@@ -2014,7 +2026,7 @@ struct  Bandera__Flags__V1__Release
 };
 #define BANDERA__FLAGS__V1__RELEASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__release__descriptor) \
-    , 0, NULL, NULL, BANDERA__FLAGS__V1__RELEASE_STATE__RELEASE_STATE_UNSPECIFIED, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, {0,NULL}, BANDERA__FLAGS__V1__RELEASE__PAUSED__NOT_SET, {0}, BANDERA__FLAGS__V1__RELEASE__FINISHED__NOT_SET, {0} }
+    , 0, NULL, NULL, BANDERA__FLAGS__V1__RELEASE_STATE__RELEASE_STATE_UNSPECIFIED, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, {0,NULL}, 0, {0,NULL}, BANDERA__FLAGS__V1__RELEASE__PAUSED__NOT_SET, {0}, BANDERA__FLAGS__V1__RELEASE__FINISHED__NOT_SET, {0} }
 
 
 typedef enum {
@@ -2117,6 +2129,10 @@ struct  Bandera__Flags__V1__Proposal
    */
   size_t n_comments;
   Bandera__Flags__V1__ProposalComment **comments;
+  /*
+   * In lists, the reason why its approval would fail; empty if there is none.
+   */
+  ProtobufCBinaryData problem;
   Bandera__Flags__V1__Proposal__FinishedCase finished_case;
   union {
     /*
@@ -2128,7 +2144,7 @@ struct  Bandera__Flags__V1__Proposal
 };
 #define BANDERA__FLAGS__V1__PROPOSAL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__proposal__descriptor) \
-    , 0, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, BANDERA__FLAGS__V1__PROPOSAL__FINISHED__NOT_SET, {0} }
+    , 0, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, {0,NULL}, BANDERA__FLAGS__V1__PROPOSAL__FINISHED__NOT_SET, {0} }
 
 
 /*

@@ -22,6 +22,8 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Bandera__V1__PromoteRequest Bandera__V1__PromoteRequest;
 typedef struct Bandera__V1__CloneFlagRequest Bandera__V1__CloneFlagRequest;
 typedef struct Bandera__V1__UndoRequest Bandera__V1__UndoRequest;
+typedef struct Bandera__V1__ResubmitRequest Bandera__V1__ResubmitRequest;
+typedef struct Bandera__V1__RetryReleaseRequest Bandera__V1__RetryReleaseRequest;
 typedef struct Bandera__V1__ApplyRequest Bandera__V1__ApplyRequest;
 typedef struct Bandera__V1__FileText Bandera__V1__FileText;
 typedef struct Bandera__V1__ExportRequest Bandera__V1__ExportRequest;
@@ -150,6 +152,59 @@ struct  Bandera__V1__UndoRequest
 #define BANDERA__V1__UNDO_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__undo_request__descriptor) \
     , {0,NULL}, 0, NULL }
+
+
+/*
+ * A proposal or a schedule to replace.
+ */
+struct  Bandera__V1__ResubmitRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The organization.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * The ID of the proposal or the change set.
+   */
+  uint64_t id;
+  /*
+   * The options. The time and the reason stay unless they are given; the time can be `now`. A change that was
+   * proposed is proposed again, without its approvals.
+   */
+  Bandera__V1__ChangeTerms *terms;
+};
+#define BANDERA__V1__RESUBMIT_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__resubmit_request__descriptor) \
+    , {0,NULL}, 0, NULL }
+
+
+/*
+ * A flag whose last release was rolled back.
+ */
+struct  Bandera__V1__RetryReleaseRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The organization.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * The environment of the flag, without the organization.
+   */
+  ProtobufCBinaryData environment;
+  /*
+   * The key of the flag.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The options.
+   */
+  Bandera__V1__ChangeTerms *terms;
+};
+#define BANDERA__V1__RETRY_RELEASE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__retry_release_request__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, NULL }
 
 
 /*
@@ -802,6 +857,44 @@ Bandera__V1__UndoRequest *
 void   bandera__v1__undo_request__free_unpacked
                      (Bandera__V1__UndoRequest *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__ResubmitRequest methods */
+void   bandera__v1__resubmit_request__init
+                     (Bandera__V1__ResubmitRequest         *message);
+size_t bandera__v1__resubmit_request__get_packed_size
+                     (const Bandera__V1__ResubmitRequest   *message);
+size_t bandera__v1__resubmit_request__pack
+                     (const Bandera__V1__ResubmitRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__resubmit_request__pack_to_buffer
+                     (const Bandera__V1__ResubmitRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ResubmitRequest *
+       bandera__v1__resubmit_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__resubmit_request__free_unpacked
+                     (Bandera__V1__ResubmitRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__RetryReleaseRequest methods */
+void   bandera__v1__retry_release_request__init
+                     (Bandera__V1__RetryReleaseRequest         *message);
+size_t bandera__v1__retry_release_request__get_packed_size
+                     (const Bandera__V1__RetryReleaseRequest   *message);
+size_t bandera__v1__retry_release_request__pack
+                     (const Bandera__V1__RetryReleaseRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__retry_release_request__pack_to_buffer
+                     (const Bandera__V1__RetryReleaseRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RetryReleaseRequest *
+       bandera__v1__retry_release_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__retry_release_request__free_unpacked
+                     (Bandera__V1__RetryReleaseRequest *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__ApplyRequest methods */
 void   bandera__v1__apply_request__init
                      (Bandera__V1__ApplyRequest         *message);
@@ -1117,6 +1210,12 @@ typedef void (*Bandera__V1__CloneFlagRequest_Closure)
 typedef void (*Bandera__V1__UndoRequest_Closure)
                  (const Bandera__V1__UndoRequest *message,
                   void *closure_data);
+typedef void (*Bandera__V1__ResubmitRequest_Closure)
+                 (const Bandera__V1__ResubmitRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__RetryReleaseRequest_Closure)
+                 (const Bandera__V1__RetryReleaseRequest *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__ApplyRequest_Closure)
                  (const Bandera__V1__ApplyRequest *message,
                   void *closure_data);
@@ -1188,6 +1287,14 @@ struct Bandera__V1__Changes_Service
                const Bandera__V1__UndoRequest *input,
                Bandera__V1__ChangeResponse_Closure closure,
                void *closure_data);
+  void (*resubmit)(Bandera__V1__Changes_Service *service,
+                   const Bandera__V1__ResubmitRequest *input,
+                   Bandera__V1__ChangeResponse_Closure closure,
+                   void *closure_data);
+  void (*retry_release)(Bandera__V1__Changes_Service *service,
+                        const Bandera__V1__RetryReleaseRequest *input,
+                        Bandera__V1__ChangeResponse_Closure closure,
+                        void *closure_data);
   void (*apply)(Bandera__V1__Changes_Service *service,
                 const Bandera__V1__ApplyRequest *input,
                 Bandera__V1__ChangeResponse_Closure closure,
@@ -1224,6 +1331,8 @@ void bandera__v1__changes__init (Bandera__V1__Changes_Service *service,
       function_prefix__ ## promote,\
       function_prefix__ ## clone_flag,\
       function_prefix__ ## undo,\
+      function_prefix__ ## resubmit,\
+      function_prefix__ ## retry_release,\
       function_prefix__ ## apply,\
       function_prefix__ ## export,\
       function_prefix__ ## compare,\
@@ -1246,6 +1355,14 @@ void bandera__v1__changes__undo(ProtobufCService *service,
                                 const Bandera__V1__UndoRequest *input,
                                 Bandera__V1__ChangeResponse_Closure closure,
                                 void *closure_data);
+void bandera__v1__changes__resubmit(ProtobufCService *service,
+                                    const Bandera__V1__ResubmitRequest *input,
+                                    Bandera__V1__ChangeResponse_Closure closure,
+                                    void *closure_data);
+void bandera__v1__changes__retry_release(ProtobufCService *service,
+                                         const Bandera__V1__RetryReleaseRequest *input,
+                                         Bandera__V1__ChangeResponse_Closure closure,
+                                         void *closure_data);
 void bandera__v1__changes__apply(ProtobufCService *service,
                                  const Bandera__V1__ApplyRequest *input,
                                  Bandera__V1__ChangeResponse_Closure closure,
@@ -1276,6 +1393,8 @@ void bandera__v1__changes__transfer(ProtobufCService *service,
 extern const ProtobufCMessageDescriptor bandera__v1__promote_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__clone_flag_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__resubmit_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__retry_release_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__apply_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__file_text__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__export_request__descriptor;

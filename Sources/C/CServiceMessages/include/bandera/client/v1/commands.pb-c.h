@@ -527,6 +527,14 @@ struct  Bandera__V1__ChangeSubmission
    * As in `ChangeSet`.
    */
   uint64_t undoes;
+  /*
+   * The proposal or schedule that is cancelled with this submission; 0 if there is none.
+   */
+  uint64_t replaces;
+  /*
+   * As in `ChangeSet`.
+   */
+  ProtobufCBinaryData source_name;
   Bandera__V1__ChangeSubmission__ScheduledCase scheduled_case;
   union {
     /*
@@ -538,7 +546,7 @@ struct  Bandera__V1__ChangeSubmission
 };
 #define BANDERA__V1__CHANGE_SUBMISSION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_submission__descriptor) \
-    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__NOT_SET, {0} }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__NOT_SET, {0} }
 
 
 /*

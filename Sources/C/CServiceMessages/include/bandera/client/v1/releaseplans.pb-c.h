@@ -239,10 +239,14 @@ struct  Bandera__V1__PreviewedStep
    * The number of evaluations that must be reported before the next step.
    */
   uint64_t evaluations_min;
+  /*
+   * Whether a person must approve before the next step, who can be the one who started the release.
+   */
+  protobuf_c_boolean manual;
 };
 #define BANDERA__V1__PREVIEWED_STEP__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__previewed_step__descriptor) \
-    , 0, 0, 0, 0, NULL, 0, 0 }
+    , 0, 0, 0, 0, NULL, 0, 0, 0 }
 
 
 /*

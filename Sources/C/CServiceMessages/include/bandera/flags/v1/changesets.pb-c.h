@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 
 typedef struct Bandera__Flags__V1__ChangeSet Bandera__Flags__V1__ChangeSet;
+typedef struct Bandera__Flags__V1__ChangeApproval Bandera__Flags__V1__ChangeApproval;
 typedef struct Bandera__Flags__V1__ChangeTally Bandera__Flags__V1__ChangeTally;
 typedef struct Bandera__Flags__V1__ChangeConflict Bandera__Flags__V1__ChangeConflict;
 
@@ -128,7 +129,7 @@ struct  Bandera__Flags__V1__ChangeSet
    */
   Bandera__Flags__V1__ChangeConflict *conflict;
   /*
-   * The cause of its failure, or the reason for its cancellation.
+   * The cause of its failure, or the reason for its cancellation. While it waits, the reason why it would not run.
    */
   ProtobufCBinaryData problem;
   /*
@@ -155,6 +156,15 @@ struct  Bandera__Flags__V1__ChangeSet
    * Whether it was approved for its time.
    */
   protobuf_c_boolean approved;
+  /*
+   * The approvals of a schedule, which are counted again when it runs.
+   */
+  size_t n_approvals;
+  Bandera__Flags__V1__ChangeApproval **approvals;
+  /*
+   * The name of the files that it applies, such as that of a repository; empty if they have none.
+   */
+  ProtobufCBinaryData source_name;
   Bandera__Flags__V1__ChangeSet__ScheduledCase scheduled_case;
   union {
     /*
@@ -174,7 +184,32 @@ struct  Bandera__Flags__V1__ChangeSet
 };
 #define BANDERA__FLAGS__V1__CHANGE_SET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__change_set__descriptor) \
-    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
+    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
+
+
+/*
+ * An approval of a scheduled change set.
+ */
+struct  Bandera__Flags__V1__ChangeApproval
+{
+  ProtobufCMessage base;
+  /*
+   * The actor who approved.
+   */
+  ProtobufCBinaryData actor;
+  /*
+   * The ID of the member's token; empty for other callers.
+   */
+  ProtobufCBinaryData token;
+  /*
+   * The time of the approval.
+   * Unit: milliseconds since 1970 (UTC).
+   */
+  int64_t time_ms;
+};
+#define BANDERA__FLAGS__V1__CHANGE_APPROVAL__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__change_approval__descriptor) \
+    , {0,NULL}, {0,NULL}, 0 }
 
 
 /*
@@ -261,6 +296,25 @@ Bandera__Flags__V1__ChangeSet *
 void   bandera__flags__v1__change_set__free_unpacked
                      (Bandera__Flags__V1__ChangeSet *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__ChangeApproval methods */
+void   bandera__flags__v1__change_approval__init
+                     (Bandera__Flags__V1__ChangeApproval         *message);
+size_t bandera__flags__v1__change_approval__get_packed_size
+                     (const Bandera__Flags__V1__ChangeApproval   *message);
+size_t bandera__flags__v1__change_approval__pack
+                     (const Bandera__Flags__V1__ChangeApproval   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__change_approval__pack_to_buffer
+                     (const Bandera__Flags__V1__ChangeApproval   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__ChangeApproval *
+       bandera__flags__v1__change_approval__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__change_approval__free_unpacked
+                     (Bandera__Flags__V1__ChangeApproval *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__ChangeTally methods */
 void   bandera__flags__v1__change_tally__init
                      (Bandera__Flags__V1__ChangeTally         *message);
@@ -304,6 +358,9 @@ void   bandera__flags__v1__change_conflict__free_unpacked
 typedef void (*Bandera__Flags__V1__ChangeSet_Closure)
                  (const Bandera__Flags__V1__ChangeSet *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__ChangeApproval_Closure)
+                 (const Bandera__Flags__V1__ChangeApproval *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__ChangeTally_Closure)
                  (const Bandera__Flags__V1__ChangeTally *message,
                   void *closure_data);
@@ -318,6 +375,7 @@ typedef void (*Bandera__Flags__V1__ChangeConflict_Closure)
 
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__change_set_state__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__change_approval__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__change_tally__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__change_conflict__descriptor;
 

@@ -1,0 +1,182 @@
+internal import BanderaReleases
+package import Flags
+
+/// Finds the waiting changes that would fail, by running them on a copy of the state.
+extension FlagStore {
+
+    /// Whether an organization has a proposal, a schedule or an unfinished release.
+    package func hasWaitingChanges(in organization: String) -> Bool {
+        self.changeSets.claims[organization] != nil
+            || self.tenants[organization].map { $0.proposals.hasUnended || $0.releases.hasUnended }
+                == true
+    }
+
+    /// The obstacles to an organization's waiting changes, by ID; proposals count as approved.
+    ///
+    /// Sets that are marked with a conflict are left out.
+    ///
+    /// - Parameter objects: limits it to the proposals and schedules that change or use one of these.
+    package func obstacles(
+        in organization: String,
+        at now: Timestamp,
+        about objects: Set<ChangedObject>? = nil
+    ) -> [Revision: Obstacle] {
+        guard self.hasWaitingChanges(in: organization) else { return [:] }
+        var present = self
+        present.time = max(self.time, now)
+        var found: [Revision: Obstacle] = [:]
+        present.tryProposals(of: organization, about: objects, into: &found)
+        present.trySchedules(of: organization, about: objects, into: &found)
+        guard objects == nil, let releases = self.tenants[organization]?.releases else {
+            return found
+        }
+        for release in releases.values.lazy.map(\.release) where release.isUnfinished {
+            let hasLapsed = present.current(release).approvals != release.approvals
+            let cause = present.obstacle(to: release) ?? (hasLapsed ? .stepApprovalLapsed : nil)
+            found[release.id] = cause.map {
+                Obstacle(.release(release.flag), Mandate(of: release), $0)
+            }
+        }
+        return found
+    }
+
+    /// The obstacles that a change has added.
+    package func obstacles(
+        in organization: String,
+        at now: Timestamp,
+        causedBy effects: [Effect],
+        since before: FlagStore
+    ) -> [Revision: Obstacle] {
+        guard self.hasWaitingChanges(in: organization) else { return [:] }
+        let objects = effects.objectsConcerned
+        let found = self.obstacles(in: organization, at: now, about: objects)
+        guard !found.isEmpty else { return found }
+        let known = before.obstacles(in: organization, at: now, about: objects)
+        return found.filter { known[$0.key] == nil && $0.key <= before.applied }
+    }
+
+    /// The stamp of a trial run, with room for the parts of any set.
+    var nextStamp: CommandStamp {
+        var stamp = CommandStamp(
+            revision: Revision(self.applied.rawValue + UInt64(ChangeSetLimits.partsMax) + 1),
+            time: self.time,
+            actor: ""
+        )
+        stamp.reserved = ChangeSetLimits.partsMax
+        return stamp
+    }
+
+    private func tryProposals(
+        of organization: String,
+        about objects: Set<ChangedObject>?,
+        into found: inout [Revision: Obstacle]
+    ) {
+        guard let proposals = self.tenants[organization]?.proposals, proposals.hasUnended else {
+            return
+        }
+        var budget = ChangeSetLimits.forecastPartsMax
+        for proposal in proposals.values.filter({ $0.state == .open }).sorted(by: { $0.id > $1.id })
+        {
+            let set = self.changeSet(of: proposal)?.set
+            guard set?.at == nil, set?.conflict == nil else { continue }
+            if let objects {
+                let claims = self.changeSets.claims[organization]?[proposal.id]
+                guard
+                    claims?.usesAny(of: objects) ?? !objects.isDisjoint(
+                        with: proposal.part.objectsRead
+                    )
+                else { continue }
+            }
+            let mandate = set.map(Mandate.init) ?? Mandate(of: proposal)
+            do throws(Refusal) {
+                if let change = self.change(since: proposal) {
+                    throw Refusal(code: .stale, message: change)
+                }
+                _ = try self.stamp(under: mandate, self.nextStamp)
+                guard set?.count ?? 1 <= budget else { continue }
+                budget -= set?.count ?? 1
+                var copy = self
+                _ = try copy.make(proposal, self.nextStamp)
+            } catch {
+                found[proposal.id] = Obstacle(.proposal, mandate, error.phrase)
+            }
+        }
+    }
+
+    private func trySchedules(
+        of organization: String,
+        about objects: Set<ChangedObject>?,
+        into found: inout [Revision: Obstacle]
+    ) {
+        var future = self
+        var budget = ChangeSetLimits.forecastPartsMax
+        for id in self.schedules(of: organization, about: objects) {
+            guard var stored = future.changeSets[organization, id], let at = stored.set.at else {
+                continue
+            }
+            let mandate = Mandate(of: stored.set)
+            stored.set.isApproved = mandate.isReviewed
+            future.time = max(future.time, at)
+            let stamp = future.nextStamp
+            future.applied = stamp.revision
+            // Each run looks at all the other sets. One that is left out may be what later ones need.
+            budget -= stored.set.count + (future.changeSets.claims[organization]?.count ?? 0) / 10
+            do throws(Refusal) {
+                if let conflict = stored.set.conflict {
+                    // The revision of the conflict does not exist yet.
+                    let isDependent = conflict.kind == ChangeSet.kind
+                    throw Refusal(
+                        code: .stale,
+                        message: isDependent ? conflict.phrase : .stoppedByEarlier(conflict.object)
+                    )
+                }
+                _ = try future.stamp(under: mandate, stamp)
+                guard budget >= 0 else { continue }
+                let effects = try future.runSchedule(stored, stamp)
+                _ = future.followWaitingChanges(of: organization, after: effects, stamp)
+            } catch {
+                found[id] = Obstacle(.schedule(at), mandate, error.phrase)
+                if budget >= 0 { _ = future.end(stored.set, as: .failed, stamp) }
+            }
+        }
+    }
+
+    /// The schedules that change or use some objects, and the earlier ones that those build on, in their order.
+    private func schedules(
+        of organization: String,
+        about objects: Set<ChangedObject>?
+    ) -> [Revision] {
+        let all = self.schedules(of: organization)
+        guard var objects else { return all.map(\.set.id) }
+        return all.reversed().filter { stored in
+            guard self.changeSets.claims[organization]?[stored.set.id]?.usesAny(of: objects) == true
+            else { return false }
+            let room = max(0, ChangeSetLimits.forecastPartsMax - objects.count)
+            objects.formUnion(stored.parts.prefix(room).flatMap(\.objectsRead))
+            return true
+        }.reversed().map(\.set.id)
+    }
+}
+
+extension [Effect] {
+    /// The changed objects and those that they use; `nil` if the change can concern everything that waits.
+    fileprivate var objectsConcerned: Set<ChangedObject>? {
+        var objects: Set<ChangedObject> = []
+        for effect in self {
+            switch effect {
+            case .member, .memberRemoved, .token, .environment, .organization: return nil
+            case .changeSet(let set) where set.state == .cancelled: return nil
+            case .flag(let row):
+                objects.formUnion(
+                    ChangePart(.createFlag(row.environment, row.after.definition)).objectsRead
+                )
+            case .segment(let environment, let segment):
+                objects.formUnion(
+                    ChangePart(.putSegment(environment, segment.definition)).objectsRead
+                )
+            default: if let change = Alteration(effect) { objects.insert(change.object) }
+            }
+        }
+        return objects
+    }
+}

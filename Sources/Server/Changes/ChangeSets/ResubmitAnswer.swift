@@ -1,0 +1,74 @@
+package import BanderaClientProtocol
+internal import BanderaReleases
+package import BanderaWire
+package import FlagStore
+internal import Flags
+internal import Service
+
+extension ResubmitRequest: ChangeSetRequest {
+    /// The value of `at` that makes a scheduled change at once.
+    package static let now = "now"
+
+    package func terms(in store: FlagStore) -> ChangeTerms {
+        let set = store.changeSet(self.id, of: self.organization)?.set
+        let proposal = store.storedProposal(self.id, of: self.organization)
+        var terms = self.terms
+        terms.isProposal = terms.isProposal || set?.isReviewed ?? true
+        if terms.at.isEmpty { terms.at = set?.at?.rfc3339 ?? "" }
+        if terms.at == Self.now { terms.at = "" }
+        // The reason of an approved set names its reviewers.
+        if terms.reason.isEmpty {
+            terms.reason = proposal?.reason ?? (set?.isApproved == true ? nil : set?.reason) ?? ""
+        }
+        return terms
+    }
+
+    package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
+        let store = context.store
+        let authority = context.caller.authority
+        var draft = ChangeDraft([])
+        let parts: [ChangePart]
+        let isOutdated: Bool
+        if let stored = store.changeSet(self.id, of: self.organization), stored.set.isWaiting,
+            authority.mayRead(stored)
+        {
+            parts = Array(stored.parts)
+            isOutdated = stored.set.conflict != nil
+            draft.source = stored.set.source
+            draft.sourceName = stored.set.sourceName
+            draft.undoes = stored.set.undoes
+        } else if let proposal = store.storedProposal(self.id, of: self.organization),
+            proposal.state == .open, authority.mayRead(proposal, in: store)
+        {
+            parts = proposal.commands(in: store).map { ChangePart($0) }
+            isOutdated = store.current(proposal).state == .outdated
+        } else {
+            throw Status(code: .notFound, message: .noLongerWaits(self.id))
+        }
+        guard !isOutdated else {
+            throw Status(Refusal(code: .stale, message: .outdatedStays(self.id)))
+        }
+        draft.replaces = self.id
+        draft.writes = parts.map { part in
+            // An edit stays one, so that it is merged with other scheduled edits.
+            WriteRequest(
+                command: part.command,
+                basedOn: part.basedOn == nil ? nil : store.revision(of: part),
+                choosesClientSide: true
+            )
+        }
+        return draft
+    }
+}
+
+extension FlagStore {
+    /// The revision of the flag or the segment that a part changes.
+    fileprivate func revision(of part: ChangePart) -> Revision? {
+        guard let place = part.place else { return nil }
+        return switch part.object.kind {
+        case .flag: self.flag(place, FlagKey(part.object.subject))?.flag.revision
+        case .segment: self.segment(place, part.object.subject)?.revision
+        default: nil
+        }
+    }
+}

@@ -1,0 +1,41 @@
+internal import BanderaClientProtocol
+internal import BanderaReleases
+package import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Service
+
+extension RetryReleaseRequest: ChangeSetRequest {
+    package var readsRecords: Bool { true }
+
+    package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
+        let place = try context.readable(self.environment, of: self.organization)
+        guard let flag = try context.liveFlag(self.key, in: place) else {
+            throw .noFlag(self.key, place)
+        }
+        guard let release = context.store.releases(in: place, flag: self.key)?.first,
+            release.canBeRetried(on: flag),
+            let first = try context.ledger?.pastFlag(self.key, in: place, asOf: release.id)
+        else { throw Status(Refusal(code: .illegalTransition, message: .nothingToRetry(self.key))) }
+        var reopening = FlagPatch()
+        reopening.status = .draft
+        // Later steps may have widened what the first step does not set.
+        var start = FlagPatch()
+        start.enabled = true
+        start.status = .active
+        start.rollout = first.rollout
+        start.plans = first.audience.plans
+        start.roles = first.audience.roles
+        start.companies = first.audience.companies
+        start.regions = first.audience.regions
+        let patches = flag.status == .rolledBack ? [reopening, start] : [start]
+        let commands =
+            patches.map { Command.updateFlag(place, self.key, $0) } + [
+                .startRelease(place, self.key, release.plan)
+            ]
+        return ChangeDraft(
+            commands.map { WriteRequest(command: $0, basedOn: flag.revision) },
+            source: "retry"
+        )
+    }
+}

@@ -1,0 +1,39 @@
+internal import ArgumentParser
+internal import BanderaClientProtocol
+internal import Flags
+
+/// The commands `bandera proposal take-over` and `bandera schedule take-over`.
+struct TakeOverCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "take-over",
+        abstract: "Take over a proposal or a scheduled change, or move it with --at.",
+        discussion: """
+            A change set in your name replaces it, with the same changes. The time and the reason stay \
+            unless you give them; '--at now' removes the time. A change that was proposed needs new approvals.
+
+              bandera proposal take-over 120
+              bandera schedule move 121 --at '2027-03-08 09:00'
+
+            JSON fields: as in 'bandera undo'.
+            """,
+        aliases: ["move"]
+    )
+
+    @Argument(help: "The ID of the proposal or the change set.")
+    var id: UInt64
+
+    @OptionGroup var owner: OrganizationOption
+    @OptionGroup var change: ChangeSetOptions
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        let doing = Texts.cannot("replace", "change \(self.id)")
+        try await ClusterSession.run(self.connection, doing: doing, limiting: .bulk) { session in
+            try await ResubmitRequest(
+                organization: try self.owner.id(session.settings),
+                id: Revision(self.id),
+                terms: ChangeTerms()
+            ).submit(in: session, on: self.change.terms)
+        }
+    }
+}

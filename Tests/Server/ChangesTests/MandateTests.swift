@@ -1,0 +1,253 @@
+import ClusterTestKit
+import FlagStore
+import Flags
+import Testing
+import VirtualCluster
+
+/// Authors, locks and approvals are checked when a change runs, and whatever blocks it says so at once.
+struct MandateTests {
+    private struct Team {
+        let admin: User
+        let ana: User
+        let ben: User
+        let eva: User
+
+        init() throws {
+            self.admin = try Acme.start()
+            try self.admin.createFlag("pay", ["rollout_percentage": 10])
+            self.ana = try self.admin.addMember("ana")
+            self.ben = try self.admin.addMember("ben")
+            self.eva = try self.admin.addMember("eva")
+        }
+
+        /// Ana's change to 90 % in two hours, which Ben has approved.
+        func approvedSchedule() throws -> JSON {
+            try self.admin.requireApproval()
+            let id = try self.ana.run("flag rollout pay 90 --propose --at 2h --reason wave")["id"]
+            try self.ben.run("proposal approve \(id)")
+            return id
+        }
+
+        func rollout(afterHours hours: Int = 0) throws -> JSON {
+            let cluster = self.admin.cluster
+            cluster.skip(.seconds(hours * 3_600))
+            try cluster.wait(for: "the work that is due") {
+                try cluster.store().due(now: cluster.now, limit: 1).isEmpty
+            }
+            return try self.admin.flag("pay")["rollout_percentage"]
+        }
+
+        func warnings(_ command: String) throws -> String { try self.admin.command(command).error }
+    }
+
+    @Test(arguments: [
+        ("member remove ben", "only 0 of 1 valid approvals"),
+        ("token revoke ben", "only 0 of 1 valid approvals"),
+        ("member put ben --role developer", "only 0 of 1 valid approvals"),
+        ("environment put acme/production --approvals 2", "only 1 of 2 valid approvals"),
+        ("member remove ana", "may no longer make changes"),
+    ])
+    func aBlockedScheduleIsAnnouncedAndMarked(command: String, cause: String) throws {
+        let team = try Team()
+        let id = try team.approvedSchedule()
+        try team.admin.cluster.restart(1)
+        #expect(try team.warnings("\(command) --dry-run").contains(cause))
+        #expect(try team.warnings(command).contains("this stops change set \(id)"))
+        #expect(
+            try team.eva.run("schedule list")["change_sets"][0]["problem"].string.contains(cause)
+        )
+        #expect(try team.eva.visitor().page("releases").text.contains(cause))
+        #expect(try team.rollout(afterHours: 3) == 10)
+        #expect(try team.admin.changeSet(id)["change_set"]["state"] == "failed")
+    }
+
+    @Test func theMarkEndsWithItsCause() throws {
+        let team = try Team()
+        _ = try team.approvedSchedule()
+        for role in ["viewer", "release_manager"] {
+            try team.admin.run("member put ben --role \(role)")
+        }
+        #expect(try team.eva.run("schedule list")["change_sets"][0]["problem"] == .null)
+        #expect(try team.rollout(afterHours: 3) == 90)
+    }
+
+    @Test func aLockBlocksAProposal() throws {
+        let team = try Team()
+        let id = try team.ana.run("flag update pay --off-variation on --propose")["proposal"]
+        let lock: JSON = [
+            "level": "company", "subject": "bank", "variation": "off", "locked": true,
+        ]
+        let answer = try team.admin.send("PUT", "\(Acme.flags)/pay/overrides", lock)
+        #expect(answer["warnings"].description.contains("this stops proposal \(id)"))
+        #expect(try team.ben.run("proposal list --inbox")["proposals"] == [])
+        #expect(try team.ben.output("proposal list -o table").contains("blocked"))
+    }
+
+    @Test func aTakeOverKeepsTimeAndReasonButNoApproval() throws {
+        let team = try Team()
+        let old = try team.approvedSchedule()
+        try team.admin.run("member remove ana")
+        let new = try team.eva.run("schedule take-over \(old)")["id"]
+        let before = try team.admin.changeSet(old)["change_set"]
+        #expect(
+            before.values(of: "state", "problem") == ["cancelled", "replaced by change set \(new)"]
+        )
+        #expect(
+            try team.admin.changeSet(new)["change_set"].values(
+                of: "state",
+                "at",
+                "reason",
+                "author"
+            ) == ["proposed", before["at"], "wave", "member/acme/eva"]
+        )
+        #expect(
+            try team.ben.refusal("schedule take-over \(old)").contains(
+                "not the ID of an open proposal"
+            )
+        )
+        try team.ben.run("proposal approve \(new)")
+        #expect(try team.rollout(afterHours: 3) == 90)
+    }
+
+    @Test func aScheduleMoves() throws {
+        let team = try Team()
+        let old = try team.ana.run("flag rollout pay 90 --at 2h")["id"]
+        #expect(try team.ana.refusal("schedule move \(old) --at 2001-01-01").contains("has passed"))
+        let developer = try team.admin.addMember("dan", role: "developer")
+        #expect(
+            try developer.refusal("schedule move \(old) --at 1d --propose").contains(
+                "release_manager"
+            )
+        )
+        let new = try team.ana.run("schedule move \(old) --at 2d")["id"]
+        #expect(try team.rollout(afterHours: 3) == 10)
+        #expect(try team.ana.run("schedule move \(new) --at now")["state"] == "applied")
+        #expect(try team.rollout() == 90)
+        #expect(try team.ana.run("schedule list")["change_sets"] == [])
+    }
+
+    @Test func anOutdatedProposalCannotBeTakenOver() throws {
+        let team = try Team()
+        let id = try team.ana.run("flag rollout pay 90 --propose")["proposal"]
+        try team.ben.run("flag emergency-rollback pay --reason errors")
+        #expect(try team.eva.refusal("proposal take-over \(id)").contains("outdated"))
+    }
+
+    @Test func aReleaseWaitsForANewAuthor() throws {
+        let team = try Team()
+        try team.ana.run("release start pay --steps 20%:1h,100%")
+        #expect(
+            try team.warnings("member remove ana").contains(
+                "this stops the next step of the release of pay"
+            )
+        )
+        #expect(try team.rollout(afterHours: 2) == 20)
+        #expect(
+            try team.ben.run("alert list")["alerts"][0]["message"].string.contains(
+                "Resume it to take it over"
+            )
+        )
+        try team.ben.run("release resume pay")
+        #expect(try team.rollout() == 100)
+    }
+
+    @Test func aReleaseOutlastsThePipelinesToken() throws {
+        let team = try Team()
+        let expiry = team.admin.cluster.now.advanced(by: 600_000).rfc3339
+        let pipeline = try team.admin.createToken(
+            "ci",
+            role: "release_manager",
+            ["expires_at": "\(expiry)"]
+        )
+        try pipeline.run("release start pay --steps 20%:1h,100%")
+        #expect(try team.rollout(afterHours: 2) == 100)
+    }
+
+    @Test func aStepCountsItsApprovalsAgain() throws {
+        let team = try Team()
+        try team.ana.run("release start pay --steps 20%:1h:approvals=1,100%")
+        try team.ben.run("release approve pay")
+        #expect(try team.warnings("token revoke ben").contains("no longer valid"))
+        #expect(try team.rollout(afterHours: 2) == 20)
+        try team.eva.run("release approve pay")
+        #expect(try team.rollout() == 100)
+    }
+
+    @Test func aManualStepWaitsForAnyPerson() throws {
+        let team = try Team()
+        try team.ana.run("release start pay --steps 20%:manual,50%:1h,100%")
+        try team.admin.cluster.restart(1)
+        #expect(try team.rollout(afterHours: 48) == 20)
+        try team.ana.run("release approve pay")
+        #expect(try team.rollout() == 50)
+    }
+
+    @Test(arguments: [
+        "flag rollout pay 90", "flag rollout pay 90 --at 1h",
+        "release start pay --steps 20%:1h,90%",
+    ])
+    func aDeveloperProposesButDoesNotDecide(command: String) throws {
+        let team = try Team()
+        let dan = try team.admin.addMember("dan", role: "developer")
+        #expect(try dan.refusal(command).contains("release_manager"))
+        try dan.run("\(command) --propose")
+        let id = try team.ben.run("proposal list --inbox")["proposals"].single()["id"]
+        #expect(
+            try team.admin.addMember("dora", role: "developer").refusal("proposal approve \(id)")
+                .contains("release_manager")
+        )
+        #expect(try team.rollout() == 10)
+        try team.ben.run("proposal approve \(id)")
+        #expect(try team.rollout(afterHours: 2) == 90)
+    }
+
+    @Test func proposingGivesNoFurtherPermission() throws {
+        let team = try Team()
+        let lock: JSON = [
+            "level": "company", "subject": "bank", "variation": "off", "locked": true,
+        ]
+        try team.admin.addMember("dan", role: "developer").request(
+            "PUT",
+            "\(Acme.flags)/pay/overrides?proposal",
+            lock
+        ).problem(403)
+        let scoped = try team.admin.createToken(
+            "ci",
+            role: "developer",
+            [
+                "scopes": ["prepare"], "environment": "production",
+                "expires_at": "\(team.admin.futureDay)T00:00:00Z",
+            ]
+        )
+        for user in [scoped, try team.admin.addMember("vic", role: "viewer")] {
+            try user.request("PATCH", "\(Acme.flags)/pay?proposal", ["enabled": false]).problem(403)
+        }
+        #expect(try team.ben.run("proposal list")["proposals"] == [])
+    }
+
+    @Test func aRuleThatTheTeamCannotMeetIsRefused() throws {
+        let ada = try Team().admin.addMember("ada", role: "organization_admin")
+        #expect(
+            try ada.refusal("environment put acme/production --approvals 4").contains(
+                "can give (3)"
+            )
+        )
+        try ada.run("environment put acme/production --approvals 3")
+    }
+
+    @Test func aRetryStartsWhereTheReleaseStarted() throws {
+        let team = try Team()
+        try team.admin.updateFlag("pay", ["target_regions": ["MX"]])
+        try team.ana.run("release start pay --steps 20%:1h,50%:regions=CO:1d,100%")
+        #expect(try team.ana.refusal("release retry pay").contains("no release to retry"))
+        #expect(try team.rollout(afterHours: 2) == 50)
+        try team.admin.requireApproval()
+        try team.ana.run("flag emergency-rollback pay --reason errors")
+        try team.ben.run("proposal approve \(team.ana.run("release retry pay --propose")["id"])")
+        #expect(
+            try team.admin.flag("pay").values(of: "status", "rollout_percentage", "target_regions")
+                == ["active", 20, ["MX"]]
+        )
+        #expect(try team.rollout(afterHours: 2) == 50)
+    }
+}
