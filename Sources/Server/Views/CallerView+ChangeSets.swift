@@ -31,14 +31,18 @@ extension CallerView {
             .compactMap { self.visible($0, in: environment) }
     }
 
-    /// The first objects that a waiting set changes, each once; none after it has ended.
-    package func objects(of id: Revision, in environment: EnvironmentID) -> [ChangedObject] {
+    /// The first parts of a waiting set that the caller may read; none after it has ended.
+    package func parts(of id: Revision, in environment: EnvironmentID) -> [ChangePart] {
         let stored = self.store(.readReleases, in: environment)?
             .changeSet(id, of: environment.organization)
         guard let stored, stored.set.isWaiting else { return [] }
-        var seen: Set<ChangedObject> = []
         return stored.parts.prefix(ChangeSetLimits.flagsNamedMax).filter(self.mayRead)
-            .map(\.object).filter { seen.insert($0).inserted }
+    }
+
+    /// The objects that those parts change, each once.
+    package func objects(of id: Revision, in environment: EnvironmentID) -> [ChangedObject] {
+        var seen: Set<ChangedObject> = []
+        return self.parts(of: id, in: environment).map(\.object).filter { seen.insert($0).inserted }
     }
 
     /// The plan of an open proposal, or of the first parts of its change set.

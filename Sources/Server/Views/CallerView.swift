@@ -79,6 +79,17 @@ extension CallerView {
         }
     }
 
+    /// Throws the refusal that completed writes would meet even if they were approved; this is cheaper than their plan.
+    package func check(_ writes: [WriteRequest]) throws(Status) {
+        var store = self.store
+        for write in writes {
+            let stamp = write.stamp(after: store, by: self.caller, at: self.now)
+            do { _ = try store.dryRun(write.command, stamp) } catch {
+                throw Status(error, to: self.caller.authority, in: self.store)
+            }
+        }
+    }
+
     /// The plan of a request, with the caller's permissions.
     package func plan(
         _ request: some ChangeSetRequest,

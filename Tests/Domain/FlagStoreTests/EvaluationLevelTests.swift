@@ -130,16 +130,21 @@ struct EvaluationLevelTests {
     @Test func effectsFollowTheHashing() throws {
         #expect(
             self.notes(try Self.update(["hashing": .null])) == [
-                "21 % of users lose flag pay", "21 % of users get flag pay",
+                "21 % of users lose flag pay (9 % keep it)",
+                "30 % of users get flag pay (before: 30 %)",
             ]
         )
         #expect(
             self.notes(try Self.update(["rollout_percentage": 30.5])) == [
-                "1 % of users get flag pay"
+                "31 % of users get flag pay (before: 30 %)"
             ]
         )
         #expect(!self.log.impact(of: try Self.rules(Self.range(to: 30_000))).affectsUsers)
-        #expect(self.notes(try Self.rules(Self.range(to: 40_000))) == ["some users get flag pay"])
+        #expect(
+            self.notes(try Self.rules(Self.range(to: 40_000))) == [
+                "some users get flag pay (before: 30 %)"
+            ]
+        )
     }
 
     @Test mutating func anExperimentSuspendsTheHashing() throws {

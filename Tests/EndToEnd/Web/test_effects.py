@@ -68,6 +68,17 @@ def test_files_are_merged_and_their_effects_told(shop, tmp_path):
         assert [effect["kind"] for effect in bandera("apply", *files, *options, *shop.place)["effects"]] == ["loss", "pending"]
 
 
+def test_a_terminal_asks_before_steps_that_wait_for_nothing(shop):
+    bandera("flag", "rollout", "pay", "0", *shop.place)
+    assert not value(shop)
+    with Terminal("release", "start", "pay", "--steps", "5%,100%", *shop.place) as terminal:
+        terminal.shows("Continue? [y/N]")
+        assert b"5%:manual" in terminal.output
+        terminal.press(b"n\n")
+        assert terminal.process.wait(60) == 2
+    assert not value(shop)
+
+
 def test_a_terminal_asks_without_standard_error(shop):
     assert value(shop)
     with Terminal("flag", "complete", "pay", *shop.place, stderr=subprocess.DEVNULL) as terminal:

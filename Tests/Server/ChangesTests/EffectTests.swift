@@ -9,8 +9,11 @@ struct EffectTests {
     @Test func writesAndDryRunsNameDependentFlags() throws {
         let admin = try Acme.startWithPay()
         try admin.createFlag("wallet", ["prerequisites": [["flag": "pay", "variations": ["on"]]]])
-        let loss: JSON = ["kind": "loss", "flag": "pay", "message": "25 % of users lose flag pay"]
-        let dependent: JSON = "25 % of users lose flag wallet, because it depends on flag pay"
+        let loss: JSON = [
+            "kind": "loss", "flag": "pay", "message": "25 % of users lose flag pay (75 % keep it)",
+        ]
+        let dependent: JSON =
+            "25 % of users lose flag wallet (75 % keep it), because it depends on flag pay"
         for query in ["?dry_run=true", ""] {
             let response = try admin.request("PATCH", self.pay + query, ["rollout_percentage": 75])
             let effects = try response.success()["effects"]
@@ -19,13 +22,13 @@ struct EffectTests {
         }
         let proposal = try admin.request("PATCH", "\(self.pay)?proposal=true", ["enabled": false])
         let message = try proposal.success()["effects"][0]["message"]
-        #expect(message == "once approved, 75 % of users lose flag pay")
+        #expect(message == "once approved, 75 % of users lose flag pay (nobody keeps it)")
     }
 
     @Test func aProposalShowsItsEffectsWhileItCanBeApproved() throws {
         let admin = try Acme.startWithPay()
         let id = try admin.run("flag rollout pay 75 --propose")["proposal"]
-        let loss: JSON = "once approved, 25 % of users lose flag pay"
+        let loss: JSON = "once approved, 25 % of users lose flag pay (75 % keep it)"
         #expect(try admin.run("proposal show \(id)")["effects"].each("message") == [loss])
         #expect(try admin.output("proposal show \(id) -o table").contains("effect: \(loss.string)"))
         let path = "\(Acme.production)/proposals?effects_of=\(id)"

@@ -1,4 +1,3 @@
-internal import BanderaReleases
 internal import FlagStore
 package import Flags
 
@@ -11,6 +10,8 @@ package struct ChangeImpact: Hashable, Sendable {
             case loss, gain, change
             /// Nobody has the feature, and something is missing.
             case pending
+            /// An override, a target, a rule or a segment that goes live with its flag.
+            case targeting
             case unchanged
         }
 
@@ -23,11 +24,13 @@ package struct ChangeImpact: Hashable, Sendable {
     /// The flags that are analyzed for one write.
     package static let flagsMax = 100
     /// The steps for an edited flag, and for `flagsMax` dependents.
-    private static let stepsMax = 60_000
+    static let stepsMax = 60_000
     private static let notesMax = 20
 
     /// The edited flags first, then those that depend on what was edited.
     package private(set) var impacts: [FlagImpact] = []
+    /// Whether it includes steps of a release that follow the change at once.
+    package internal(set) var advancesRelease = false
     private var allNotes: [Note] = []
     private var skippedCount = 0
 
@@ -74,15 +77,16 @@ package struct ChangeImpact: Hashable, Sendable {
         self.allNotes = self.impacts.flatMap {
             $0.notes(through: edited.contains($0.flag) || causes.count > 1 ? nil : causes[0])
         }
+        self.addTargeting(openedBy: self.impacts, in: after)
         let affected = Set(self.impacts.map(\.flag))
         for key in flags.prefix(limit) where !affected.contains(key) {
             var reasons = after.flag(key)?.obstacles(since: before.flag(key), in: after) ?? []
-            if !reasons.isEmpty, let value = after.flag(key)?.definition.invertedOffValue {
-                reasons.append(.valueUntilThen(value))
+            if !reasons.isEmpty, let value = after.flag(key)?.offValue, value != false {
+                reasons.append(.valueUntilThen(value.excerpt))
             }
-            let kept = after.flag(key)?.valueLeftOn(since: before.flag(key))
+            let kept = after.flag(key)?.valueWhileOff(since: before.flag(key))
             let same: Phrase =
-                kept.map { .stillServed(key, $0.description.prefix(40)) } ?? .sameValues(key)
+                kept.map { .stillServed(key, $0.excerpt) } ?? .sameValues(key)
             let text: Phrase = reasons.isEmpty ? same : .noEffectYet(key, Phrase.list(reasons))
             let kind: Note.Kind = reasons.isEmpty ? .unchanged : .pending
             self.allNotes.append(Note(kind: kind, flag: key.rawValue, text: text))
@@ -98,6 +102,7 @@ package struct ChangeImpact: Hashable, Sendable {
     /// Adds the impact in another environment; its sentences name that, if it is given.
     package mutating func add(_ other: ChangeImpact, in environment: EnvironmentID?) {
         self.impacts += other.impacts
+        self.advancesRelease = self.advancesRelease || other.advancesRelease
         self.skippedCount += other.skippedCount
         self.allNotes += other.allNotes.map { note in
             Note(
@@ -144,85 +149,33 @@ extension ChangeImpact {
         let keys = Array(keys.prefix(Self.flagsMax))
         let impacts = FlagImpact.all(of: keys, from: before, to: between, steps: Self.stepsMax)
         let losses = impacts.filter { $0.from == nil && $0.loss != .nobody }
-        for loss in losses { self.add(loss) { .betweenWrites($0) } }
+        for var note in losses.flatMap({ $0.notes(through: nil) }) where note.kind == .loss {
+            note.text = .betweenWrites(note.text)
+            self.add([note])
+        }
         return losses.map(\.flag)
     }
 
-    /// Adds the losses at the steps that a running release has yet to begin, in its flag and in `dependents`.
-    mutating func addLaterLosses(of release: Release, dependents: [FlagKey], in source: FlagSource)
-    {
-        guard release.state == .running, var flag = source.flag(release.flag) else { return }
-        let dependents = Array(dependents.filter { $0 != release.flag }.prefix(Self.flagsMax))
-        // Only a flag that requires an off variation can lose users while the release grows.
-        let hasOpposite = dependents.contains { key in
-            (source.flag(key)?.targeting.prerequisites ?? []).contains {
-                $0.variations.contains(source.flag($0.flag)?.offVariation ?? "")
-            }
+    /// Adds notes about another moment, and withdraws those that say that nothing happens.
+    mutating func add(_ notes: [Note]) {
+        guard !notes.isEmpty else { return }
+        let flags = Set(notes.map(\.flag) + [""])
+        let gaining = Set(notes.filter { $0.kind == .gain }.map(\.flag))
+        self.allNotes.removeAll {
+            $0.kind == .unchanged && flags.contains($0.flag)
+                || $0.kind == .pending && gaining.contains($0.flag)
         }
-        var checks: [(number: Int, keys: [FlagKey], before: Flag, after: Flag)] = []
-        for (index, step) in release.plan.steps.enumerated().dropFirst(Int(release.step) + 1) {
-            let before = flag
-            StepEffect(step).apply(to: &flag)
-            let mayNarrow = flag.audience != before.audience || flag.rollout < before.rollout
-            if mayNarrow { checks.append((index + 1, [release.flag], before, flag)) }
-            if !dependents.isEmpty, mayNarrow || hasOpposite && flag.rollout != before.rollout {
-                checks.append((index + 1, dependents, before, flag))
-            }
-        }
-        for check in checks {
-            let impacts = FlagImpact.all(
-                of: check.keys,
-                from: source.replacing(check.before),
-                to: source.replacing(check.after),
-                steps: Self.stepsMax / checks.count { $0.keys == check.keys }
-            )
-            for key in check.keys {
-                guard let loss = impacts.first(where: { $0.flag == key && $0.loss != .nobody })
-                else { continue }
-                self.add(loss) {
-                    let text = Phrase.atReleaseStep($0, check.number)
-                    return key == release.flag
-                        ? text : .throughDependency(text, Phrase.flag(release.flag))
-                }
-            }
-        }
+        self.allNotes += notes
     }
 
-    /// Adds a loss whose time `when` names, and withdraws the notes that contradict it.
-    private mutating func add(_ impact: FlagImpact, when: (Phrase) -> Phrase) {
-        let key = impact.flag.rawValue
-        self.allNotes.removeAll { $0.kind == .unchanged && ($0.flag == key || $0.flag.isEmpty) }
-        var loss = FlagImpact(flag: impact.flag, loss: impact.loss)
-        loss.invertedOffValue = impact.invertedOffValue
-        self.allNotes += loss.notes(through: nil).map {
-            Note(kind: .loss, flag: key, text: when($0.text))
-        }
-    }
-}
-
-extension FlagImpact {
-    fileprivate func notes(through cause: Phrase?) -> [ChangeImpact.Note] {
-        let parts: [(ChangeImpact.Note.Kind, UserShare, certain: Phrase, possible: Phrase)] = [
-            (.loss, self.loss, .usersLose, .usersMayLose),
-            (.gain, self.gain, .usersGain, .usersMayGain),
-            (.change, self.change, .usersGetOtherValue, .usersMayGetOtherValue),
-        ]
-        return parts.compactMap { kind, share, certain, possible in
-            var text: Phrase
-            switch share {
-            case .nobody: return nil
-            case .possibly: text = possible(self.flag)
-            case .some: text = certain(Phrase.someUsers, self.flag)
-            case .percentage(.all): text = certain(Phrase.allUsers, self.flag)
-            case .percentage(let part): text = certain(Phrase.percentOfUsers(part), self.flag)
+    /// Lists the targeting that goes live, which no difference shows; once for each flag.
+    mutating func addTargeting(openedBy impacts: [FlagImpact], in source: FlagSource) {
+        var seen = Set(self.allNotes.filter { $0.kind == .targeting }.map(\.flag))
+        for impact in impacts
+        where impact.opensTargeting && seen.insert(impact.flag.rawValue).inserted {
+            self.allNotes += (source.flag(impact.flag)?.targetingPhrases(in: source) ?? []).map {
+                Note(kind: .targeting, flag: impact.flag.rawValue, text: $0)
             }
-            if let value = self.invertedOffValue, kind != .change {
-                text = kind == .loss ? .andGetValue(text, value) : .withValue(text, !value)
-            }
-            if let from = self.from { text = .fromDate(text, from.rfc3339) }
-            if let until = self.until { text = .untilDate(text, until.rfc3339) }
-            if let cause { text = .throughDependency(text, cause) }
-            return ChangeImpact.Note(kind: kind, flag: self.flag.rawValue, text: text)
         }
     }
 }
@@ -232,15 +185,15 @@ extension Flag {
 
     private func isTurnedOff(since before: Flag) -> Bool {
         before.enabled && !self.enabled || before.status != self.status && self.isStopped
+            || self.status == .rolledBack && self.definition == before.definition
     }
 
-    /// The off value of a flag that was turned off, if it leaves the feature on.
-    fileprivate func valueLeftOn(since before: Flag?) -> Value? {
-        guard let before, !self.isArchived, self.isTurnedOff(since: before),
-            let value = self.variation(named: self.offVariation)?.value,
-            value == .bool(true) || value == self.variation(named: self.onVariation)?.value
+    /// The off value of a flag that was turned off or is new, unless it is the usual `false`.
+    fileprivate func valueWhileOff(since before: Flag?) -> Value? {
+        guard !self.isArchived, self.offValue != false,
+            before.map(self.isTurnedOff) ?? (self.offValue != true)
         else { return nil }
-        return value
+        return self.offValue
     }
 
     /// The reasons why nobody has the feature; none after a change that was meant to turn it off.

@@ -104,6 +104,13 @@ struct DecisionDiagram {
         }
     }
 
+    /// The results that a function can have, sorted.
+    func results(of node: Node) -> [Int] {
+        var results: Set<Int> = []
+        self.fold(node, leaf: { _ = results.insert($0) }, branch: { _, _ in })
+        return results.sorted()
+    }
+
     /// Summarizes a function from its leaves upward, and visits each node once.
     func fold<Summary>(
         _ node: Node,

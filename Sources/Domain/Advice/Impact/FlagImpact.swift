@@ -14,8 +14,19 @@ package struct FlagImpact: Hashable, Sendable {
     package var gain = UserShare.nobody
     /// The other users who get another value.
     package var change = UserShare.nobody
-    /// The value of users who lose an inverted flag; those who gain it get the opposite.
-    var invertedOffValue: Bool?
+    /// The users who have the feature before and after the change; `nil` if that would mislead.
+    var reach: Reach?
+    /// The values that each group gets, unless these are the usual `true` and `false`.
+    var values: [ServedChange: [Value]] = [:]
+    /// Whether the overrides, targets and rules of an existing flag decided for nobody before, and do now.
+    var opensTargeting = false
+
+    struct Reach: Hashable, Sendable {
+        let before: UserShare
+        let after: UserShare
+        /// The users who have the feature both before and after.
+        let kept: UserShare
+    }
 
     private var shares: [UserShare] { [self.loss, self.gain, self.change] }
 }
@@ -80,6 +91,7 @@ extension FlagImpact {
         if before.flag(key)?.isServing == true { self.loss = .possibly }
         if after.flag(key)?.isServing == true { self.gain = .possibly }
         if self.loss == .nobody, self.gain == .nobody { return nil }
+        self.opensTargeting = before.flag(key)?.isServing == false
     }
 
     private init(
@@ -91,6 +103,9 @@ extension FlagImpact {
         self.flag = key
         var old = before.evaluator.outcomes(of: before.flag)
         var new = after.evaluator.outcomes(of: after.flag)
+        let closed = [FlagOutcomes.Outcome.missing, FlagOutcomes.Outcome.blocked]
+            .map(DecisionDiagram.Node.leaf)
+        self.opensTargeting = before.flag != nil && closed.contains(old) && !closed.contains(new)
         if let was = before.flag?.clientSide, let isVisible = after.flag?.clientSide,
             was != isVisible
         {
@@ -107,18 +122,36 @@ extension FlagImpact {
                 of: after.flag
             ).rawValue
         }
+        let isPlain = after.flag?.offValue == false
+        var values: [ServedChange: [Value]] = [:]
         func share(_ difference: ServedChange) -> UserShare {
-            space.share(of: space.diagram.test(differences) { $0 == difference.rawValue })
+            let users = space.diagram.test(differences) { $0 == difference.rawValue }
+            guard users != .no else { return .nobody }
+            if !isPlain || difference == .change {
+                let served = space.diagram.when(users, new)
+                let outcomes = space.diagram.results(of: served)
+                values[difference] = outcomes.compactMap { Self.value($0, after.flag) }
+                    .reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+            }
+            return space.share(of: users)
         }
         self.loss = share(.loss)
         self.gain = share(.gain)
         self.change = share(.change)
-        if let flag = after.flag, !flag.isArchived, let value = flag.definition.invertedOffValue {
-            let old = before.flag ?? flag
-            if old.definition.invertedOffValue == value, old.clientSide == flag.clientSide {
-                self.invertedOffValue = value
-            }
+        self.values = values
+        if before.flag == nil {
+            self.reach = Reach(before: .nobody, after: self.gain, kept: .nobody)
         }
+        // With another off value, "having the feature" means something else on each side.
+        guard self.loss != .nobody || self.gain != .nobody, let first = before.flag,
+            let last = after.flag, first.offValue == last.offValue
+        else { return }
+        let had = space.diagram.test(old) { first.givesFeature(Self.value($0, first)) }
+        let has = space.diagram.test(new) { last.givesFeature(Self.value($0, last)) }
+        self.reach = Reach(
+            before: space.share(of: had),
+            after: space.share(of: has),
+            kept: space.share(of: space.diagram.when(had, has))
+        )
     }
-
 }

@@ -2,6 +2,13 @@ internal import BanderaReleases
 package import FlagStore
 package import Flags
 
+/// The objects of one environment that a change wrote.
+private struct Edits {
+    var flags: Set<FlagKey> = []
+    var segments: Set<String> = []
+    var releases: Set<Revision> = []
+}
+
 extension FlagStore {
     /// The impact on users of the effects that led from `before` to this state.
     ///
@@ -15,56 +22,57 @@ extension FlagStore {
         at now: Timestamp,
         limit: Int = ChangeImpact.flagsMax
     ) -> ChangeImpact {
-        var edits:
-            [EnvironmentID: (flags: Set<FlagKey>, segments: Set<String>, releases: Set<Revision>)] =
-                [:]
-        if case .updateFlag(let place, let key, _) = command { edits[place] = ([key], [], []) }
+        var edits: [EnvironmentID: Edits] = [:]
+        if case .updateFlag(let place, let key, _) = command { edits[place] = Edits(flags: [key]) }
         for effect in effects {
             switch effect {
             case .flag(let row):
-                edits[row.environment, default: ([], [], [])].flags.insert(row.after.key)
+                edits[row.environment, default: Edits()].flags.insert(row.after.key)
             case .segment(let place, let segment):
-                edits[place, default: ([], [], [])].segments.insert(segment.key)
+                edits[place, default: Edits()].segments.insert(segment.key)
             case .release(let release):
-                edits[release.environment, default: ([], [], [])].releases.insert(release.id)
+                edits[release.environment, default: Edits()].releases.insert(release.id)
             default: continue
             }
         }
         var impact = ChangeImpact()
         for (environment, edit) in edits.sorted(by: { $0.key < $1.key }) {
-            guard let view = self.view(of: environment) else { continue }
-            let old = before.view(of: environment).map { FlagSource($0, at: now) }
-            // Only the first flags are analyzed: those that users already have can lose something.
-            let flags = edit.flags.sorted()
-            let isServed = { (key: FlagKey) in old?.flag(key)?.isServing == true }
-            let own = self.impact(
-                flags: flags.filter(isServed) + flags.filter { !isServed($0) },
-                segments: edit.segments.sorted(),
-                releases: edit.releases.sorted(),
-                in: environment,
-                from: old ?? FlagSource(at: now, flag: { _ in nil }, segment: { _ in nil }),
-                to: FlagSource(view, at: now),
-                limit: limit
-            )
+            let old = before.source(of: environment, at: now)
+            let own = self.impact(of: edit, in: environment, from: old, limit: limit)
             impact.add(own, in: edits.count > 1 ? environment : nil)
         }
         return impact
     }
 
-    /// The impact of edits on their flags, and on the flags that depend on them in this store.
+    /// The impact of a patch that only replaces values, without the cost of applying it to a copy of the state.
     ///
-    /// `releases` are those that the edits started or moved on.
+    /// Prerequisites name variations, so no other flag is affected. `nil` if the command sets no values.
+    package func impact(ofValuesIn command: Command, at now: Timestamp) -> ChangeImpact? {
+        guard case .updateFlag(let environment, let key, let patch) = command,
+            let variations = patch.variations, var flag = self.flag(environment, key)?.flag
+        else { return nil }
+        flag.variations = variations
+        let before = self.source(of: environment, at: now)
+        return ChangeImpact(
+            flags: [key],
+            segments: [],
+            dependents: [],
+            from: before,
+            to: before.replacing(flag)
+        )
+    }
+
+    /// The impact of edits on their flags, and on the flags that depend on them in this store.
     package func impact(
         flags: [FlagKey] = [],
         segments: [String] = [],
-        releases: [Revision] = [],
         in environment: EnvironmentID,
         from before: FlagSource,
         to after: FlagSource,
         limit: Int = ChangeImpact.flagsMax
     ) -> ChangeImpact {
         let edited = flags.map { SegmentUser.flag($0.rawValue) } + segments.map { .segment($0) }
-        var impact = ChangeImpact(
+        return ChangeImpact(
             flags: flags,
             segments: segments,
             dependents: self.flags(reachedFrom: edited, in: environment),
@@ -72,31 +80,64 @@ extension FlagStore {
             to: after,
             limit: limit
         )
-        for id in releases {
-            guard let release = self.release(id, of: environment.organization) else { continue }
-            self.addLaterLosses(of: release, in: after, to: &impact)
+    }
+
+    private func impact(
+        of edit: Edits,
+        in environment: EnvironmentID,
+        from old: FlagSource,
+        limit: Int
+    ) -> ChangeImpact {
+        let written = self.source(of: environment, at: old.now)
+        var advanced: [FlagKey: Flag] = [:]
+        let releases = edit.releases.sorted().compactMap { id -> Release? in
+            guard var release = self.release(id, of: environment.organization),
+                var flag = written.flag(release.flag)
+            else { return nil }
+            // A release that the change starts has its approvals by the time that it runs.
+            let isHeld = old.flag(flag.key)?.release == id && self.obstacle(to: release) != nil
+            if !isHeld, release.takeDueSteps(on: &flag, at: self.time) { advanced[flag.key] = flag }
+            return release
+        }
+        var new = written
+        new.flag = { [advanced] in advanced[$0] ?? written.flag($0) }
+        // Only the first flags are analyzed: those that users already have can lose something.
+        let flags = edit.flags.union(advanced.keys).sorted()
+        let isServed = { (key: FlagKey) in old.flag(key)?.isServing == true }
+        var impact = self.impact(
+            flags: flags.filter(isServed) + flags.filter { !isServed($0) },
+            segments: edit.segments.sorted(),
+            in: environment,
+            from: old,
+            to: new,
+            limit: limit
+        )
+        if !advanced.isEmpty {
+            impact.advancesRelease = true
+            let losing = Set(impact.impacts.filter { $0.loss != .nobody }.map(\.flag))
+            _ = impact.addPassingLosses(
+                of: advanced.keys.sorted().filter { !losing.contains($0) },
+                from: old,
+                to: written
+            )
+        }
+        for release in releases.prefix(limit) {
+            let reached = self.flags(reachedFrom: [.flag(release.flag.rawValue)], in: environment)
+            impact.addLaterSteps(of: release, at: self.time, dependents: reached, in: new)
         }
         return impact
     }
 
-    private func addLaterLosses(
-        of release: Release,
-        in source: FlagSource,
-        to impact: inout ChangeImpact
-    ) {
-        let reached = self.flags(
-            reachedFrom: [.flag(release.flag.rawValue)],
-            in: release.environment
-        )
-        impact.addLaterLosses(of: release, dependents: reached, in: source)
+    private func source(of environment: EnvironmentID, at now: Timestamp) -> FlagSource {
+        self.view(of: environment).map { FlagSource($0, at: now) }
+            ?? FlagSource(at: now, flag: { _ in nil }, segment: { _ in nil })
     }
-
 }
 
 extension Command {
-    /// Whether the answer to a write needs its impact; this looks at no state, so frequent writes stay cheap.
+    /// Whether the answer to a write needs a plan for its impact; this looks at no state, so frequent writes stay cheap.
     ///
-    /// New values that are distinct and not Boolean take the feature from nobody.
+    /// New values that are distinct and not Boolean need only `impact(ofValuesIn:at:)`.
     package var mayAffectUsers: Bool {
         switch self {
         case .updateFlag(_, _, let patch):

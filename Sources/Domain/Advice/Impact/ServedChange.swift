@@ -15,6 +15,9 @@ package enum ServedChange: Int, Sendable {
             // Typed clients tell 2 from 2.0.
             let keepsType = before?.definition.servedType == after?.definition.servedType
             self = keepsType || old == nil ? .same : .change
+        } else if before == nil, case .bool(let isTrue) = new {
+            // The default in the code is taken to be `false`, also for an inverted flag.
+            self = isTrue ? .gain : .same
         } else if had != (after?.givesFeature(new) == true) {
             self = had ? .loss : .gain
         } else if case .bool(let was) = old, case .bool = new {
@@ -33,9 +36,15 @@ package enum ServedChange: Int, Sendable {
 }
 
 extension Flag {
+    /// The value of the off variation.
+    package var offValue: Value? { self.variation(named: self.offVariation)?.value }
+
+    /// Whether users get `true` outside its rollout and while it is off, so that "off" and "0 %" would mislead.
+    package var isTrueWhileOff: Bool { !self.isArchived && self.offValue == true }
+
     /// Whether a user with this value has the feature: it is not that of the off variation.
     package func givesFeature(_ value: Value?) -> Bool {
-        value != nil && value != self.variation(named: self.offVariation)?.value
+        value != nil && value != self.offValue
     }
 
     /// The same for the name of a variation.

@@ -1,46 +1,40 @@
 internal import FlagStore
-internal import Flags
+package import Flags
 
 extension FlagStore {
-    /// Warns if a command gives a Boolean flag an off variation that looks like the feature.
+    /// Warns if a command sets, or relies on, an off variation that looks like the feature.
     func inversionWarnings(about command: Command) -> [Phrase] {
+        var flag: FlagDefinition?
         switch command {
-        case .createFlag(_, let flag), .restoreFlag(_, _, let flag, _):
-            guard flag.invertedOffValue != nil, let complete = try? flag.validatedInAnyStatus()
-            else { return [] }
-            return complete.inversionWarnings
+        case .createFlag(_, let given), .restoreFlag(_, _, let given, _): flag = given.completed()
         case .updateFlag(let environment, let key, let patch):
             guard patch.offVariation != nil || patch.variations?.first?.value.kind == .bool,
-                var flag = self.flag(environment, key)?.flag.definition
-            else { return [] }
-            patch.fill(&flag)
-            return flag.inversionWarnings
-        default: return []
+                var patched = self.flag(environment, key)?.flag.definition
+            else { break }
+            patch.fill(&patched)
+            flag = patched
+        case .startRelease(let environment, let key, _),
+            .emergencyRollback(let environment, let key):
+            flag = self.flag(environment, key)?.flag.definition
+        default: break
         }
+        return flag?.inversionWarning.map { [$0] } ?? []
     }
 }
 
 extension FlagDefinition {
-    /// The value of the off variation, if it is `true`, or `false` under the name `on`.
-    var invertedOffValue: Bool? {
-        // A new flag gets its defaults only when it is validated.
-        guard !self.variations.isEmpty else { return self.offVariation == "on" ? true : nil }
-        let off =
-            self.offVariation.isEmpty
-            ? self.variations.last : self.variations.first { $0.name == self.offVariation }
-        guard let off, case .bool(let value) = off.value, value || off.name == "on" else {
+    /// The warning that the off variation is `true`, is named `on`, or is not the one named `off` or `control`.
+    package var inversionWarning: Phrase? {
+        guard let off = self.variations.first(where: { $0.name == self.offVariation }) else {
             return nil
         }
-        return value
-    }
-
-    fileprivate var inversionWarnings: [Phrase] {
-        guard let value = self.invertedOffValue else { return [] }
-        guard value else { return [.offVariationNamedOn(self.key)] }
-        let remedy: Phrase =
-            self.variations.first { $0.value == .bool(false) }.map {
-                .swapVariations(self.key, self.offVariation, $0.name)
-            } ?? .addFalseVariation
-        return [.flagInverted(self.key, self.offVariation, remedy)]
+        let expected =
+            off.value.kind == .bool
+            ? self.variations.first { $0.value == false } : self.variationNamedOff
+        guard off.value == true || expected.map({ $0.value != off.value }) == true else {
+            return off.name == "on" ? .offVariationNamedOn(self.key, off.value.excerpt) : nil
+        }
+        let remedy = expected.map { Phrase.swapVariations(self.key, off.name, $0.name) }
+        return .flagInverted(self.key, off.name, remedy ?? .addFalseVariation, off.value.excerpt)
     }
 }

@@ -3,11 +3,12 @@ internal import FlagStore
 internal import Flags
 
 extension FlagStore {
-    /// Warns of users that an experiment or a guarded release will miss, and of changes that move its units.
+    /// Warns of users and steps that an experiment or a release will not observe, and of changes that move its units.
     func measurementWarnings(about command: Command) -> [Phrase] {
         switch command {
-        case .startRelease(let environment, let key, let plan) where !plan.guardrails.isEmpty:
+        case .startRelease(let environment, let key, let plan):
             guard let flag = self.flag(environment, key)?.flag else { return [] }
+            guard !plan.guardrails.isEmpty else { return plan.waitWarnings(for: flag) }
             return self.exceptionWarnings(of: key, in: environment)
                 + plan.guardrailWarnings(for: flag)
         case .tenancy(let command):

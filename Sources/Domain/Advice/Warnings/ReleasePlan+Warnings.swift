@@ -16,6 +16,26 @@ extension ReleasePlan {
             + flag.targeting.weights.poolingWarnings(for: flag.key)
     }
 
+    /// The steps before the last that end as soon as they begin, counted from 0.
+    package var stepsWithoutWait: [Int] {
+        guard self.guardrails.isEmpty else { return [] }
+        return self.steps.indices.dropLast().filter {
+            let step = self.steps[$0]
+            return step.holdMilliseconds == 0 && step.evaluationsMin == 0 && step.approvalsNeeded == 0
+        }
+    }
+
+    /// Names the step at which each run of such steps ends.
+    func waitWarnings(for flag: Flag) -> [Phrase] {
+        let previews = self.preview(from: flag, startingAt: Timestamp(milliseconds: 0))
+        let brief = Set(self.stepsWithoutWait)
+        return brief.sorted().filter { !brief.contains($0 - 1) }.compactMap { first in
+            previews[first...].first { !brief.contains(Int($0.step)) }.map {
+                .stepWaitsForNothing(first + 1, $0.step + 1, $0.rollout)
+            }
+        }
+    }
+
     private var comparisons: [Int] {
         self.guardrails.indices.filter { self.guardrails[$0].threshold == nil }
     }
@@ -53,7 +73,7 @@ extension ReleasePlan {
 
     private var holdWarnings: [Phrase] {
         let step = self.steps.dropLast().firstIndex {
-            $0.holdMilliseconds < 60_000 && $0.approvals == 0
+            $0.holdMilliseconds < 60_000 && $0.approvalsNeeded == 0
         }
         guard let step else { return [] }
         return [.holdTooShort(step + 1)]
@@ -63,13 +83,13 @@ extension ReleasePlan {
 extension ReleasePreview {
     /// Whether the step waits for nothing but its guardrails.
     fileprivate var isBrief: Bool {
-        self.earliestEnd == self.earliestStart && self.approvals == 0 && self.evaluationsMin == 0
+        self.earliestEnd == self.earliestStart && self.approvals == 0 && !self.isManual && self.evaluationsMin == 0
     }
 }
 
 extension Audience {
     /// Whether it admits a plan, role, company or region that `other` excludes.
-    fileprivate func extends(_ other: Audience) -> Bool {
+    func extends(_ other: Audience) -> Bool {
         let lists = [
             (self.plans, other.plans), (self.roles, other.roles),
             (self.companies, other.companies), (self.regions, other.regions),

@@ -29,15 +29,40 @@ extension Phrase {
         es: "{0} y reciben el valor {1}"
     )
     static let withValue = Phrase(en: "{0} with the value {1}", es: "{0} con el valor {1}")
+    static let namelyValue = Phrase(en: "{0}: {1}", es: "{0}: {1}")
+    static let eitherOf = Phrase(en: "{0} or {1}", es: "{0} o {1}")
+    static let bothOf = Phrase(en: "{0} and {1}", es: "{0} y {1}")
+    static let shareBefore = Phrase(en: "{0} (before: {1} %)", es: "{0} (antes: {1} %)")
+    static let someBefore = Phrase(en: "{0} (before: some)", es: "{0} (antes: algunos)")
+    static let shareKeeps = Phrase(en: "{0} ({1} % keep it)", es: "{0} ({1} % lo conserva)")
+    static let nobodyKeeps = Phrase(en: "{0} (nobody keeps it)", es: "{0} (nadie lo conserva)")
+    static let namedUsers = Phrase(en: "named users ({0})", es: "usuarios nombrados ({0})")
+    static let liveRule = Phrase(
+        en: "rule {0} of flag {1} goes live and serves {2}, regardless of the rollout, to: {3}",
+        es:
+            "la regla {0} del flag {1} entra en vigor y entrega {2}, sin importar el rollout, a: {3}"
+    )
+    static let liveTarget = Phrase(
+        en: "a target of flag {0} goes live and serves {1}, regardless of the rollout, to: {2}",
+        es: "un target del flag {0} entra en vigor y entrega {1}, sin importar el rollout, a: {2}"
+    )
+    static let liveOverride = Phrase(
+        en: "an override of flag {0} goes live and serves {1}, regardless of the rollout, to: {2}",
+        es: "un override del flag {0} entra en vigor y entrega {1}, sin importar el rollout, a: {2}"
+    )
+    static let liveSegment = Phrase(
+        en: "segment {0} in the rules of flag {1} includes: {2}",
+        es: "el segmento {0} de las reglas del flag {1} incluye: {2}"
+    )
     static let valueUntilThen = Phrase(
         en: "until then, all users get {0}",
         es: "hasta entonces, todos los usuarios reciben {0}"
     )
     static let flagInverted = Phrase(
         en:
-            "flag {0} is inverted: its off variation '{1}' is true, so users get true outside its rollout, while it is disabled, and after an emergency rollback; unless you mean that, {2}",
+            "flag {0} is inverted: its off variation '{1}' is {3}, so users get {3} outside its rollout, while it is disabled, and after an emergency rollback; unless you mean that, {2}",
         es:
-            "el flag {0} está invertido: su variación de apagado '{1}' es true, así que los usuarios reciben true fuera de su rollout, mientras está apagado y tras un rollback de emergencia; si no es tu intención, {2}"
+            "el flag {0} está invertido: su variación de apagado '{1}' es {3}, así que los usuarios reciben {3} fuera de su rollout, mientras está apagado y tras un rollback de emergencia; si no es tu intención, {2}"
     )
     static let swapVariations = Phrase(
         en:
@@ -51,9 +76,9 @@ extension Phrase {
     )
     static let offVariationNamedOn = Phrase(
         en:
-            "the off variation of flag {0} is named 'on' and is false: users get it while the flag is off; rename it, or choose another off variation",
+            "the off variation of flag {0} is named 'on' and is {1}: users get it while the flag is off; rename it, or choose another off variation",
         es:
-            "la variación de apagado del flag {0} se llama 'on' y es false: los usuarios la reciben mientras el flag está apagado; cámbiale el nombre o elige otra variación de apagado"
+            "la variación de apagado del flag {0} se llama 'on' y es {1}: los usuarios la reciben mientras el flag está apagado; cámbiale el nombre o elige otra variación de apagado"
     )
     static let fromDate = Phrase(en: "{0} from {1}", es: "{0} desde {1}")
     static let untilDate = Phrase(en: "{0} until {1}", es: "{0} hasta {1}")
@@ -68,6 +93,25 @@ extension Phrase {
     static let atReleaseStep = Phrase(
         en: "{0} at step {1} of the release",
         es: "{0} en el paso {1} del lanzamiento"
+    )
+    static let withRollout = Phrase(en: "{0} (rollout: {1} %)", es: "{0} (rollout: {1} %)")
+    static let afterHolds = Phrase(
+        en: "{0}, after {1} at the earliest",
+        es: "{0}, después de al menos {1}"
+    )
+    static let afterStepApproval = Phrase(
+        en: "{0}, after a further approval",
+        es: "{0}, tras otra aprobación"
+    )
+    static let withoutStepApproval = Phrase(
+        en: "{0}, without a further approval",
+        es: "{0}, sin otra aprobación"
+    )
+    static let stepWaitsForNothing = Phrase(
+        en:
+            "step {0} waits for nothing, so the release goes on to step {1} ({2} %) at once; add a hold, such as '5%:1h', or wait for a person with '5%:manual'",
+        es:
+            "el paso {0} no espera nada, así que el lanzamiento pasa de inmediato al paso {1} ({2} %); agrega una duración, como '5%:1h', o espera a una persona con '5%:manual'"
     )
     static let betweenWrites = Phrase(
         en: "{0} for a moment, while the changes are made",

@@ -121,14 +121,13 @@ extension ChangesFeature {
         var context = context
         context.signals = self.measurement.signals
         var warnings: [Phrase]
+        var impact: ChangeImpact?
         // Only the log refuses a write: this node's state can be behind it.
         if write.needsPlan(in: context.store),
             let plan = try? ChangePlan(writes: [write], in: context)
         {
             warnings = plan.warnings
-            if write.isDryRun || write.command.mayAffectUsers {
-                answer.effects = (write.isProposal ? plan.impact.onceApproved : plan.impact).effects
-            }
+            if write.isDryRun || write.command.mayAffectUsers { impact = plan.impact }
             if write.isDryRun {
                 answer.rights = plan.requiredRights
                 answer.approvals = UInt32(plan.approvals)
@@ -136,6 +135,10 @@ extension ChangesFeature {
         } else {
             warnings = write.warnings(on: context.store, at: context.now, in: context)
         }
+        if impact == nil, !write.command.mayAffectUsers {
+            impact = context.store.impact(ofValuesIn: write.command, at: context.now)
+        }
+        if let impact { answer.effects = (write.isProposal ? impact.onceApproved : impact).effects }
         warnings += queryWarnings
         answer.warnings = warnings.map(\.english)
         let canReplay = write.session != .zero && !write.isProposal

@@ -14,6 +14,8 @@ package struct ReachEstimate {
     package let served: SampleShare
     /// The users whom the audience excludes.
     package let outside: SampleShare
+    /// The attributes that decide and that the sample lacks; with any, the shares must not be shown.
+    package let unknownAttributes: [String]
 }
 
 /// The estimated users who get another value of a flag after a change.
@@ -26,6 +28,8 @@ package struct ReachChange {
     package let other: SampleShare
     /// One user of each affected company; empty if the caller may not read companies.
     package let examples: [Example]
+    /// As in `ReachEstimate`, before or after the change.
+    package let unknownAttributes: [String]
 
     package var isEmpty: Bool { self.gain.users + self.loss.users + self.other.users == 0 }
 }
@@ -37,7 +41,8 @@ extension CallerView {
         let results = sample.evaluate(flag.key, in: self)
         return ReachEstimate(
             served: sample.part(results.map { flag.givesFeature(variation: $0.variation) }),
-            outside: sample.part(results.map { $0.reason == .default })
+            outside: sample.part(results.map { $0.reason == .default }),
+            unknownAttributes: sample.unknownAttributes(of: flag, in: self)
         )
     }
 
@@ -69,11 +74,15 @@ extension CallerView {
             }
             return user.context.map { ($0, pair.0.variation, pair.1.variation) }
         }
+        let unknown =
+            sample.unknownAttributes(of: old, in: self)
+            + sample.unknownAttributes(of: new, in: after)
         return ReachChange(
             gain: sample.part(changes.map { $0 == .gain }),
             loss: sample.part(changes.map { $0 == .loss }),
             other: sample.part(changes.map { $0 == .change }),
-            examples: examples
+            examples: examples,
+            unknownAttributes: Set(unknown).sorted()
         )
     }
 

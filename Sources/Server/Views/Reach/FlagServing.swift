@@ -65,13 +65,14 @@ extension CallerView {
         return flag.end.map(FlagServing.ended) ?? .off
     }
 
-    /// `nil` if no user of the sample is in the audience.
+    /// `nil` if no user of the sample is in the audience, or the sample lacks an attribute.
     private func share(
         of compiled: CompiledFlag,
         in sample: UserSample,
         _ view: EnvironmentView
     ) -> Double? {
         var flag = compiled.flag
+        guard sample.unknownAttributes(of: flag, in: self).isEmpty else { return nil }
         flag.targeting = Targeting()
         let audience = CompiledFlag(flag)
         let results = zip(sample.users, sample.evaluate(flag.key, in: self)).filter { user, _ in

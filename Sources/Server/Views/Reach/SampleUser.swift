@@ -35,6 +35,13 @@ struct SampleUser: Sendable {
         return user
     }
 
+    /// Whether the user has an attribute, or the one at the root of a path.
+    func has(_ attribute: String) -> Bool {
+        let root =
+            attribute.hasPrefix("/") ? attribute.dropFirst().prefix { $0 != "/" } : attribute[...]
+        return self.hidden[String(root)] != nil
+    }
+
     func evaluate(_ flag: CompiledFlag, now: Timestamp, in view: EnvironmentView) -> Evaluation {
         flag.evaluate(self.hidden, now: now, in: view)
     }

@@ -9,6 +9,7 @@ struct UserSample {
     private static let size = 2_000
     private static let companiesMax = 500
     private static let flagsMax = 100
+    private static let unknownMax = 10
     /// Flags with costly rules are evaluated for fewer users.
     private static let timeMax = Duration.milliseconds(50)
 
@@ -54,6 +55,43 @@ struct UserSample {
             next += 1
         }
         return all
+    }
+
+    /// The first attributes that decide on a flag and that no user of the sample has, sorted.
+    ///
+    /// If there are any, the sample tells nothing: a rule on `device` can match everybody or nobody.
+    func unknownAttributes(of flag: Flag, in store: CallerView) -> [String] {
+        guard flag.isServing, !flag.isEarly(at: store.now), !flag.hasEnded(at: store.now) else {
+            return []
+        }
+        let flags = Self.withPrerequisites([flag]) { store.flag(self.environment, $0) }
+            .filter(\.isServing)
+        var names = Set(flags.flatMap(\.targeting.targets).map(\.attribute))
+        var clauses = flags.flatMap(\.targeting.rules).flatMap(\.clauses)
+        var open = flags.flatMap(\.targeting.segmentKeys)
+        var seen: Set<String> = []
+        while let key = open.popLast() {
+            guard seen.insert(key).inserted,
+                let segment = store.segment(self.environment, key)?.definition
+            else { continue }
+            if segment.included.count + segment.excluded.count > 0 {
+                names.insert(segment.attribute)
+            }
+            clauses += segment.rules.joined()
+            open += segment.segmentKeys
+        }
+        names.formUnion(clauses.map(\.attribute))
+        let keys = ["", Flag.targetingKeyName]
+        let users = self.users.prefix(Self.companiesMax)
+        let unknown = names.subtracting(keys).sorted().lazy.filter { name in
+            !users.contains { $0.has(name) }
+        }
+        // Lists name few users, and buckets need no real keys; a pattern can match all of them.
+        let matchesKeys = clauses.contains {
+            keys.contains($0.attribute)
+                && ![.segment, .isIn, .position, .exists].contains($0.comparison)
+        }
+        return Array(unknown.prefix(Self.unknownMax)) + (matchesKeys ? [Flag.targetingKeyName] : [])
     }
 
     /// The results of a flag for the users, from the first on, as far as the time allows.

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import Flags
 
@@ -7,14 +8,14 @@ enum SegmentRendering {
     static func document(_ segment: Segment) -> Document {
         let definition = segment.definition
         let rules = definition.rules.map { clauses in
-            clauses.map(TargetingRendering.text).joined(separator: " and ")
+            clauses.map(\.formula).joined(separator: " and ")
         }
         let rows: [(String, String)] = [
             ("KEY", definition.key), ("NAME", definition.name),
             ("DESCRIPTION", definition.description),
             ("ATTRIBUTE", definition.attribute),
-            ("INCLUDED", TargetingRendering.shortList(definition.included)),
-            ("EXCLUDED", TargetingRendering.shortList(definition.excluded)),
+            ("INCLUDED", definition.included.shortList { $0 }),
+            ("EXCLUDED", definition.excluded.shortList { $0 }),
             ("RULES", rules.joined(separator: "; ")),
             ("CREATED", "\(segment.createdAt.rfc3339) \(segment.createdBy)"),
             ("UPDATED", "\(segment.updatedAt.rfc3339) \(segment.updatedBy)"),

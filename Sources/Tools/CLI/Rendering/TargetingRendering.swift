@@ -1,3 +1,4 @@
+internal import Advice
 internal import Declarative
 internal import FlagStore
 internal import Flags
@@ -44,7 +45,7 @@ enum TargetingRendering {
                 "RULES",
                 targeting.rules.map { "\($0.id): \(self.text($0))" }.joined(separator: "; ")
             ),
-            ("WEIGHTS", self.text(targeting.weights)),
+            ("WEIGHTS", targeting.weights.formula),
             ("HASHING", targeting.hashing.isEmpty ? "" : targeting.hashing.formula),
             (
                 "WEIGHTS HASHING",
@@ -72,43 +73,12 @@ enum TargetingRendering {
 
     private static func text(_ target: Target) -> String {
         let attribute = target.attribute.isEmpty ? "" : "\(target.attribute) "
-        return "\(target.variation): \(attribute)\(self.shortList(target.values))"
+        return "\(target.variation): \(attribute)\(target.values.shortList { $0 })"
     }
 
     /// A rule as a sentence: its clauses, and what it gives.
     static func text(_ rule: Rule) -> String {
-        let clauses = rule.clauses.map(self.text).joined(separator: " and ")
-        let serve =
-            switch rule.serve {
-            case .variation(let name): name
-            case .split(let split):
-                self.text(split.weights)
-                    + (split.hashing.isEmpty ? "" : " by \(split.hashing.formula)")
-            }
-        return "\(clauses.isEmpty ? "everybody" : clauses) → \(serve)"
-    }
-
-    /// A clause as a sentence.
-    static func text(_ clause: Clause) -> String {
-        let texts = clause.values.map { PositionRange($0)?.formula ?? FlagRendering.json($0) }
-        let parts = [
-            clause.isNegated ? "not" : "", clause.attribute, clause.comparison.rawValue,
-            self.shortList(texts), clause.isLenient ? "(lenient)" : "",
-        ]
-        return parts.filter { !$0.isEmpty }.joined(separator: " ")
-    }
-
-    private static func text(_ weights: [WeightedVariation]) -> String {
-        weights.map { "\($0.variation) \(self.percent($0.weight))" }.joined(separator: ", ")
-    }
-
-    private static func percent(_ weight: UInt32) -> String {
-        RolloutPercentage(thousandths: weight).map { "\($0) %" } ?? "\(weight)"
-    }
-
-    /// The first ten names, and how many there are.
-    static func shortList(_ names: [String]) -> String {
-        let shown = names.prefix(10).joined(separator: ", ")
-        return names.count > 10 ? "\(shown)… (\(names.count))" : shown
+        let clauses = rule.clauses.map(\.formula).joined(separator: " and ")
+        return "\(clauses.isEmpty ? "everybody" : clauses) → \(rule.serve.formula)"
     }
 }

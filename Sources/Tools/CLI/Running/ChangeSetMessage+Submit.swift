@@ -20,7 +20,8 @@ extension ChangeSetMessage {
             // The write itself reports missing approvals.
             if plan.approvals == 0 {
                 plan.warnings.forEach(StandardStreams.warnOnce)
-                try Confirmation.confirm(plan.effects)
+                let commands = (self as? ChangeRequest)?.changes.map(\.command) ?? []
+                try Confirmation.confirm(plan.effects, of: commands)
                 request.terms.confirm(plan)
             }
         }

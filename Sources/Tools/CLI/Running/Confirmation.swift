@@ -1,6 +1,7 @@
 internal import Advice
 internal import BanderaClientProtocol
 internal import FlagStore
+internal import Flags
 
 /// Asks a person before a change that cannot easily be undone.
 enum Confirmation {
@@ -21,9 +22,17 @@ enum Confirmation {
         return self.isYes(CommandClock.readAnswer() ?? "")
     }
 
-    /// Asks on the terminal if users would lose a feature.
-    static func confirm(_ effects: [UserEffect]) throws(CommandFailure) {
-        guard !effects.losses.isEmpty else { return }
+    /// Asks on the terminal if users would lose a feature, or a release would pass steps at once.
+    static func confirm(_ effects: [UserEffect], of commands: [Command] = []) throws(CommandFailure)
+    {
+        let passesSteps = commands.contains {
+            if case .startRelease(_, _, let plan) = $0 {
+                !plan.stepsWithoutWait.isEmpty
+            } else {
+                false
+            }
+        }
+        guard !effects.losses.isEmpty || passesSteps else { return }
         self.showLosses(effects)
         guard self.ask("Continue?") else { throw .cancelled() }
     }

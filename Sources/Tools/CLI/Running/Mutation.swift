@@ -123,7 +123,7 @@ struct Mutation: Sendable {
             // The write itself reports a refusal.
             if let response = try? await session.client.write(self.command, on: trial) {
                 response.warnings.forEach(StandardStreams.warnOnce)
-                try Confirmation.confirm(response.effects)
+                try Confirmation.confirm(response.effects, of: [self.command])
             }
         }
         do throws(BanderaError) {

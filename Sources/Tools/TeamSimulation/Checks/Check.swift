@@ -5,6 +5,7 @@ package enum Check: String, CaseIterable, Sendable {
     case dryRun = "dry-run"
     case effects
     case review
+    case share
     case laterSteps = "later-steps"
     case liveRules = "live-rules"
     case restore
@@ -30,7 +31,7 @@ package enum Check: String, CaseIterable, Sendable {
     /// The number of its promise.
     package var promise: Int {
         switch self {
-        case .serverError, .sideEffect, .dryRun, .effects, .review, .laterSteps, .liveRules,
+        case .serverError, .sideEffect, .dryRun, .effects, .review, .share, .laterSteps, .liveRules,
             .restore:
             1
         case .role, .approval, .lapsedApproval, .lock, .unexplained: 2

@@ -33,6 +33,11 @@ extension Turn {
             self.checkLaterSteps(of: id, in: self.review ?? answer)
             self.checkLiveRules(of: id, in: self.review ?? answer)
         }
+        for id in self.changed {
+            for told in [answer, self.preview, self.review].compactMap(\.self) {
+                self.checkShares(of: id, in: told)
+            }
+        }
         if call.operation == .restoreFlag, let id = call.flag {
             self.checkRestore(of: id, call, answer)
         }

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
@@ -11,6 +12,8 @@ struct AlertPage: PanelPage {
     /// The nodes that have not reported; `nil` if this node cannot tell.
     private let missing: [TopologyNode]?
     private let reason: String
+    /// The flag as the rollback left it; `nil` if the history lacks it.
+    private let flag: Flag?
 
     /// Nodes report within ten seconds, or never.
     private static let reportMilliseconds: Int64 = 15_000
@@ -31,7 +34,9 @@ struct AlertPage: PanelPage {
             before: Revision(id + 1)
         )
         let rows = (try? await context.ask(request).rows) ?? []
-        self.reason = rows.first { $0.revision == alert.id }?.reason ?? ""
+        let row = rows.first { $0.revision == alert.id }
+        self.reason = row?.reason ?? ""
+        self.flag = row?.after
     }
 
     private var words: AlertWords { AlertWords(context: self.context, alert: self.alert) }
@@ -42,11 +47,23 @@ struct AlertPage: PanelPage {
             "<a class=\"button\" href=\"\(self.link(.flags, self.alert.flag.rawValue))#history\">\(self.say("History of the flag", "Historial del flag"))</a>"
         return """
             <section class="now \(self.words.tone)">\(icon: self.words.icon)<div><h1>\(self.title)</h1>
-            <p>\(self.words.origin), \(self.format.revision(self.alert.id))\(self.explanation)</p></div>
+            <p>\(self.words.origin), \(self.format.revision(self.alert.id))\(self.explanation)</p>\(self.result)</div>
             <div class="acts">\(if: self.store.flag(self.environment, self.alert.flag) != nil, history)
             \(self.words.acknowledgement)</div></section>
+            \(self.notices(self.flag?.definition.inversionWarning.map { [$0] } ?? []))
             \(if: self.alert.kind.isRollback, self.progress)
             """
+    }
+
+    /// The value that a rollback gave everybody.
+    private var result: HTML {
+        guard self.alert.kind.isRollback, let flag, !flag.isOn, !flag.isArchived,
+            let value = flag.offValue?.excerpt
+        else { return "" }
+        return self.tell(
+            "<p>Result: all users get <code>\(value)</code>.</p>",
+            "<p>Resultado: todos los usuarios reciben <code>\(value)</code>.</p>"
+        )
     }
 
     private var explanation: HTML {
@@ -62,8 +79,8 @@ struct AlertPage: PanelPage {
         let isComplete = self.missing?.isEmpty == true && confirmed >= all
         guard !isComplete || all > 0 else {
             let text = self.say(
-                "The flag is off on every node. Applications get that value when they connect or ask.",
-                "El flag está apagado en todos los nodos. Las aplicaciones reciben ese valor al conectarse o consultar."
+                "Every node has the rollback. Applications get it when they connect or ask.",
+                "Todos los nodos tienen el rollback. Las aplicaciones lo reciben al conectarse o consultar."
             )
             return """
                 <section class="delivery" aria-live="polite">\

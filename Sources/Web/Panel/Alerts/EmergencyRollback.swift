@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
@@ -35,13 +36,14 @@ struct EmergencyRollbackAction: PanelAction {
     func form(heading: HTML, cancel: HTML) -> HTML {
         let address = self.context.address
         let key = [.flags, .emergency].contains(address.section) ? address.rest.first ?? "" : ""
+        let value = self.store.flag(self.environment, FlagKey(key))?.offValue?.excerpt
         let example = self.say("P1 1234: payments fail in MX", "P1 1234: fallan los pagos en MX")
         return """
             <form method="post" action="\(self.link(to: Self.self))">\(heading)
             <p>\(self.say(
-                "The flag is off for everybody at once, ahead of every other change. Its release ends and an alert is raised.",
-                "El flag se apaga para todos de inmediato, antes que cualquier otro cambio. Su lanzamiento termina y se genera una alerta."
-            ))</p>
+                "Everybody gets the off variation at once, ahead of every other change. Its release ends and an alert is raised.",
+                "Todos reciben la variación de apagado de inmediato, antes que cualquier otro cambio. Su lanzamiento termina y se genera una alerta."
+            ))\(value.map { self.tell(" The off value of \(key) is <code>\($0)</code>.", " El valor de apagado de \(key) es <code>\($0)</code>.") } ?? "")</p>
             \(HTML.field(self.say("Type the key of the flag, or search by name", "Escribe la clave del flag, o búscalo por nombre"), "key", "", "required autofocus data-suggest=\"flag\" spellcheck=\"false\" autocapitalize=\"off\"", hint: key))
             \(HTML.field(self.say("Reason", "Motivo"), "_reason", "", "required maxlength=\"500\" placeholder=\"\(example)\""))
             <div class="acts">\(cancel)<button class="button stop full"\(self.needs(Self.right))>\

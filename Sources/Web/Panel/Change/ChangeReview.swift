@@ -34,8 +34,8 @@ struct ChangeReview: PanelView {
         self.difference = change.summary ?? DifferenceView(context: context).html(self.previews)
     }
 
-    private var losses: [String] {
-        self.run.plan.impact.notes.filter { $0.kind == .loss }.map(\.text.english)
+    private func notes(_ kind: ChangeImpact.Note.Kind) -> [String] {
+        self.run.plan.impact.notes.filter { $0.kind == kind }.map(\.text.english)
     }
 
     /// Whether the reader can choose a time for the change.
@@ -45,7 +45,7 @@ struct ChangeReview: PanelView {
     private var fingerprint: String {
         SHA256.hex(
             Array(
-                "\(self.run.needsApproval) \(self.run.plan.writes.count) \(self.difference.text)\(self.change.effect)\(self.losses)"
+                "\(self.run.needsApproval) \(self.run.plan.writes.count) \(self.difference.text)\(self.change.effect)\(self.notes(.loss))\(self.notes(.targeting))"
                     .utf8
             )
         )
@@ -92,7 +92,7 @@ struct ChangeReview: PanelView {
             ? "<span data-unless=\"later\">\(verb)</span><span data-if=\"later\">\(self.here("Schedule", "Programar"))</span>"
             : "\(verb)"
         let button: HTML =
-            "<button class=\"button \(self.change.isDestructive || !self.losses.isEmpty ? "stop" : "go")\">\(label)</button>"
+            "<button class=\"button \(self.change.isDestructive || !self.notes(.loss).isEmpty ? "stop" : "go")\">\(label)</button>"
         let reason = self.say("Reason, for the history", "Motivo, para el historial")
         return ChangeStep(
             title: self.change.title,
@@ -166,7 +166,7 @@ extension PanelView {
         let notes = (isProposed && !isScheduled ? impact.onceApproved : impact).notes
         let lines = notes.map { note -> HTML in
             let text = self.clusterMessage(note.text)
-            let isWarning = note.kind == .loss || note.kind == .pending
+            let isWarning = [.loss, .pending, .targeting].contains(note.kind)
             return
                 "<p data-impact=\"\(note.kind.rawValue)\">\(if: isWarning, "<b>\(text).</b>")\(if: !isWarning, "\(text).")</p>"
         }

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaReleases
 internal import Flags
 internal import Markup
@@ -20,6 +21,7 @@ struct FlagNotices: PanelView {
                 $0.state == .proposed
             }
         let unstarted = self.startAdvice(for: self.flag).map { HTML.notice(.warn, "<p>\($0)</p>") }
+        let inversion = self.flag.isArchived ? nil : self.flag.definition.inversionWarning
         let isPaused = self.store.hasPausedRelease(self.flag, in: self.environment)
         let owned = self.tell(
             "<p>A <a href=\"\(releases)\">\(if: isPaused, "paused ")release</a> controls the percentage and the audience. Abort it to change them by hand.</p>",
@@ -43,7 +45,7 @@ struct FlagNotices: PanelView {
             "<p>Para volver a usar este flag, restaura una revisión de su historial o elige Más, Reabrir.</p>"
         )
         return """
-            <div id="notices">\(measured ?? "")\(unstarted ?? "")\(self.overdue)\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
+            <div id="notices">\(self.notices(inversion.map { [$0] } ?? []))\(measured ?? "")\(unstarted ?? "")\(self.overdue)\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
             \(if: self.flag.status == .rolledBack && !self.flag.isArchived, .notice(.undo, "\(rolledBack)\(ReleaseRetryAction(context: self.context).button(self.flag))"))</div>
             """
     }

@@ -1,3 +1,4 @@
+internal import Advice
 internal import FlagStore
 internal import Flags
 internal import Gateway
@@ -35,7 +36,7 @@ struct FlagPage: PanelPage {
         return """
             \(self.flagCrumbs())\(self.switchForm)
             \(self.summary(reach))
-            \(ReachView(context: self.context).bar(reach))
+            \(ReachView(context: self.context).bar(reach, of: self.flag))
             \(FlagNotices(context: self.context, flag: self.flag).html)
             <div id="scheduled">\(ComingChanges(self.context, of: self.flag.key).html)\(self.laterSwitch)</div>
             \(self.guide.section)
@@ -63,7 +64,8 @@ struct FlagPage: PanelPage {
             words.percent(flag.rollout),
             audience.isEmpty ? self.say("everybody", "todos") : audience
         )
-        let estimate = ReachView(context: self.context).words(reach.served)
+        let estimate: HTML =
+            "\(if: reach.unknownAttributes.isEmpty && !flag.isTrueWhileOff, ": \(ReachView(context: self.context).words(reach.served))")"
         let isServed =
             flag.isOn && self.context.now >= flag.start ?? self.context.now
             && flag.end.map { self.context.now < $0 } ?? true
@@ -82,8 +84,8 @@ struct FlagPage: PanelPage {
                     : self.say(", after ", ", después de ")
                         + others.map(steps.name).joined(separator: ", ").lowercased())
             sentence = self.tell(
-                "On for <b>\(share)</b> of \(whom): \(estimate).",
-                "Encendido para el <b>\(share)</b> de \(whom): \(estimate)."
+                "On for <b>\(share)</b> of \(whom)\(estimate).",
+                "Encendido para el <b>\(share)</b> de \(whom)\(estimate)."
             )
             if !flag.targeting.weights.isEmpty {
                 let split = words.shares(flag.targeting.weights)

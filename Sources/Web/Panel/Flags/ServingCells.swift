@@ -1,3 +1,4 @@
+internal import Advice
 internal import Flags
 internal import Markup
 internal import Views
@@ -85,7 +86,7 @@ struct ServingCells: PanelView {
 
     /// The share that the percentage and the weights give another variation than the off variation.
     private var rolloutShare: Double {
-        let served = self.weights.filter { $0.variation != self.flag.offVariation }
+        let served = self.weights.filter { self.flag.givesFeature(variation: $0.variation) }
         return self.flag.rollout.share * Double(served.reduce(0) { $0 + $1.weight })
             / Double(WeightedVariation.total)
     }
@@ -109,9 +110,15 @@ struct ServingCells: PanelView {
         case .rollout:
             share = self.rolloutShare
             text = self.isSplit ? self.split : self.format.percent(share, digits: 3)
-        case .targeted(let estimate):
-            share = estimate ?? self.rolloutShare
-            text = (estimate == nil ? "" : "~") + self.format.percent(share, digits: 0)
+        case .targeted(let estimate?):
+            share = estimate
+            text = "~" + self.format.percent(share, digits: 0)
+        case .targeted(nil):
+            return "<span class=\"any\">\(self.say("by rules", "según reglas"))</span>"
+        }
+        if self.flag.isTrueWhileOff {
+            if !self.isSplit || share == 0 { text = share == 0 ? "true" : "\(text) false" }
+            share = 1 - share
         }
         return "\(HTML.bar(share))<span class=\"num\">\(text)</span>"
     }
@@ -149,8 +156,11 @@ struct ServingCells: PanelView {
         }
     }
 
-    /// The type and the values that users get; empty for a Boolean flag.
+    /// The type and the values that users get; empty for an ordinary Boolean flag.
     private var values: String {
+        guard !self.flag.isTrueWhileOff else {
+            return self.say("inverted: off serves true", "invertido: apagado entrega true")
+        }
         let type = self.flag.definition.servedType
         guard type != .boolean, !self.flag.isArchived else { return "" }
         var names = [self.flag.offVariation]

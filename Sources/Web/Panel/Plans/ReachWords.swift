@@ -1,3 +1,4 @@
+internal import Advice
 internal import Flags
 internal import Markup
 internal import Views
@@ -13,6 +14,8 @@ struct ReachWords: PanelView {
     var text: String {
         switch self.reach {
         case .overridden(let override): self.name(override)
+        case .nobody where self.flag.isTrueWhileOff: "true"
+        case .everybody where self.flag.isTrueWhileOff: "false"
         case .nobody: self.say("off", "apagado")
         case .everybody: self.format.percent(1)
         case .share(let rollout, _): self.flagWords.percent(rollout)
@@ -25,6 +28,7 @@ struct ReachWords: PanelView {
         if let own = self.own, self.reach != .overridden(own) {
             return "“\(self.name(own))” \(self.say("is inactive", "no aplica"))"
         }
+        if self.flag.isTrueWhileOff { return self.say("inverted", "invertido") }
         if self.reach.isAvailable(self.flag), !self.flag.targeting.prerequisites.isEmpty {
             return self.say("with prerequisites", "con prerrequisitos")
         }

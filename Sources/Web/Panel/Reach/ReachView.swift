@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import Changes
 internal import FlagStore
@@ -42,14 +43,32 @@ struct ReachView: PanelView {
         return Int(exactly: (number / unit).rounded() * unit) ?? 0
     }
 
-    func bar(_ reach: ReachEstimate) -> HTML {
+    /// The reason why there is no figure.
+    private func noEstimate(_ attributes: [String]) -> String {
+        let names = self.flagWords.some(attributes, max: 10)
+        return self.say(
+            "No estimate: the result depends on \(names), which only your application knows.",
+            "Sin estimación: el resultado depende de \(names), que solo conoce tu aplicación."
+        )
+    }
+
+    func bar(_ reach: ReachEstimate, of flag: Flag) -> HTML {
+        guard reach.unknownAttributes.isEmpty else {
+            return "<p class=\"any\">\(self.noEstimate(reach.unknownAttributes))</p>"
+        }
+        let with =
+            flag.isTrueWhileOff
+            ? self.say("get false", "reciben false") : self.say("have it", "lo tienen")
+        let without =
+            flag.isTrueWhileOff
+            ? self.say("get true", "reciben true") : self.say("do not have it", "no lo tienen")
         let served = Int((reach.served.users * 100).rounded())
         let outside = min(100 - served, Int((reach.outside.users * 100).rounded()))
         return """
             <figure class="reach\(if: reach.served.users == 0, " idle")"><svg aria-hidden="true"><rect class="c" width="100%" height="100%"/>\
             <rect class="b" width="\(100 - outside)%" height="100%"/><rect class="a" width="\(served)%" height="100%"/></svg>
-            <figcaption><span class="key a">\(self.say("have it", "lo tienen")) <b>\(served) %</b></span>\
-            <span class="key b">\(self.say("do not have it", "no lo tienen")) <b>\(100 - served - outside) %</b></span>\
+            <figcaption><span class="key a">\(with) <b>\(served) %</b></span>\
+            <span class="key b">\(without) <b>\(100 - served - outside) %</b></span>\
             <span class="key c">\(self.say("outside the audience", "fuera de la audiencia")) <b>\(outside) %</b></span>\
             <small>\(self.say("estimated from a sample", "estimado con una muestra"))</small></figcaption></figure>
             """
@@ -60,7 +79,8 @@ struct ReachView: PanelView {
         let previews = Array(previews.prefix(PanelLimits.differencesMax))
         let before = run.before
         let keys = before.flags(reachedBy: previews, in: self.environment)
-        guard !keys.isEmpty else { return "" }
+        // The state after the plan lacks the steps that a release then takes at once.
+        guard !keys.isEmpty, !run.plan.impact.advancesRelease else { return "" }
         let isNamed = keys.count > 1 || !previews.contains { $0.subject == keys[0].rawValue }
         let testers = self.store.flag(self.environment, keys[0]).flatMap { flag in
             // Their results start from the present state.
@@ -73,8 +93,8 @@ struct ReachView: PanelView {
             \(each: keys.prefix(Self.flagsMax), { self.effect(on: $0, before, run.after, isNamed: isNamed) })
             \(if: keys.count > Self.flagsMax, "<p>\(self.more(keys.count - Self.flagsMax))</p>")
             <small>\(self.say(
-                "Estimated from a sample. It omits named users, and attributes that only your application knows.",
-                "Estimado con una muestra. Omite a los usuarios nombrados y los atributos que solo conoce tu aplicación."
+                "Estimated from a sample. It omits named users.",
+                "Estimado con una muestra. Omite a los usuarios nombrados."
             ))</small>\(self.assumptions(keys.prefix(Self.flagsMax).compactMap { run.after.flag(self.environment, $0) }, run.after))
             \(testers ?? "")</div>
             """
@@ -112,6 +132,10 @@ struct ReachView: PanelView {
             let new = after.flag(self.environment, key),
             let change = before.reachChange(of: key, in: self.environment, until: after)
         else { return "" }
+        guard change.unknownAttributes.isEmpty else {
+            return
+                "<p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\(self.noEstimate(change.unknownAttributes))</p>"
+        }
         let (gain, loss, other) = (change.gain, change.loss, change.other)
         let examples = change.examples.prefix(isNamed ? 0 : 3).map { user, before, after -> HTML in
             """

@@ -25,12 +25,7 @@ struct FlagQuestion: PanelView {
             starting: .startRelease(context.environment, flag.key, plan),
             of: flag
         )
-        // As one change set, they also pass where changes need approvals.
-        if let request = ReleaseStartAction(context: context).changeSet(of: writes) {
-            _ = try context.store.plan(request)
-        } else {
-            _ = try context.plan(writes)
-        }
+        try context.store.check(writes)
         return flag
     }
 

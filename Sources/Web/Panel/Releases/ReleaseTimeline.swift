@@ -150,11 +150,10 @@ struct ReleaseTimeline: PanelView {
         var (state, corners) = (self.say("Scheduled", "Programado"), [self.corner(start, 1)])
         // The start of a release follows at most the change that turns its flag on.
         if isDetailed, set.count <= 2,
-            case .startRelease(let place, let key, let plan)? = self.store.plan(
-                ofSet: set.id,
-                in: self.environment,
-                parts: 0..<2
-            )?.plan.writes.last?.command, let flag = self.store.flag(place, key)
+            case .startRelease(let place, let key, let plan)? = self.store.parts(
+                of: set.id,
+                in: self.environment
+            ).last?.command, let flag = self.store.flag(place, key)
         {
             let steps = plan.preview(from: flag, startingAt: start)
             corners = steps.map { self.corner($0.earliestStart, $0.rollout.share) }

@@ -67,7 +67,15 @@ struct ReportLists: PanelView {
         let now = self.context.now
         let isOn = flag.enabled && [.active, .completed].contains(flag.status) && !flag.isArchived
         guard isOn, flag.start ?? now <= now, flag.end.map({ now < $0 }) ?? true else {
-            return self.say("nobody", "nadie")
+            return flag.isTrueWhileOff
+                ? self.say("everybody gets true", "todos reciben true")
+                : self.say("nobody", "nadie")
+        }
+        guard !flag.isTrueWhileOff else {
+            return self.say(
+                "inverted: true outside its rollout",
+                "invertido: true fuera de su rollout"
+            )
         }
         guard !isTested else {
             return self.say("the groups of an experiment", "los grupos de un experimento")

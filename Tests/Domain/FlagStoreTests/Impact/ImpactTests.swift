@@ -37,7 +37,9 @@ struct ImpactTests {
     @Test func lossesNameTheirShare() throws {
         #expect(try self.notes("pay", ["status": "completed"]) == ["all users lose flag pay"])
         #expect(
-            try self.notes("pay", ["rollout_percentage": 70]) == ["30 % of users lose flag pay"]
+            try self.notes("pay", ["rollout_percentage": 70]) == [
+                "30 % of users lose flag pay (70 % keep it)"
+            ]
         )
         #expect(try self.notes("pay", ["target_plans": ["PRO"]]) == ["some users lose flag pay"])
         #expect(try self.notes("pay", ["client_side": false]) == ["some users lose flag pay"])
@@ -99,7 +101,7 @@ struct ImpactTests {
         #expect(
             self.notes(.emergencyRollback(Log.production, "pay")) == [
                 "all users lose flag pay",
-                "some users lose flag child, because it depends on flag pay",
+                "some users lose flag child (nobody keeps it), because it depends on flag pay",
             ]
         )
         segment.included.append("ana@example.com")
@@ -118,13 +120,21 @@ struct ImpactTests {
             ReleaseStep(rollout: RolloutPercentage.none),
         ]
         let start = Command.startRelease(Log.production, "pay", ReleasePlan(steps: steps))
-        let losses = [2, 4].map { "some users lose flag pay at step \($0) of the release" }
-        #expect(self.notes(start) == losses)
+        let losses = [
+            "some users lose flag pay at step 2 of the release",
+            "some users lose flag pay (nobody keeps it) at step 4 of the release",
+        ]
+        let gain =
+            "some users get flag pay at step 3 of the release (rollout: 100 %), after 4s at the earliest, without a further approval"
+        #expect(self.notes(start) == losses + [gain])
         #expect(self.log.apply(start).refusal == nil)
         let pause = Command.controlRelease(Log.production, "pay", .pause, step: 0)
         #expect(self.notes(pause).isEmpty)
         self.log.apply(pause)
-        #expect(self.notes(.controlRelease(Log.production, "pay", .resume, step: 0)) == losses)
+        #expect(
+            self.notes(.controlRelease(Log.production, "pay", .resume, step: 0)).dropLast()
+                == losses
+        )
     }
 
     @Test(
@@ -140,7 +150,9 @@ struct ImpactTests {
             $0.rollout = .all
             $0.targeting.prerequisites = [Prerequisite(flag: "base", variations: [required])]
         }
-        let steps = try shares.map { ReleaseStep(rollout: try RolloutPercentage(percent: $0)) }
+        let steps = try shares.map {
+            ReleaseStep(rollout: try RolloutPercentage(percent: $0), holdMilliseconds: 1_000)
+        }
         let notes = self.notes(.startRelease(Log.production, "base", ReleasePlan(steps: steps)))
         let losses = notes.filter { $0.contains("lose flag child") }
         #expect(losses.count == 1)
@@ -162,7 +174,7 @@ struct ImpactTests {
         }
         let create = Command.createFlag(Log.production, flag)
         #expect(warnings(create).contains("v1 --on-variation on --off-variation off"))
-        #expect(self.notes(create).first?.hasSuffix("all users get true") == true)
+        #expect(self.notes(create) == ["all users get flag v1 with the value true"])
         self.log.apply(create)
         #expect(
             try self.notes("v1", ["rollout_percentage": 100]) == [

@@ -1,0 +1,117 @@
+internal import FlagStore
+package import Flags
+
+extension Flag {
+    /// One sentence for each group of overrides, target, rule and segment of its rules.
+    ///
+    /// Listed users are only counted, because notifications carry these sentences to other systems.
+    func targetingPhrases(in source: FlagSource) -> [Phrase] {
+        var phrases: [Phrase] = []
+        let levels = Dictionary(grouping: self.targeting.overrides, by: \.level)
+        for (level, overrides) in levels.sorted(by: { $0.key < $1.key }) {
+            let groups = Dictionary(grouping: overrides, by: \.variation)
+            for (variation, group) in groups.sorted(by: { $0.key < $1.key }) {
+                let users: Phrase =
+                    level < .plan
+                    ? .allUsers : .units(level == .user ? "" : level.rawValue, group.map(\.subject))
+                phrases.append(.liveOverride(self.key, variation, users))
+            }
+        }
+        phrases += self.targeting.targets.map {
+            .liveTarget(self.key, $0.variation, Phrase.units($0.attribute, $0.values))
+        }
+        phrases += self.targeting.rules.map {
+            .liveRule($0.id, self.key, $0.serve.formula.cut(to: 100), Phrase.condition($0.clauses))
+        }
+        var seen: Set<String> = []
+        for key in self.targeting.segmentKeys where seen.insert(key).inserted {
+            guard let segment = source.segment(key) else { continue }
+            var parts = segment.rules.prefix(Phrase.conditionsMax).map(Phrase.condition)
+            if segment.rules.count > parts.count { parts.append(.verbatim("…")) }
+            if !segment.included.isEmpty || parts.isEmpty {
+                parts.insert(.units(segment.attribute, segment.included), at: 0)
+            }
+            let members = parts.dropFirst().reduce(parts[0]) { .nextReason($0, $1) }
+            phrases.append(.liveSegment(key, self.key, members))
+        }
+        return phrases
+    }
+}
+
+extension Phrase {
+    /// The clauses of a rule, and the rules of a segment, that a sentence names.
+    fileprivate static let conditionsMax = 6
+
+    fileprivate static func condition(_ clauses: [Clause]) -> Phrase {
+        var texts = clauses.prefix(Self.conditionsMax).map { $0.formula.cut(to: 160) }
+        if clauses.count > texts.count { texts.append("…") }
+        guard let first = texts.first else { return .allUsers }
+        return texts.dropFirst().reduce(.verbatim(first)) { .bothOf($0, $1) }
+    }
+
+    fileprivate static func units(_ attribute: String, _ units: [String]) -> Phrase {
+        guard !attribute.isEmpty, attribute != Flag.targetingKeyName, !units.isEmpty else {
+            return .namedUsers(units.count)
+        }
+        return .verbatim("\(attribute) \(units.shortList { $0 })".cut(to: 160))
+    }
+}
+
+extension Clause {
+    /// The clause in one line, such as `device in "ios", "android"`.
+    package var formula: String {
+        let parts = [
+            self.isNegated ? "not" : "", self.attribute, self.comparison.rawValue,
+            self.values.shortList { PositionRange($0)?.formula ?? $0.json },
+            self.isLenient ? "(lenient)" : "",
+        ]
+        return parts.filter { !$0.isEmpty }.joined(separator: " ")
+    }
+}
+
+extension Serve {
+    /// The variation, or the weights and their hashing.
+    package var formula: String {
+        switch self {
+        case .variation(let name): name
+        case .split(let split):
+            split.weights.formula + (split.hashing.isEmpty ? "" : " by \(split.hashing.formula)")
+        }
+    }
+}
+
+extension [WeightedVariation] {
+    /// The weights in one line, such as `on 20 %, off 80 %`.
+    package var formula: String {
+        self.map { part in
+            let share = RolloutPercentage(thousandths: part.weight).map { "\($0) %" }
+            return "\(part.variation) \(share ?? String(part.weight))"
+        }.joined(separator: ", ")
+    }
+}
+
+extension Array {
+    /// The texts of the first ten elements, and the count if there are more.
+    package func shortList(_ text: (Element) -> String) -> String {
+        let shown = self.prefix(10).map(text).joined(separator: ", ")
+        return self.count > 10 ? "\(shown)… (\(self.count))" : shown
+    }
+}
+
+extension Value {
+    /// The start of its JSON, for a sentence.
+    package var excerpt: String { self.json.cut(to: 60) }
+}
+
+extension String {
+    /// Counts bytes, as the limit of a message does.
+    fileprivate func cut(to bytes: Int) -> String {
+        guard self.utf8.count > bytes else { return self }
+        var room = bytes
+        let start = self.unicodeScalars.prefix {
+            room -= $0.utf8.count
+            return room >= 0
+        }
+        return String(start) + "…"
+    }
+}
