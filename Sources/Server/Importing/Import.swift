@@ -65,13 +65,15 @@ package struct Import: Sendable {
     struct Objects: Sendable {
         let environment: EnvironmentID
         let flags: [FlagDefinition]
+        /// By key, the flags that earlier releases wrote in another form.
+        let literalFlags: [String: FlagDefinition]
         let segments: [SegmentDefinition]
     }
 
     package let options: ImportOptions
     /// Sorted by environment, kind and key.
     package private(set) var entries: [Entry] = []
-    package let warnings: [Phrase]
+    package private(set) var warnings: [Phrase] = []
     private(set) var objects: [Objects] = []
 
     /// Translates files; throws if one of them cannot be read at all.
@@ -96,6 +98,14 @@ package struct Import: Sendable {
             throw ImportFailure(wording: error)
         }
         guard !self.entries.isEmpty else { throw ImportFailure(.noFlagsInFiles) }
+        let ruled = self.objects.flatMap(\.flags).filter {
+            $0.targeting.rules.contains(where: \.hasOwnHashing)
+        }
+        let keys = Set(ruled.map(\.key.rawValue)).sorted()
+        guard !keys.isEmpty else { return }
+        let shown = keys.prefix(ChangeSetLimits.flagsNamedMax)
+        let rest = shown.count < keys.count ? ", … (\(keys.count))" : ""
+        self.warnings.append(.percentagesInRules(shown.joined(separator: ", ") + rest))
     }
 
     /// How the application's contexts become Bandera's.
@@ -138,6 +148,9 @@ package struct Import: Sendable {
     package func request(overwrites: Bool, isPartial: Bool, terms: ChangeTerms) -> ApplyRequest {
         let files = self.objects.map { objects in
             let id = objects.environment
+            let flags = objects.flags.map { flag in
+                objects.literalFlags[flag.key.rawValue].map(flag.marked(asEqualTo:)) ?? flag
+            }
             let fields: [(String, Value)] = [
                 ("environment", .string(id.description)),
                 (
@@ -147,7 +160,7 @@ package struct Import: Sendable {
                             ? [Environment(id: id, name: id.environment).document] : []
                     )
                 ),
-                ("flags", .array(objects.flags.map(Self.document))),
+                ("flags", .array(flags.map(Self.document))),
                 ("segments", .array(objects.segments.map(\.document))),
             ]
             let document = Value.object(fields.map { Value.Field(name: $0, value: $1) })
@@ -184,7 +197,7 @@ package struct Import: Sendable {
         _ budget: WorkBudget
     ) throws -> any SourceFiles {
         var files = options.system.reader.init(options)
-        for file in try DeclarativeFile.parse(texts, within: limits) {
+        for file in try DeclarativeFile.parse(texts, within: limits, joinsDocuments: true) {
             let root = Part(file: file.path, node: file.root, budget: budget)
             // A file can also be a list of what the system answers.
             for part in root.elements ?? [root] {

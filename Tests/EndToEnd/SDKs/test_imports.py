@@ -21,6 +21,8 @@ SEED = int(os.environ.get("BANDERA_FUZZ_SEED", 1))
 FLAGS = [f"flag-{number}" for number in range(200)]
 CONTEXTS_PER_ROUND = 200
 SYSTEMS = [LaunchDarkly, Unleash, GrowthBook, Flagd]
+# Exceptions for engines and for units that these tests do not use.
+UNUSED = ("if your SDK converts it", "which hash 3 places differently")
 
 
 def bandera_import(source, *arguments):
@@ -32,12 +34,13 @@ def bandera_import(source, *arguments):
 
 def record(source, path, report, count):
     """The engine's answers, for all pairs of flag and context that the report calls exact."""
-    exact = [entry["key"] for entry in report if entry["fidelity"] == "exact"]
-    others = [
-        entry["key"]
+    exceptions = {
+        entry["key"]: [note for note in entry.get("notes", []) if not any(words in note for words in UNUSED)]
         for entry in report
-        if entry["fidelity"] == "exact_except" and not any(words in note for words in source.unavoidable for note in entry["notes"])
-    ]
+        if entry["fidelity"] != "not_imported"
+    }
+    exact = [key for key, notes in exceptions.items() if not notes]
+    others = [key for key, notes in exceptions.items() if notes and not any(words in note for words in source.unavoidable for note in notes)]
     answer, contexts = source.engine(path), [(source.context(number % 2 == 0), number % 2 == 0) for number in range(count)]
     return [(key, context, answer(key, context)) for context, is_plain in contexts for key in (exact + others if is_plain else exact)]
 

@@ -50,4 +50,49 @@ enum Sample {
             "targeting": targeting,
         ]
     }
+
+    /// The flag `f` for a percentage of a country; `form` is the system, and optionally a way to write it.
+    static func share(_ form: String, _ percent: Int, of country: JSON, salt: String) throws -> JSON
+    {
+        func number(_ value: some Numeric) throws -> JSON { try JSON(parsing: "\(value)") }
+        switch form {
+        case "growthbook":
+            let rule: JSON = [
+                "condition": ["country": country], "force": true, "seed": "\(salt)",
+                "coverage": percent == 100 ? .null : try number(Double(percent) / 100),
+            ]
+            return ["features": ["f": ["defaultValue": false, "rules": [rule]]]]
+        case "flagd":
+            let split: JSON = try [
+                "fractional": [["on", number(percent)], ["off", number(100 - percent)]]
+            ]
+            return [
+                "flags": ["f": self.flagd(["if": [["==": [["var": "country"], country]], split]])]
+            ]
+        case "launchdarkly", "launchdarkly reversed":
+            let on: JSON = ["variation": 0, "weight": try number(percent * 1_000)]
+            let off: JSON = ["variation": 1, "weight": try number(100_000 - percent * 1_000)]
+            let rule: JSON = [
+                "id": "\(salt)",
+                "clauses": [["attribute": "country", "op": "in", "values": [country]]],
+                "rollout": ["variations": form == "launchdarkly" ? [on, off] : [off, on]],
+            ]
+            return self.launchDarkly([
+                "f": ["salt": "\(salt)", "rules": [rule], "fallthrough": ["variation": 1]]
+            ])
+        default:
+            let variants: JSON = [["name": "a", "weight": 500], ["name": "b", "weight": 500]]
+            let stickiness: JSON = form == "unleash userId" ? "userId" : "default"
+            let strategy: JSON = [
+                "name": "flexibleRollout", "variants": form == "unleash variants" ? variants : [],
+                "constraints": [["contextName": "country", "operator": "IN", "values": [country]]],
+                "parameters": [
+                    "rollout": "\(percent)", "groupId": "\(salt)", "stickiness": stickiness,
+                ],
+            ]
+            let staff: JSON = ["name": "userWithId", "parameters": ["userIds": "ana"]]
+            let all: JSON = form == "unleash staff" ? [strategy, staff] : [strategy]
+            return ["features": [["name": "f", "enabled": true, "strategies": all]]]
+        }
+    }
 }

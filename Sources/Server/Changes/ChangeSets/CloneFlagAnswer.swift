@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
+internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Service
@@ -20,8 +21,12 @@ extension CloneFlagRequest: ChangeSetRequest {
             }
             var copy = context.portableDefinition(of: flag, in: environment)
             // With a salt of its own, the copy does not reach the same users first.
-            for field in FlagDefinition.localFields + [.key, .salt] {
+            for field in FlagDefinition.localFields + [.key] {
                 copy.take(field, from: .draft(self.newKey))
+            }
+            copy.takeMark(from: nil)
+            if copy.targeting.rules.contains(where: \.hasOwnHashing) {
+                draft.warnings.append(.cloneSharesUsers(self.newKey, environment, self.key))
             }
             if copy.name == self.key.rawValue { copy.name = "" }
             draft.writes.append(

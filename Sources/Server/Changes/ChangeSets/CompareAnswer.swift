@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
+internal import Declarative
 internal import FlagStore
 internal import Flags
 package import Service
@@ -56,15 +57,18 @@ extension CompareRequest: ServedRequest {
         }
     }
 
-    private static func difference<Object: Documented & Equatable>(
+    private static func difference<Object: Documented & Equatable & Importable>(
         _ kind: String,
         _ key: String,
         _ first: EnvironmentID,
         _ second: EnvironmentID,
         find: (EnvironmentID) -> Object?
     ) -> ObjectChange? {
-        let before = find(first)
-        let after = find(second)
+        var before = find(first)
+        var after = find(second)
+        // No promotion would remove this difference.
+        before?.takeMark(from: nil)
+        after?.takeMark(from: nil)
         guard before != after else { return nil }
         return ObjectChange(
             action: before == nil ? "create" : after == nil ? "remove" : "update",

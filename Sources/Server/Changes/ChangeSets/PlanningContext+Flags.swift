@@ -39,8 +39,10 @@ extension PlanningContext {
 }
 
 extension FlagDefinition {
-    /// The fields that say how far a flag is released in its environment.
-    static let localFields: [Flag.Field] = [.enabled, .status, .rollout, .overrides]
+    /// The fields that say how far, and to which users, a flag is released in its environment.
+    static let localFields: [Flag.Field] = [
+        .enabled, .status, .rollout, .overrides, .salt, .hashing, .weightsHashing,
+    ]
 
     /// A disabled draft at 0 %.
     static func draft(_ key: FlagKey) -> FlagDefinition {

@@ -18,6 +18,7 @@ extension PromoteRequest: ChangeSetRequest {
             source: try context.readable(self.from, of: self.organization),
             target: try context.readable(self.to, of: self.organization),
             kept: try self.keptFields(),
+            included: try Self.fields(self.include),
             chosen: Set(self.flags.map { FlagKey($0) }),
             replacesSegments: self.replaceSegments
         )
@@ -34,7 +35,7 @@ extension PromoteRequest: ChangeSetRequest {
         if let both = included.inOrder.first(where: excluded.contains) {
             throw .invalid(.includedAndExcluded(both.rawValue))
         }
-        var kept = excluded.union(FieldSet(FlagDefinition.localFields + [.salt]))
+        var kept = excluded.union(FieldSet(FlagDefinition.localFields))
         kept.subtract(included)
         return kept
     }
@@ -74,6 +75,8 @@ private struct Promotion {
     let source: EnvironmentID
     let target: EnvironmentID
     let kept: FieldSet<Flag.Field>
+    /// The fields that were asked for by name.
+    let included: FieldSet<Flag.Field>
     /// The flags that were asked for; others are only created if they are missing.
     let chosen: Set<FlagKey>
     let replacesSegments: Bool
@@ -121,10 +124,13 @@ private struct Promotion {
 
     /// The flag as the target gets it.
     private mutating func definition(of original: Flag, over present: Flag?) -> FlagDefinition {
-        var wanted = self.context.portableDefinition(of: original, in: self.source)
+        let source = self.context.portableDefinition(of: original, in: self.source)
+        var wanted = source
         let own = present?.definition ?? .draft(original.key)
         for field in self.kept.inOrder { wanted.take(field, from: own) }
+        wanted.takeMark(from: own)
         guard let present else { return wanted }
+        self.keepPercentages(of: present, in: &wanted, from: source)
         wanted.salt = own.salt
         wanted.bucketBy = own.bucketBy
         let uncontrolled = wanted
@@ -142,9 +148,30 @@ private struct Promotion {
         return wanted
     }
 
+    /// If the target keeps its rollout, it also keeps the percentages that an import has put elsewhere.
+    private mutating func keepPercentages(
+        of present: Flag,
+        in wanted: inout FlagDefinition,
+        from source: FlagDefinition
+    ) {
+        let isControlled = present.release != nil || present.phase != nil
+        guard self.kept.contains(.rollout) || isControlled else { return }
+        let own = present.definition
+        let decided = self.kept.union(self.included)
+        if !decided.contains(.rules) { wanted.takeRolloutFallback(from: own) }
+        let fields = source.fieldsWithPercentages(over: own).filter { !decided.contains($0) }
+        for field in fields { wanted.take(field, from: own) }
+        guard !fields.isEmpty, self.chosen.contains(present.key) else { return }
+        let names = Phrase.fieldNames(fields.map(\.rawValue).joined(separator: ", "))
+        self.draft.warnings.append(.percentagesStay(present.key, self.target, names))
+    }
+
     private mutating func addDependencies(of flag: FlagDefinition, original: Flag) throws(Status) {
         // The target's own rules and prerequisites, if they stay, have what they need.
-        if flag.targeting.rules == original.targeting.rules {
+        let rules = [flag.targeting, original.targeting].map {
+            $0.rules.filter { !$0.isRolloutFallback }
+        }
+        if rules[0] == rules[1] {
             for key in flag.targeting.segmentKeys { self.addSegment(key) }
         }
         for needed in flag.targeting.prerequisites
@@ -155,9 +182,10 @@ private struct Promotion {
 
     private mutating func addSegment(_ key: String) {
         guard self.visited.insert(ChangedObject(.segment, key)).inserted,
-            let wanted = self.context.store.segment(self.source, key)?.definition
+            var wanted = self.context.store.segment(self.source, key)?.definition
         else { return }
         let present = self.context.store.segment(self.target, key)
+        if let present { wanted.takeMark(from: present.definition) }
         let differs = present?.definition != wanted
         if differs, present != nil, !self.replacesSegments {
             self.draft.warnings.append(.segmentDiffers(key, self.target))

@@ -56,4 +56,16 @@ extension Phrase {
         en: "flag {0} keeps {2} in {1}, because a release or an experiment is running",
         es: "el flag {0} conserva {2} en {1}, porque hay un lanzamiento o un experimento en curso"
     )
+    static let percentagesStay = Phrase(
+        en:
+            "flag {0} keeps {2} in {1}, because they decide its imported percentage: include the rollout to replace them too",
+        es:
+            "el flag {0} conserva {2} en {1}, porque deciden su porcentaje importado: incluye el rollout para reemplazar también esa parte"
+    )
+    static let cloneSharesUsers = Phrase(
+        en:
+            "rules of flag {0} in {1} have their own hashing, so they choose the same users as those of {2}",
+        es:
+            "hay reglas del flag {0} en {1} con su propio hashing, así que eligen a los mismos usuarios que las de {2}"
+    )
 }

@@ -30,7 +30,32 @@ extension Importable {
         self.marked(with: ImportMark(system: system, fingerprints: self.fingerprints))
     }
 
-    var mark: ImportMark? { self.lines.compactMap(ImportMark.init).last }
+    /// Adds the mark that earlier releases gave the same source, if there is room; a merge removes it.
+    package func marked(asEqualTo earlier: Self) -> Self {
+        guard let system = self.mark?.system else { return self }
+        let line = ImportMark(system: system, fingerprints: earlier.fingerprints).line
+        var marked = self
+        marked.description = "\(line)\n\(self.description)"
+        return marked.description.utf8.count <= FlagsLimits.descriptionBytesMax ? marked : self
+    }
+
+    /// Replaces its mark by that of `other`, if any: a mark describes the import of one environment.
+    package mutating func takeMark(from other: Self?) {
+        if self.isImported || other?.isImported == true { self = self.marked(with: other?.mark) }
+    }
+
+    /// Whether it has a mark.
+    package var isImported: Bool { self.mark != nil }
+
+    /// Whether it has the rules and values of its last import.
+    package var behavesAsImported: Bool {
+        let part = ImportedPart.behavior.rawValue
+        return self.mark?.fingerprints[part] == self.fingerprints[part]
+    }
+
+    var marks: [ImportMark] { self.lines.compactMap(ImportMark.init) }
+
+    var mark: ImportMark? { self.marks.last }
 
     var fingerprints: [Substring] {
         let bare = self.marked(with: nil)

@@ -32,7 +32,9 @@ struct ImportMerge {
         }
         self.desired.flags = (imported.flags + disabled).compactMap { item in
             guard let present = current.flags[item.environment]?[item.definition.key] else {
-                return item
+                var new = item
+                new.definition.takeMark(from: item.definition)
+                return new
             }
             return self.merged(item, into: present)
         }
@@ -118,6 +120,13 @@ struct ImportMerge {
         guard var mark = wanted.mark else { return wanted }
         let earlier = present.mark?.fingerprints
         let own = present.fingerprints
+        // An unchanged source in a newer form is no conflict: what cannot take that form keeps the old one.
+        let behavior = ImportedPart.behavior.rawValue
+        if let base = earlier?[behavior], wanted.marks.first?.fingerprints[behavior] == base,
+            locks[.behavior] != nil || own[behavior] != base && !self.overwrites
+        {
+            mark.fingerprints[behavior] = base
+        }
         let parts = { (prints: [Substring]) in
             Dictionary(uniqueKeysWithValues: zip(ImportedPart.allCases, prints))
         }

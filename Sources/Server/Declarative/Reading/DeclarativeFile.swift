@@ -9,9 +9,12 @@ package struct DeclarativeFile: Sendable {
     package var source = ""
 
     /// Reads files that share their limits.
+    ///
+    /// With `joinsDocuments`, a YAML file with several documents is read as their list.
     package static func parse(
         _ texts: [FileText],
-        within limits: FileLimits
+        within limits: FileLimits,
+        joinsDocuments: Bool = false
     ) throws(FileFailure) -> [DeclarativeFile] {
         guard limits.admits(texts) else {
             throw .invalid(
@@ -20,24 +23,27 @@ package struct DeclarativeFile: Sendable {
         }
         var room = limits
         return try texts.map { text throws(FileFailure) in
-            let (path, name) = (text.name, text.name.lowercased())
-            guard ![".json", ".yaml", ".yml"].contains(where: { name.hasSuffix($0) }) else {
-                return try Self.parse(
+            func read(isJSON: Bool) throws(FileFailure) -> DeclarativeFile {
+                try Self.parse(
                     text.content,
-                    path: path,
-                    isJSON: name.hasSuffix(".json"),
+                    path: text.name,
+                    isJSON: isJSON,
+                    joinsDocuments: joinsDocuments,
                     &room
                 )
             }
+            let name = text.name.lowercased()
+            guard ![".json", ".yaml", ".yml"].contains(where: { name.hasSuffix($0) }) else {
+                return try read(isJSON: name.hasSuffix(".json"))
+            }
             // YAML does not have all escapes of JSON.
             do throws(FileFailure) {
-                return try Self.parse(text.content, path: path, isJSON: true, &room)
+                return try read(isJSON: true)
             } catch {
                 guard text.content.lazy.filter({ $0 > 0x20 }).starts(with: "{\"".utf8) else {
-                    return try Self.parse(text.content, path: path, isJSON: false, &room)
+                    return try read(isJSON: false)
                 }
-                guard let yaml = try? Self.parse(text.content, path: path, isJSON: false, &room)
-                else { throw error }
+                guard let yaml = try? read(isJSON: false) else { throw error }
                 return yaml
             }
         }
@@ -59,6 +65,7 @@ package struct DeclarativeFile: Sendable {
         _ bytes: [UInt8],
         path: String,
         isJSON: Bool,
+        joinsDocuments: Bool = false,
         _ room: inout FileLimits
     ) throws(FileFailure) -> DeclarativeFile {
         guard let text = SavedText.utf8(bytes) else {
@@ -78,7 +85,7 @@ package struct DeclarativeFile: Sendable {
                 throw .file(path, line: cause?.line ?? error.line, cause?.reason ?? message)
             }
         } else {
-            root = try YAMLReader.read(text, path: path, &room)
+            root = try YAMLReader.read(text, path: path, joinsDocuments: joinsDocuments, &room)
         }
         guard let root else { throw .invalid(FileTexts.cannotRead(path, FileTexts.fileIsEmpty)) }
         let source = root.member("exported") == nil ? "" : ExportOrigin.source(inYAML: text)

@@ -29,9 +29,12 @@ struct YAMLReader {
     }
 
     /// The document in `text`; `nil` if there is none.
+    ///
+    /// With `joinsDocuments`, several documents become a list of those that are not empty.
     static func read(
         _ text: [UInt8],
         path: String,
+        joinsDocuments: Bool,
         _ room: inout FileLimits
     ) throws(FileFailure) -> FileNode? {
         var reader = YAMLReader(text, path: path, room: room)
@@ -41,18 +44,22 @@ struct YAMLReader {
                 "there are more than \(FileLimits.directivesMax) directives %TAG"
             )
         }
-        guard try reader.events.next().kind == .document else { return nil }
-        let root = try reader.read(try reader.events.next(), depth: 1)
-        _ = try reader.events.next()
-        let next = try reader.events.next()
-        guard next.kind == .endOfText else {
-            throw reader.failure(
-                at: next.line,
-                "the file has a second document after '---': put it into its own file"
-            )
+        var documents: [FileNode] = []
+        while case let start = try reader.events.next(), start.kind == .document {
+            guard joinsDocuments || documents.isEmpty else {
+                throw reader.failure(
+                    at: start.line,
+                    "the file has a second document after '---': put it into its own file"
+                )
+            }
+            reader.anchors = [:]
+            let root = try reader.read(try reader.events.next(), depth: 1)
+            _ = try reader.events.next()
+            if joinsDocuments, case .scalar(.null) = root.content { continue }
+            documents.append(root)
         }
         room = reader.room
-        return root
+        return documents.count > 1 ? FileNode(.list(documents), line: 1) : documents.first
     }
 
     private static func directives(in text: [UInt8]) -> Int {

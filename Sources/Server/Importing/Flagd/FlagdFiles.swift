@@ -18,7 +18,8 @@ struct FlagdFiles: SourceFiles {
             let first = flags.members?.first?.part ?? flags.elements?.first
             return first.map { $0["variants"] ?? $0["state"] != nil } ?? (root["segments"] == nil)
         }
-        return Self.wrapped(root) != nil
+        // A manifest can have resources of other kinds, which add nothing.
+        return Self.wrapped(root) != nil || root["apiVersion"] != nil && root["kind"] != nil
             || root["items"]?.elements?.first.flatMap(Self.wrapped) != nil
     }
 

@@ -125,6 +125,7 @@ struct FlagdFlag {
                 prefix: self.key, unit: Flag.targetingKeyName, suffix: ""
             )
         if subject != nil { self.flag.exceptions.append(.exceptEnginesDiffer(text.unit)) }
+        if self.generation == 3 { self.flag.exceptions.append(.exceptTypedUnit(text.unit)) }
         let algorithm: Hashing.Algorithm = [
             .murmur3Signed, .murmur3, subject == nil ? .murmur3CBORPair : .murmur3CBOR,
         ][self.generation - 1]

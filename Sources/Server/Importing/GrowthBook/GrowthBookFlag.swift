@@ -77,20 +77,21 @@ struct GrowthBookFlag {
         }
         guard rule.node.member("force") == nil else {
             let hashing = try Self.hashing(try seed("seed"), version: version, at: rule)
+            func share(_ buckets: Range<UInt32>) -> Condition {
+                let admitted = Condition.position(unit, hashing, [buckets])
+                guard unit == Flag.targetingKeyName, buckets.lowerBound == 0 else {
+                    return admitted
+                }
+                return .share(admitted, PositionRange(hashing: hashing, to: buckets.upperBound))
+            }
             if let range = rule["range"] {
-                conditions.append(
-                    .position(
-                        unit,
-                        hashing,
-                        [try Self.buckets(range.elements ?? [], hashing, at: range)]
-                    )
-                )
+                conditions.append(share(try Self.buckets(range.elements ?? [], hashing, at: range)))
             } else if let coverage = try rule.number("coverage") {
                 let (below, through) = (
                     Self.buckets(0, coverage, hashing),
                     Self.buckets(0, coverage > 0 ? coverage.nextUp : 0, hashing)
                 )
-                conditions.append(.position(unit, hashing, [self.isInclusive ? through : below]))
+                conditions.append(share(self.isInclusive ? through : below))
                 if !self.isInclusive, below != through {
                     self.flag.exceptions.append(.exceptBoundary)
                 }

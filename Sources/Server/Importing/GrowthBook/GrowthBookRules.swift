@@ -105,10 +105,14 @@ struct GrowthBookRules {
         case "$elemMatch":
             guard let only = part.members?.first, part.members?.count == 1,
                 Self.negations[only.name] == nil,
-                !["$all", "$alli", "$elemMatch", "$exists", "$not"].contains(only.name),
-                case .clause(let clause) = try self.compare(field, only.name, only.part)
+                !["$all", "$alli", "$elemMatch", "$exists", "$not"].contains(only.name)
             else { throw unusable }
-            return .clause(clause)
+            let condition = try self.compare(field, only.name, only.part)
+            switch condition {
+            case .clause: return condition
+            case .except(.clause, _) where only.part.number != nil: return condition
+            default: throw unusable
+            }
         case "$exists":
             guard case .bool(let exists)? = part.scalar else { throw unusable }
             return exists ? .exists(attribute) : .not(.exists(attribute))
@@ -128,7 +132,10 @@ struct GrowthBookRules {
 
     private static func order(_ attribute: String, _ name: String, _ part: Part) -> Condition? {
         if let comparison = self.numbers[name], let number = part.number {
-            return .compare(attribute, comparison, [.number(number)])
+            return .except(
+                .compare(attribute, comparison, [.number(number)]),
+                .exceptConvertedNumber(attribute)
+            )
         }
         guard let text = part.string else { return nil }
         if let comparison = self.versions[name] {

@@ -165,6 +165,13 @@ struct LaunchDarklyRules {
     private static func path(_ reference: String, kind: String, at part: Part) throws -> [String] {
         var names = [reference]
         if !kind.isEmpty, reference.hasPrefix("/") {
+            let escapes = reference.utf8.split(
+                separator: UInt8(ascii: "~"),
+                omittingEmptySubsequences: false
+            )
+            guard escapes.dropFirst().allSatisfy({ "01".utf8.contains($0.first ?? 0) }) else {
+                throw part.obstacle(.attributeUnusable(TextRules.abridged(reference)))
+            }
             names = reference.dropFirst().split(separator: "/", omittingEmptySubsequences: false)
                 .map {
                     $0.replacing("~1", with: "/").replacing("~0", with: "~")

@@ -32,6 +32,7 @@ struct ClauseWriter {
         case .except(let inner, let contexts):
             self.exceptions.append(contexts)
             return try self.clauses(inner)
+        case .share(let inner, _): return try self.clauses(inner)
         case .segment(let segment): return [try self.add(segment)]
         case .all(let conditions):
             let parts = try conditions.map { try self.clauses($0) }

@@ -10,6 +10,8 @@ indirect enum Condition {
     case segment(SourceSegment)
     /// A condition that differs from the source's for the contexts that the phrase names.
     case except(Condition, Phrase)
+    /// A condition that admits the first targeting keys of a hashing, also at 0 % and at 100 %.
+    case share(Condition, PositionRange)
 
     static var always: Condition { .all([]) }
     static var never: Condition { .any([]) }
@@ -97,7 +99,7 @@ indirect enum Condition {
         case .all(let conditions): return conditions.allSatisfy { $0.holds(for: attribute, value) }
         case .any(let conditions): return conditions.contains { $0.holds(for: attribute, value) }
         case .not(let inner): return !inner.holds(for: attribute, value)
-        case .except(let inner, _): return inner.holds(for: attribute, value)
+        case .except(let inner, _), .share(let inner, _): return inner.holds(for: attribute, value)
         case .segment: return false
         case .clause(var clause):
             let fields =

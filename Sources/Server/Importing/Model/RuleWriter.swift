@@ -1,3 +1,4 @@
+internal import Declarative
 internal import Flags
 
 /// Writes the steps of a flag as rules, and its last ones as the flag's own rollout, which releases move.
@@ -17,6 +18,8 @@ struct RuleWriter {
         while let (step, clauses) = rest.last, clauses.isEmpty, Self.isFinal(step.outcome) {
             last = step
             rest.removeLast()
+            // A limited rollout is that of this step, not of an earlier one.
+            if flag.rollout != nil { break }
         }
         if let (step, clauses) = rest.last, let division = self.rollout(step, clauses, before: last)
         {
@@ -26,6 +29,10 @@ struct RuleWriter {
         for (step, clauses) in rest { try self.add(step, clauses, &writer) }
         try self.finish(with: last, &writer)
         self.definition.targeting.rules = self.rules
+        if let share = flag.rollout {
+            self.definition.rollout = RolloutPercentage(thousandths: share.to) ?? .all
+            if share.to > 0 { self.definition.targeting.hashing = share.hashing }
+        }
     }
 
     private static func isFinal(_ outcome: SourceFlag.Outcome) -> Bool {
@@ -107,9 +114,8 @@ struct RuleWriter {
         let served = division.ranges.filter { !$0.buckets.isEmpty }.map(\.variation)
         if served != [name] || Self.weights(division) == nil {
             var step = step
-            (step.id, step.description) = (
-                "\(step.id)-without-unit", "Contexts without \(division.unit)".fittedAsDescription
-            )
+            step.id += Rule.withoutUnitSuffix
+            step.description = "Contexts without \(division.unit)".fittedAsDescription
             try self.append(
                 step,
                 clauses + (try writer.clauses(.not(hasUnit)) ?? []),

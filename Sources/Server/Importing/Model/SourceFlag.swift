@@ -10,7 +10,7 @@ struct SourceFlag {
         /// The variations in the order of their positions, each with the first position after its own.
         let ends: [(variation: String, position: Int)]
         /// What a context without the unit gets; `nil` if it goes on to the next rule.
-        let withoutUnit: String?
+        var withoutUnit: String?
 
         /// The variations with their buckets; the last takes the rest.
         var ranges: [(variation: String, buckets: Range<UInt32>)] {
@@ -51,6 +51,8 @@ struct SourceFlag {
     var requirements: [Requirement] = []
     /// The last one MUST always hold.
     var steps: [Step] = []
+    /// The users who get the outcome of the step that always holds; `nil` for all.
+    var rollout: PositionRange?
     var exceptions: [Phrase] = []
     /// The source's names of variations, where prerequisites refer to them.
     var sourceNames: [String: String] = [:]

@@ -5,6 +5,8 @@ internal import Flags
 struct Translation {
     private struct Translated {
         let definition: FlagDefinition
+        /// The flag with its percentages in its rules, as earlier releases imported it; `nil` if that is the same.
+        var literal: FlagDefinition?
         var exceptions: [Phrase]
     }
 
@@ -71,6 +73,7 @@ struct Translation {
         let objects = Import.Objects(
             environment: self.environment,
             flags: definitions.map { $0.marked(asImportedFrom: self.system.name) },
+            literalFlags: done.compactMapValues(\.literal),
             segments: self.segments(usedBy: definitions).map {
                 $0.marked(asImportedFrom: self.system.name)
             }
@@ -122,7 +125,28 @@ struct Translation {
         definition.labels.tags.append(self.system.rawValue)
         definition = try definition.validated()
         try definition.checkPatterns()
-        return Translated(definition: definition, exceptions: exceptions.withoutRepeats)
+        let ordinary = try self.withOwnRollout(flag, literal: definition)
+        return Translated(
+            definition: ordinary,
+            literal: ordinary == definition ? nil : definition,
+            exceptions: exceptions.withoutRepeats
+        )
+    }
+
+    /// The flag with a percentage as its own rollout; `literal` if it has none, or would then exceed a limit.
+    private mutating func withOwnRollout(
+        _ flag: SourceFlag,
+        literal: FlagDefinition
+    ) throws -> FlagDefinition {
+        guard let flag = flag.withOwnRollout else { return literal }
+        do {
+            var definition = try RuleWriter(flag, &self.writer).definition
+            definition.targeting.prerequisites = literal.targeting.prerequisites
+            definition.labels = literal.labels
+            return try definition.validated()
+        } catch let error where error is Obstacle || error is FlagsError {
+            return literal
+        }
     }
 
     /// Takes out the flags whose prerequisites can be imported, and gives them the exceptions of those.

@@ -1,6 +1,6 @@
 internal import Flags
 
-/// Unleash's exports, the answers of its Admin API, and the payload of its server-side SDKs.
+/// Unleash's exports, the answers of its Admin API, the payload of its server-side SDKs, and the backups of Edge.
 struct UnleashFiles: SourceFiles {
     static var mapping: [Phrase] { [.mapsUnleashContext, .mapsUnleashVariants] }
     static var assumptions: [Phrase] { [.assumesUnleashStrings] }
@@ -10,14 +10,17 @@ struct UnleashFiles: SourceFiles {
     /// By environment and name.
     private var features: [[String]: UnleashFeature] = [:]
     private var segments = Catalog()
+    /// The environments of Edge's backups, also those without features.
+    private var backedUp: Set<String> = []
 
     init(_ options: ImportOptions) {}
 
-    var environments: [String] { self.states.environments }
+    var environments: [String] { self.backedUp.union(self.states.environments).sorted() }
 
     var warnings: [Phrase] { self.features.values.allSatisfy(\.isPayload) ? [] : [.unleashOmits] }
 
     static func recognizes(_ root: Part) -> Bool {
+        let root = Self.backup(root)?.payload ?? root
         if let features = root["features"]?.elements {
             return features.first.map { $0["name"] != nil } ?? (root["total"] == nil)
         }
@@ -26,10 +29,23 @@ struct UnleashFiles: SourceFiles {
                 && (root["environments"]?.elements ?? root["constraints"]?.elements) != nil
     }
 
+    /// An entry of a backup of Unleash Edge.
+    private static func backup(_ root: Part) -> (environment: String, payload: Part)? {
+        guard let pair = root.elements, pair.count == 2, let name = pair[0].string, !name.isEmpty
+        else { return nil }
+        return (name, pair[1])
+    }
+
     mutating func add(_ root: Part) throws {
+        guard let backup = Self.backup(root) else { return try self.addAnswer(root, in: "") }
+        self.backedUp.insert(backup.environment)
+        try self.addAnswer(backup.payload, in: backup.environment)
+    }
+
+    private mutating func addAnswer(_ root: Part, in environment: String) throws {
         // An export has only the names of segments.
         for segment in try root.list("segments") + [root] where segment["constraints"] != nil {
-            try self.segments.add(segment, key: try segment.text("id"))
+            try self.segments.add(segment, key: try segment.text("id"), in: environment)
         }
         guard root["featureEnvironments"] == nil else { return try self.addExport(root) }
         let isOne = root["features"] == nil && root["environments"] != nil
@@ -50,13 +66,16 @@ struct UnleashFiles: SourceFiles {
                     tags: tags,
                     dependencies: try part.list("dependencies")
                 )
-                try self.add(feature, in: part["environments"] == nil ? "" : try state.text("name"))
+                try self.add(
+                    feature,
+                    in: part["environments"] == nil ? environment : try state.text("name")
+                )
             }
         }
     }
 
     func read(_ environment: String, into translation: inout Translation) throws {
-        let rules = UnleashRules(segments: self.segments.all(in: ""))
+        let rules = UnleashRules(segments: self.segments.all(in: environment))
         for (id, part) in rules.segments.sorted(by: { $0.key < $1.key }) {
             try translation.addSegment(id, at: part) { try rules.segment(id, at: part) }
         }

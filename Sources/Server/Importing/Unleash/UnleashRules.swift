@@ -79,8 +79,17 @@ struct UnleashRules {
             )
             let unit = try self.unit(stickiness, at: strategy)
             let condition = Condition.position(unit, hashing, [0..<hashing.bucket(at: percent)])
-            guard unit == Flag.targetingKeyName, percent > 0 else { return condition }
-            return percent == 100 ? .always : .except(condition, self.randomContexts(stickiness))
+            guard unit == Flag.targetingKeyName else { return condition }
+            let admitted: Condition =
+                switch percent {
+                case 0: .never
+                case 100: .always
+                default: .except(condition, self.randomContexts(stickiness))
+                }
+            return .share(
+                admitted,
+                PositionRange(hashing: hashing, to: hashing.bucket(at: percent))
+            )
         }
         let name = try strategy.text("strategyName", default: strategy.text("name", default: ""))
         switch name {

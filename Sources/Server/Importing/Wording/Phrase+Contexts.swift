@@ -151,4 +151,15 @@ extension Phrase {
         en: "contexts whose {0} is not written like {1}",
         es: "los contextos cuyo {0} no está escrito como {1}"
     )
+    static let exceptConvertedNumber = Phrase(
+        en:
+            "contexts whose {0} is missing or not a number, if your SDK converts it, as those for JavaScript and for Python before version 4 do",
+        es:
+            "los contextos cuyo {0} falta o no es un número, si tu SDK lo convierte, como los de JavaScript y de Python antes de la versión 4"
+    )
+    static let exceptTypedUnit = Phrase(
+        en: "contexts whose {0} is empty or not a string, which hash 3 places differently",
+        es:
+            "los contextos cuyo {0} está vacío o no es una cadena, que el hash 3 asigna de otra forma"
+    )
 }

@@ -119,4 +119,10 @@ extension Phrase {
         es:
             "el flag es exacto: cambió entre la respuesta y la exportación, o el contexto incumple un supuesto del informe"
     )
+    static let percentagesInRules = Phrase(
+        en:
+            "these flags have percentages in their rules, which a rollout or a release does not change: {0}",
+        es:
+            "estos flags tienen porcentajes en sus reglas, que un rollout o un lanzamiento no cambia: {0}"
+    )
 }

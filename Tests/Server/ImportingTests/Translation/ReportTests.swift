@@ -44,4 +44,24 @@ struct ReportTests {
         #expect(verification.differences.map(\.place) == ["answers:3", "answers:4", "answers:5"])
         #expect(verification.differences.last?.cause.english == "the files do not have this flag")
     }
+
+    @Test func contextsOnWhichTheSourceCanDifferAreNamed() throws {
+        let few: JSON = ["features": ["f": Sample.forced(if: ["orders": ["$lt": 3]])]]
+        #expect(try Imported(.growthbook, few).report.contains("orders is missing or not a number"))
+        let split = try Sample.share("flagd", 20, of: "MX", salt: "")
+        #expect(
+            try Imported(.flagd, split) { $0.flagdHash = 3 }.report.contains(
+                "empty or not a string"
+            )
+        )
+    }
+
+    @Test(arguments: ["/a~b", "/a~", "/a~~0"])
+    func aMalformedReferenceIsNotImported(reference: String) throws {
+        let clause: JSON = [
+            "contextKind": "user", "attribute": "\(reference)", "op": "in", "values": [1],
+        ]
+        let file = Sample.launchDarkly(["f": ["rules": [["variation": 0, "clauses": [clause]]]]])
+        try Imported(.launchdarkly, file).expectOmission(reference)
+    }
 }

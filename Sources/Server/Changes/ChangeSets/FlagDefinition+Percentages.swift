@@ -1,0 +1,37 @@
+internal import Declarative
+internal import Flags
+
+/// Imported percentages outside the field `rollout`, which stay in their environment like that field.
+extension FlagDefinition {
+    /// The fields that would change such a percentage of `target` if they replaced its own.
+    func fieldsWithPercentages(over target: FlagDefinition) -> [Flag.Field] {
+        let hasHashedWeights = [self, target].contains { !$0.targeting.weightsHashing.isEmpty }
+        let movesWeights = hasHashedWeights && self.targeting.weights != target.targeting.weights
+        var fields: [Flag.Field] = self.rulesKeepPercentages(of: target) ? [] : [.rules]
+        if movesWeights { fields.append(.weights) }
+        // If rules or weights serve the percentage, the on variation of an import is arbitrary.
+        if !fields.isEmpty, self.onVariation != target.onVariation { fields.append(.onVariation) }
+        return fields
+    }
+
+    /// Takes the rule for contexts without a targeting key, which only a partial rollout has.
+    mutating func takeRolloutFallback(from target: FlagDefinition) {
+        let place = self.targeting.rules.firstIndex(where: \.isRolloutFallback)
+        self.targeting.rules.removeAll(where: \.isRolloutFallback)
+        self.targeting.rules.insert(
+            contentsOf: target.targeting.rules.filter(\.isRolloutFallback),
+            at: place ?? self.targeting.rules.count
+        )
+    }
+
+    private func rulesKeepPercentages(of target: FlagDefinition) -> Bool {
+        let new = self.targeting.rules.filter { !$0.isRolloutFallback }
+        let old = target.targeting.rules.filter { !$0.isRolloutFallback }
+        // Within rules, an import writes 100 % as a plain rule, and 0 % as no rule.
+        if new.count != old.count, target.isImported, self.behavesAsImported { return false }
+        return new.filter(\.hasOwnHashing) == old.filter(\.hasOwnHashing)
+            && new.filter(\.isRolloutCondition).elementsEqual(old.filter(\.isRolloutCondition)) {
+                $0.id == $1.id || $0.clauses == $1.clauses
+            }
+    }
+}
