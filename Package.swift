@@ -149,8 +149,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Notifications",
             """
-            Advice BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaWire FlagStore Flags
-            Ledger Logging PeerProtocol Raft Replica Service WebClient
+            Advice BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaWire
+            FlagStore Flags Ledger Logging PeerProtocol Raft Replica Service WebClient
             """
         ),
         library(

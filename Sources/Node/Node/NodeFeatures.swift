@@ -95,6 +95,12 @@ extension NotificationEvent {
         }
         return switch self.subject {
         case .alert(let alert): PanelAddress.link(to: alert)
+        case .approval(let approval):
+            PanelAddress.link(
+                toProposal: approval.proposal,
+                flag: self.flag?.key ?? "",
+                in: approval.environment
+            )
         case .flag(let environment, let key, _): PanelAddress.link(toFlag: key, in: environment)
         case .incident, .test: nil
         }

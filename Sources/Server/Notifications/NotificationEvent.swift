@@ -8,11 +8,14 @@ package struct NotificationEvent: Hashable, Sendable {
     /// What happened.
     package enum Subject: Hashable, Sendable {
         case alert(Alert)
+        case approval(ReportedApproval)
         case flag(EnvironmentID, key: String, action: String)
         case incident(NodeIncident)
         case test(node: UInt64)
     }
 
+    static let approvalRequested = "approval_requested"
+    static let approvalDecided = "approval_decided"
     static let flagChanged = "flag_changed"
     static let guardrailWarning = "guardrail_warning"
     static let scheduleFailed = "schedule_failed"
@@ -85,7 +88,7 @@ package struct NotificationEvent: Hashable, Sendable {
         self.changeSet = ReportedChangeSet(set, parts: parts.map(\.link))
     }
 
-    private init(_ chained: ChainedRow, _ subject: Subject) {
+    init(_ chained: ChainedRow, _ subject: Subject) {
         let row = chained.link
         // The hash tells clusters apart, and revisions that are used again after a restore.
         self.init(
@@ -103,6 +106,8 @@ package struct NotificationEvent: Hashable, Sendable {
         switch self.subject {
         case .alert(let alert) where alert.isAboutSchedule: Self.scheduleFailed
         case .alert(let alert): alert.isWarning ? Self.guardrailWarning : alert.kind.rawValue
+        case .approval(let approval):
+            approval.decision == nil ? Self.approvalRequested : Self.approvalDecided
         case .flag: Self.flagChanged
         case .incident(let incident): incident.eventType
         case .test: "test"
@@ -120,6 +125,7 @@ package struct NotificationEvent: Hashable, Sendable {
     package var flag: (environment: EnvironmentID, key: String)? {
         switch self.subject {
         case .alert(let alert): (alert.environment, alert.flag.rawValue)
+        case .approval(let approval): (approval.environment, approval.flags.first ?? "")
         case .flag(let environment, let key, _): (environment, key)
         case .incident, .test: nil
         }
@@ -131,7 +137,7 @@ package struct NotificationEvent: Hashable, Sendable {
         case .incident(let incident):
             incident.kind == .noLeader || incident.cause == NodeIncident.expired
                 ? "critical" : "warning"
-        case .flag, .test: "info"
+        case .approval, .flag, .test: "info"
         }
     }
 

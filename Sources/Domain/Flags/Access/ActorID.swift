@@ -60,3 +60,13 @@ package enum ActorID: Hashable, Sendable {
         }
     }
 }
+
+extension Principal {
+    /// Whether the cluster acted by itself.
+    package var isCluster: Bool {
+        switch ActorID(self.actor) {
+        case .node, .system: true
+        default: false
+        }
+    }
+}

@@ -96,7 +96,7 @@ struct NotificationHost: Sendable {
         return await self.base.readHistory(of: store) { ledger in
             try ledger.feed(kinds: filter.rowKinds, after: cursor, through: revision, limit: limit)
             {
-                filter.event(of: $0, parts: $1)
+                filter.event(of: $0, parts: $1, in: store)
             }.withImpacts(store, ledger)
         }
     }

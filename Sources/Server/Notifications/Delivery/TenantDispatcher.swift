@@ -141,7 +141,7 @@ struct TenantDispatcher {
         }
         let found = store.channels(of: organization).filter {
             !$0.isDisabled && row.link.id > $0.firstCursor
-                && $0.filter.event(of: row, parts: parts) != nil
+                && $0.filter.event(of: row, parts: parts, in: store) != nil
         }
         return found.isEmpty ? nil : found.map { Finding.event($0, row: row.link.id) }
     }

@@ -23,6 +23,7 @@ struct EventText {
             "\(alert.heading.text(in: self.language)): \(self.say("change set", "conjunto de cambios")) "
                 + "\(alert.changeSet) \(self.say("in", "en")) \(alert.environment)"
         case .alert(let alert): "\(alert.heading.text(in: self.language)): \(flag)"
+        case .approval(let approval): approval.title.text(in: self.language)
         case .flag(_, _, HistoryAction.create.rawValue):
             "\(self.say("Flag created", "Flag creado")): \(flag)"
         case .flag(_, _, HistoryAction.archive.rawValue):
@@ -50,6 +51,13 @@ struct EventText {
             // The stored message is in English.
             if self.language == .english {
                 facts.append((self.say("Details", "Detalles"), alert.message))
+            }
+        case .approval(let approval):
+            if approval.author != self.event.actor {
+                facts.append((self.say("Requested by", "Solicitud de"), approval.author))
+            }
+            if approval.kind == ChangeSet.kind {
+                facts.append(("Flags", approval.flags.joined(separator: ", ")))
             }
         case .flag(_, _, let action):
             facts +=

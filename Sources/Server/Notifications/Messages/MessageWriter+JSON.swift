@@ -18,6 +18,7 @@ extension MessageWriter {
         let data: Value =
             switch event.subject {
             case .alert(let alert): .document(flag, and: self.details(of: alert))
+            case .approval(let approval): .document(flag, and: approval.document)
             case .flag(_, _, let action): .document(flag, and: self.change(event, action))
             case .incident(let incident): incident.document
             case .test(let node): ["node": .whole(node)]

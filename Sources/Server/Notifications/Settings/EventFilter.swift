@@ -1,4 +1,5 @@
 package import BanderaChecksum
+package import FlagStore
 package import Flags
 internal import Service
 
@@ -10,9 +11,16 @@ package struct EventFilter: Hashable, Sendable {
             NotificationEvent.guardrailWarning, NotificationEvent.scheduleFailed,
         ]
 
+    /// The topics of the group `approvals`.
+    static let approvalTopics = [
+        NotificationEvent.approvalRequested, NotificationEvent.approvalDecided,
+    ]
+
     /// The name that selects a group, the kind of its history rows, and its topics.
     private static let groups: [(name: String, rowKind: String, topics: [String])] = [
         ("alerts", ObjectHistoryRow.Kind.alert.rawValue, alertTopics),
+        ("approvals", ObjectHistoryRow.Kind.proposal.rawValue, approvalTopics),
+        ("approvals", ObjectHistoryRow.Kind.release.rawValue, approvalTopics),
         (
             "incidents", ObjectHistoryRow.Kind.incident.rawValue,
             NodeIncident.Kind.allCases.map(\.rawValue)
@@ -69,17 +77,37 @@ package struct EventFilter: Hashable, Sendable {
 
     /// Whether the channel gets the event.
     package func matches(_ event: NotificationEvent) -> Bool {
-        guard self.topics.contains(event.topic) else { return false }
-        guard let scope, let place = event.flag?.environment else { return true }
-        return Self.scopes(of: place).contains(where: scope.contains)
+        self.topics.contains(event.topic)
+            && (event.flag.map { self.selects($0.environment) } ?? true)
     }
 
     /// The event of a history row for the channel; that of a change set has only the parts in its scope.
-    package func event(of row: ChainedRow, parts: [ChainedRow]) -> NotificationEvent? {
-        guard row.link.kind == ChangeSet.kind else {
-            return NotificationEvent(row).flatMap { self.matches($0) ? $0 : nil }
-        }
-        return NotificationEvent(row, parts: parts.filter { self.event(of: $0, parts: []) != nil })
+    package func event(
+        of row: ChainedRow,
+        parts: [ChainedRow],
+        in store: FlagStore
+    ) -> NotificationEvent? {
+        guard self.rowKinds.contains(row.link.kind) else { return nil }
+        let event: NotificationEvent? =
+            switch row.link.kind {
+            case ChangeSet.kind:
+                NotificationEvent(
+                    row,
+                    parts: parts.filter { NotificationEvent($0).map(self.matches) ?? false }
+                )
+            case ObjectHistoryRow.Kind.proposal.rawValue:
+                ReportedApproval(proposal: row.link, in: store, selects: self.selects).map {
+                    NotificationEvent(row, .approval($0))
+                }
+            case ObjectHistoryRow.Kind.release.rawValue:
+                ReportedApproval(release: row.link).map { NotificationEvent(row, .approval($0)) }
+            default: NotificationEvent(row)
+            }
+        return event.flatMap { self.matches($0) ? $0 : nil }
+    }
+
+    private func selects(_ place: EnvironmentID) -> Bool {
+        self.scope.map { Self.scopes(of: place).contains(where: $0.contains) } ?? true
     }
 
     /// The entries of a scope that select an environment.

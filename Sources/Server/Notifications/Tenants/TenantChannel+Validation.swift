@@ -96,11 +96,12 @@ extension TenantChannel {
         in store: FlagStore,
         before: TenantChannel?
     ) throws(FlagsError) {
+        let groups = ["alerts": EventFilter.alertTopics, "approvals": EventFilter.approvalTopics]
         let asked = (request.events.isEmpty ? ["alerts"] : request.events).flatMap {
-            $0 == "alerts" ? EventFilter.alertTopics : [$0]
+            groups[$0] ?? [$0]
         }
         if let unknown = asked.first(where: { !Self.events.contains($0) }) {
-            let known = (["alerts"] + Self.events).joined(separator: ", ")
+            let known = (groups.keys.sorted() + Self.events).joined(separator: ", ")
             throw .channel(.channelEvent(unknown, known), "events")
         }
         self.events = Self.events.filter(asked.contains)

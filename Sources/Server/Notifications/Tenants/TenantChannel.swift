@@ -14,7 +14,8 @@ package struct TenantChannel: Hashable, Sendable {
     /// The kind of its resource, and of its history rows.
     package static let resourceKind = "notification_channel"
     /// The events that it can get; incidents belong to the operator.
-    package static let events = EventFilter.alertTopics + [NotificationEvent.flagChanged]
+    package static let events =
+        EventFilter.alertTopics + EventFilter.approvalTopics + [NotificationEvent.flagChanged]
     /// The events that it gets by default.
     package static let alerts = EventFilter.alertTopics
 

@@ -54,6 +54,15 @@ package struct PanelAddress: Hashable, Sendable {
         Self(environment, .flags, [key]).link
     }
 
+    /// The link to a proposal; without one, to the running release of the flag.
+    package static func link(
+        toProposal id: Revision?,
+        flag: String,
+        in environment: EnvironmentID
+    ) -> String {
+        Self(environment, .releases).link + (id.map { "#proposal-\($0)" } ?? "#release-\(flag)")
+    }
+
     /// The link to the rows of some revisions in the audit log.
     package static func link(
         toRevisions range: ClosedRange<Revision>,

@@ -8,16 +8,6 @@ protocol PanelView {
     var context: PanelContext { get }
 }
 
-extension Principal {
-    /// Whether the cluster acted by itself.
-    var isCluster: Bool {
-        switch ActorID(self.actor) {
-        case .node, .system: true
-        default: false
-        }
-    }
-}
-
 extension PanelContext: PanelView {
     var context: PanelContext { self }
 }

@@ -25,6 +25,8 @@ struct ChannelWords: PanelView {
         case "guardrail_warning": self.say("Guardrail warning", "Aviso de un guardrail")
         case "schedule_failed":
             self.say("Scheduled change that did not run", "Cambio programado que no se ejecutó")
+        case "approval_requested": self.say("Request for approval", "Solicitud de aprobación")
+        case "approval_decided": self.say("Decision on a request", "Decisión sobre una solicitud")
         case "flag_changed": self.say("Change of a flag", "Cambio de un flag")
         case "test": self.say("Test message", "Mensaje de prueba")
         default: name

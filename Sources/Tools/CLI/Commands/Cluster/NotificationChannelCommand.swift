@@ -46,7 +46,7 @@ struct NotificationChannelCommand: AsyncParsableCommand {
 
         @Option(
             help:
-                "The events, separated by commas, such as alerts,flag_changed (default for a new channel: alerts)."
+                "The events, separated by commas, such as alerts,approvals,flag_changed (default for a new channel: alerts)."
         )
         var events: String?
 
