@@ -9135,7 +9135,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "ChannelsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\231\025\012"
+        "Bandera.V1J\237\025\012"
         "K\012"
         "\001\014\022\003\000\000\000\032A The notification channels that organizations manage themselves.\012"
         "\012"
@@ -9229,8 +9229,8 @@ static const cgrpc_file files[] = {
         "$\012"
         "\004\004\003\002\005\022\003\000\000\000\032\027 The e-mail addresses.\012"
         "\012"
-        "y\012"
-        "\004\004\003\002\006\022\003\000\000\000\032l Such as `emergency_rollback` or `flag_changed`. Empty = `alerts`, which stands for all but `flag_changed`.\012"
+        "\177\012"
+        "\004\004\003\002\006\022\003\000\000\000\032r Events such as `emergency_rollback` or `flag_changed`, or the groups `alerts` and `approvals`. Empty = `alerts`.\012"
         "\012"
         "G\012"
         "\004\004\003\002\007\022\003\000\000\000\032: The environments, without the organization. Empty = all.\012"
@@ -9278,7 +9278,7 @@ static const cgrpc_file files[] = {
         "'\012"
         "\004\004\005\002\001\022\003\000\000\000\032\032 The name of the channel.\012"
         "b\006proto3",
-        4494,
+        4500,
     },
     {
         "bandera/client/v1/copies.proto",

@@ -66,6 +66,8 @@ package struct ReportedApproval: Hashable, Sendable {
         self.author = release.startedBy
         switch (HistoryAction(rawValue: row.action), release.lacksApprovals) {
         case (.releaseStart, true), (.releaseStep, true), (.releaseSkip, true): break
+        // The cluster has removed an approval that no longer counts.
+        case (.update, true) where Principal(row.actor).isCluster: break
         case (.releaseAbort, true), (.rollback, true): self.decision = .cancelled
         // Skipping a step stands for its last approval.
         case (.releaseApprove, false), (.releaseComplete, true): self.decision = .approved

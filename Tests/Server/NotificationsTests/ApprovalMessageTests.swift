@@ -74,7 +74,7 @@ struct ApprovalMessageTests {
     }
 
     @Test func onlyStepsThatNeedApprovalsAreAnnounced() throws {
-        let steps = "5%:1h:approvals=2, 10%:1h:approvals=1, 20%:1h, 50%:1h:approvals=1, 100%"
+        let steps = "5%:1h:approvals=2, 10%:1h:approvals=1, 20%:1h, 50%:manual, 100%"
         try self.ana.run("release start pay --steps", steps)
         let request = try self.event("requested", ["step": 1, "flag": "pay"])
         #expect(request["url"].string.hasSuffix("/releases#release-pay"))
@@ -86,5 +86,16 @@ struct ApprovalMessageTests {
         let all = JSON(try self.admin.cluster.messages(to: self.hook)).each("data")
         #expect(all.each("step") == [1, 1, 2, 2, 4, 4])
         #expect(all.each("decision") == [.null, "approved", .null, "approved", .null, "cancelled"])
+    }
+
+    @Test func aStepAsksAgainIfItsApproverHasLeft() throws {
+        let cluster = self.admin.cluster
+        try self.ana.run("release start pay --steps", "5%:1m:approvals=1, 100%")
+        try self.eva.run("release approve pay")
+        try self.event("decided", ["step": 1])
+        try self.admin.send("DELETE", "\(Acme.path)/members/eva")
+        cluster.skip(.seconds(120))
+        try cluster.wait(for: "the second request") { cluster.requests(to: self.hook).count == 3 }
+        #expect(try cluster.messages(to: self.hook).last?["type"] == "approval_requested")
     }
 }

@@ -243,9 +243,10 @@ package struct PutChannelRequest: Hashable, Sendable {
     package var secret: String
     /// The e-mail addresses.
     package var recipients: [String]
-    /// Such as `emergency_rollback` or `flag_changed`.
+    /// Events such as `emergency_rollback` or `flag_changed`, or the groups `alerts` and
+    /// `approvals`.
     ///
-    /// Empty = `alerts`, which stands for all but `flag_changed`.
+    /// Empty = `alerts`.
     package var events: [String]
     /// The environments, without the organization.
     ///

@@ -120,7 +120,7 @@ struct ImportedRolloutTests {
     @Test func aComparisonOmitsTheFingerprints() throws {
         try self.load("unleash", 100, to: "staging")
         try self.load("unleash", 20)
-        let text = try self.admin.outcome("diff --from acme/staging --to acme/production").output
+        let text = try self.admin.outcome("environment diff acme/staging acme/production").output
         #expect(text.contains("rollout_percentage"))
         #expect(!text.contains("Imported from"))
     }

@@ -170,7 +170,7 @@ struct  Bandera__V1__PutChannelRequest
   size_t n_recipients;
   ProtobufCBinaryData *recipients;
   /*
-   * Such as `emergency_rollback` or `flag_changed`. Empty = `alerts`, which stands for all but `flag_changed`.
+   * Events such as `emergency_rollback` or `flag_changed`, or the groups `alerts` and `approvals`. Empty = `alerts`.
    */
   size_t n_events;
   ProtobufCBinaryData *events;
