@@ -100,7 +100,7 @@ extension LogStorage {
 
     /// Clears what a write that met a full disk left behind, before anything is written over it:
     /// recovery relies on unwritten space being zero.
-    private func zeroDirtyTail() throws(StorageError) {
+    func zeroDirtyTail() throws(StorageError) {
         guard self.dirtyEnd > self.tail else { return }
         let range = self.tail..<self.dirtyEnd
         try self.terminally(isFullDiskHarmless: true) { () throws(StorageError) in

@@ -12,6 +12,16 @@ extension LogStorage {
         try self.createSpare(bytes: self.limits.segmentBytes)
     }
 
+    /// Continues in a new segment, so that a compaction can remove the active one before it is full.
+    ///
+    /// `.diskFull` is harmless.
+    package func endSegment() throws(StorageError) {
+        try self.checkUsable()
+        guard self.tail > 0 else { return }
+        try self.zeroDirtyTail()
+        try self.advanceSegment(batchBytes: 0)
+    }
+
     /// Makes a new segment active that holds at least `batchBytes`, and seals the one before it.
     ///
     /// The order is what recovery relies on: the successor is in place, durably, before the seal

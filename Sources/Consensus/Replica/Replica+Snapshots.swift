@@ -193,7 +193,7 @@ extension Replica {
         self.isCompactionDue = false
         turn.wantsDurableLedger = self.compactor.takeDurableWanted()
         guard
-            let index = self.compactor.takeBase(
+            let (index, isExpiry) = self.compactor.takeBase(
                 base: base,
                 applied: self.raft.applied,
                 held: held
@@ -204,7 +204,8 @@ extension Replica {
         self.compactor.compacting(to: index)
         turn.compact = Compaction(
             base: LogPosition(term: term, index: index),
-            membership: self.withContext(membership)
+            membership: self.withContext(membership),
+            isExpiry: isExpiry
         )
     }
 

@@ -213,6 +213,7 @@ extension Replica {
         self.leaveFullDisk(now)
         self.placeLeadership(now)
         self.isCompactionDue = true
+        self.compactor.age(applied: self.raft.applied, now: now)
         self.duties.dueAt = self.clock.time(at: now)
     }
 

@@ -59,6 +59,8 @@ package struct CompactionPolicy: Hashable, Sendable {
     /// The log is compacted when that releases at least so many entries or bytes.
     package var stepEntries: UInt64
     package var stepBytes: UInt64
+    /// The time within which an applied entry leaves the disk, even if it is in the tail; 0 for no limit.
+    package var retentionSeconds = ReplicaLimits.logRetentionSeconds
 
     package init(
         tailEntries: UInt64 = ReplicaLimits.tailEntries,

@@ -143,6 +143,8 @@ package enum ReplicaLimits {
     /// The log is compacted when that releases so much.
     package static let compactionStepEntries: UInt64 = 50_000
     package static let compactionStepBytes: UInt64 = 64 << 20
+    /// An applied entry leaves the disk within this time, however short the log is.
+    package static let logRetentionSeconds: UInt32 = 86_400
     /// A follower that is being brought up to date holds compaction up for at most this many
     /// entries.
     package static let compactionHoldEntriesMax: UInt64 = 4_000_000

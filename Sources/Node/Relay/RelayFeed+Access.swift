@@ -3,7 +3,6 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
-internal import Glibc
 internal import Logging
 internal import Measurement
 internal import NIOCore
@@ -78,7 +77,10 @@ extension RelayFeed {
             self.upstream.reconnect(after: Int64(NodeLimits.behindRetryMilliseconds))
             return false
         }
-        if self.refusal.take() != nil { self.log(.notice, "the cluster accepts the relay again") }
+        if self.refusal.take() != nil {
+            self.log(.notice, "the cluster accepts the relay again")
+            self.upstream.saveFile()
+        }
         self.grant = response
         self.saveGrant()
         self.relay.rebuildDirectory()
@@ -102,6 +104,8 @@ extension RelayFeed {
             )
         }
         self.refusal = status
+        // The environment may have been removed, and its flags can name users.
+        self.upstream.removeFile()
         guard self.grant.take() != nil else { return }
         self.saveGrant()
         self.relay.rebuildDirectory()
@@ -145,7 +149,7 @@ extension RelayFeed {
                 )
             }
             // After a restart, an older file would bring revoked tokens back.
-            _ = unsafe unlink(path)
+            SmallFile.remove(path)
         }
     }
 

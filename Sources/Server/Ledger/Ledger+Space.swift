@@ -40,7 +40,15 @@ extension Ledger {
     private func shrink(_ database: Database) throws {
         try self.enableShrinking(database)
         try database.execute(sql: "PRAGMA incremental_vacuum(\(self.limits.returnedPagesMax))")
-        // The files shrink at a checkpoint. If a reader is in the way, a later checkpoint does it.
+        // The files shrink at a checkpoint.
+        try self.emptyLog(database)
+    }
+
+    /// Empties the write-ahead log, whose old pages can hold removed data; the next write reports a disk failure.
+    package func emptyLog() { try? self.useWriter(self.emptyLog(_:)) }
+
+    /// If a reader is in the way, a later call does it.
+    private func emptyLog(_ database: Database) throws {
         try database.setBusyTimeout(seconds: 0)
         defer { try? database.setBusyTimeout(seconds: self.limits.busyTimeoutSeconds) }
         try database.checkpoint(.truncate)

@@ -60,6 +60,8 @@ package final class Ledger: Sendable {
         try database.distrust(limits)
         try database.execute(sql: "PRAGMA page_size = \(limits.pageBytes)")
         try database.execute(sql: "PRAGMA cache_size = -\(limits.cacheBytesMax / 1_024)")
+        // Removed rows must leave the file; only some builds of SQLite do this by default.
+        try database.execute(sql: "PRAGMA secure_delete = ON")
         // A log that grew long under a copy gives its room back.
         try database.execute(sql: "PRAGMA journal_size_limit = \(limits.logBytesKept)")
         if let pages = limits.filePagesMax {

@@ -248,6 +248,7 @@ extension SimulatedNode {
 
 extension LogStorage {
     func compact(_ compaction: Compaction) throws(StorageError) {
+        if compaction.isExpiry { try self.endSegment() }
         try self.compact(
             to: compaction.base,
             membership: compaction.membership.encode(),

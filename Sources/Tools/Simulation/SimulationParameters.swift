@@ -162,6 +162,9 @@ extension SimulationParameters {
                 tailEntries: pick([0, 1, 10, 50]),
                 stepEntries: pick([1, 5, 30])
             )
+            if self.snapshots.compaction.tailEntries == 50 {
+                self.snapshots.compaction.retentionSeconds = 4
+            }
         }
         self.snapshots.bytes = 1...pick([100, 20_000, 100_000])
         self.snapshots.bytesPerSecond = pick([200_000, 5_000_000, 128 << 20])

@@ -10,6 +10,21 @@ import Testing
         return try openLog(files)
     }
 
+    @Test(arguments: [false, true])
+    func anEndedSegmentIsReleasedBeforeItIsFull(crashes: Bool) throws {
+        let files = SimulatedFileSystem(seed: 1)
+        var log = try openLog(files)
+        try log.append(hardState: hardState(3, vote: 2), entries: entries(1...3))
+        let before = try files.list(folder).filter { $0.hasSuffix(".log") }
+        try log.endSegment()
+        if crashes { log = try self.reopened(files) }
+        try log.endSegment()
+        try log.compact(to: position(1, 3), membership: [1])
+        #expect(try Set(files.list(folder)).isDisjoint(with: before))
+        log = try self.reopened(files)
+        #expect(log.base == position(1, 3) && log.hardState == hardState(3, vote: 2))
+    }
+
     @Test("The base is the entry right before the first one, its term known")
     func theBaseIsTheEntryBeforeTheFirst() throws {
         // In the middle of a segment, at a change of term, behind it, and at the very end.

@@ -66,6 +66,20 @@ import VirtualCluster
         #expect(try app.evaluate().status == 503)
     }
 
+    @Test func aRelayDeletesTheFlagsOfARemovedOrganization() throws {
+        let shop = try Shop()
+        let relay = try shop.sidecar()
+        let hasFile = {
+            FileManager.default.fileExists(atPath: "\(relay.dataFolder)/acme+production.flags")
+        }
+        try shop.cluster.wait(for: "the file", hasFile)
+        try shop.admin.createFlag("unsaved")
+        try shop.admin.send("DELETE", "\(Acme.path)?confirm=acme")
+        try shop.cluster.wait(for: "its deletion", within: .seconds(10)) { !hasFile() }
+        try relay.stop()
+        #expect(!hasFile())
+    }
+
     @Test func aRelayWhoseCertificateIsRevokedLosesTheCluster() throws {
         let shop = try Shop()
         let relay = try shop.relay(in: "PE")

@@ -5,6 +5,10 @@ internal import Raft
 ///
 /// Three steps, one after the other: the record store is made durable, the log is compacted, the
 /// core is told. Only what a durable record store holds is forgotten.
+///
+/// Entries also expire, because they can hold data that was removed since. Four times in the retention time, the
+/// active segment ends, and the entries expire that were applied the time before. A segment can outlast its expired
+/// entries by one such period, so an entry is gone after three, and the fourth is a margin.
 struct Compactor: Sendable {
     private enum Phase: Hashable, Sendable {
         case idle
@@ -17,6 +21,11 @@ struct Compactor: Sendable {
     private var phase = Phase.idle
     private var sizes: LogSizes
     private var isDurableWanted = false
+    /// The end of the current period, and the last entry that was applied at its start.
+    private var period: (end: Tick, applied: LogIndex)?
+    private var expired = LogIndex.zero
+    /// Whether a period has ended since the last compaction.
+    private var isExpiryDue = false
 
     init(policy: CompactionPolicy, applied: LogIndex) {
         self.policy = policy
@@ -42,17 +51,32 @@ struct Compactor: Sendable {
         let last = applied.rawValue
         let byEntries = last - min(self.policy.tailEntries, last)
         let byBytes = min(self.sizes.index(keeping: self.policy.tailBytes), last)
-        return min(LogIndex(max(byEntries, byBytes)), held)
+        return min(LogIndex(max(byEntries, byBytes, self.expired.rawValue)), held)
     }
 
-    /// Begins when enough would be released.
+    /// Lets entries expire at the end of a period.
+    mutating func age(applied: LogIndex, now: Tick) {
+        guard self.policy.retentionSeconds > 0 else { return }
+        if let period = self.period {
+            guard now >= period.end else { return }
+            self.expired = period.applied
+            self.isExpiryDue = true
+        }
+        self.period = (now + UInt64(self.policy.retentionSeconds) * 1_000 / 4, applied)
+    }
+
+    /// Begins when enough would be released, or a period has ended.
     mutating func begin(base: LogIndex, applied: LogIndex, held: LogIndex) {
         guard self.phase == .idle else { return }
-        let limit = self.limit(applied: applied, held: held)
-        guard limit > base else { return }
-        let entries = limit.rawValue - base.rawValue
-        let bytes = self.sizes.bytes(after: base.rawValue, through: limit.rawValue)
-        guard entries >= self.policy.stepEntries || bytes >= self.policy.stepBytes else { return }
+        if !self.isExpiryDue {
+            let limit = self.limit(applied: applied, held: held)
+            guard limit > base else { return }
+            let entries = limit.rawValue - base.rawValue
+            let bytes = self.sizes.bytes(after: base.rawValue, through: limit.rawValue)
+            guard entries >= self.policy.stepEntries || bytes >= self.policy.stepBytes else {
+                return
+            }
+        }
         self.phase = .makingDurable
         self.isDurableWanted = true
     }
@@ -62,13 +86,18 @@ struct Compactor: Sendable {
         self.phase = .durable(revision)
     }
 
-    /// The last entry that may go now; `nil` when it is not time, or nothing may.
-    mutating func takeBase(base: LogIndex, applied: LogIndex, held: LogIndex) -> LogIndex? {
+    /// The last entry that may go now; `nil` when it is not time, or there is nothing to do.
+    mutating func takeBase(
+        base: LogIndex,
+        applied: LogIndex,
+        held: LogIndex
+    ) -> (index: LogIndex, isExpiry: Bool)? {
         guard case .durable(let revision) = self.phase else { return nil }
         self.phase = .idle
         let durable = LogIndex(revision.rawValue)
         let limit = min(self.limit(applied: applied, held: held), durable)
-        return limit > base ? limit : nil
+        defer { self.isExpiryDue = false }
+        return limit > base || self.isExpiryDue ? (max(limit, base), self.isExpiryDue) : nil
     }
 
     mutating func compacting(to base: LogIndex) { self.phase = .compacting(base) }

@@ -70,4 +70,6 @@ package struct Compaction: Hashable, Sendable {
     package let base: LogPosition
     /// The membership in effect there.
     package let membership: Membership
+    /// Whether old data must leave the disk: end the active segment first, and empty the record store's own log.
+    package let isExpiry: Bool
 }

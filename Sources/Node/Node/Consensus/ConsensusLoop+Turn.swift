@@ -83,6 +83,7 @@ extension ConsensusLoop {
             ports.ledger.submit(.makeDurable)
         }
         if let compaction = turn.compact { ports.log.submit(.compact(compaction)) }
+        if turn.compact?.isExpiry == true { ports.ledger.submit(.emptyLog) }
         if turn.snapshotReleased { ports.source.submit(.release) }
         if turn.snapshotWanted { ports.source.submit(.copy) }
         for read in turn.snapshotReads { ports.source.submit(.read(read)) }

@@ -71,6 +71,8 @@ final class LedgerRecorder: @unchecked Sendable {
                 self.digests.append(digest)
             case .makeDurable:
                 mustBeDurable = true
+            case .emptyLog:
+                self.ledger.emptyLog()
             case .install(let newer):
                 snapshot = newer
             case .retry:

@@ -22,6 +22,8 @@ final class LedgerThread: Sendable {
         case digest(Digest)
         /// Make everything that is recorded survive a power failure.
         case makeDurable
+        /// Empty the write-ahead log, which holds old versions of pages.
+        case emptyLog
         /// Swap the received snapshot in: its marker is durable in the log.
         case install(SnapshotPosition)
         /// Try again what a full disk or a lock prevented.

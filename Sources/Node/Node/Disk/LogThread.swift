@@ -106,6 +106,12 @@ private final class LogWriter: @unchecked Sendable {
     /// Nothing depends on it: on a full disk it waits for the next occasion.
     private func compact(_ compaction: Compaction) {
         do throws(StorageError) {
+            do throws(StorageError) {
+                if compaction.isExpiry { try self.storage.endSegment() }
+            } catch {
+                // The compaction may make room.
+                if error.code != .diskFull { throw error }
+            }
             try self.storage.compact(
                 to: compaction.base,
                 membership: compaction.membership.encode(),

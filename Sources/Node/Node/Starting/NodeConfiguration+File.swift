@@ -217,7 +217,9 @@ extension NodeConfiguration.Reads {
 extension CompactionPolicy {
     fileprivate init(_ reader: DocumentReader) throws {
         let standard = CompactionPolicy()
-        let names = ["tail_entries", "tail_bytes", "step_entries", "step_bytes"]
+        let names = [
+            "tail_entries", "tail_bytes", "step_entries", "step_bytes", "retention_seconds",
+        ]
         guard let compaction = try reader.partIfAny("compaction", names) else {
             self = standard
             return
@@ -235,6 +237,10 @@ extension CompactionPolicy {
             tailBytes: try compaction.whole("tail_bytes", default: standard.tailBytes),
             stepEntries: try compaction.whole("step_entries", default: standard.stepEntries),
             stepBytes: try compaction.whole("step_bytes", default: standard.stepBytes)
+        )
+        self.retentionSeconds = try compaction.whole(
+            "retention_seconds",
+            default: standard.retentionSeconds
         )
     }
 }

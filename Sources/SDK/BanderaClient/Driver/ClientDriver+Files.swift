@@ -101,6 +101,15 @@ extension ClientDriver {
         }
     }
 
+    /// Deletes the last-known-good file, after the write that is under way.
+    func removeFile() {
+        self.timers.save.take()?.cancel()
+        guard let path = self.configuration.lastKnownGoodPath else { return }
+        self.saving = self.saving.assumeIsolated().flatMap {
+            self.onFileThread { SmallFile.remove(path) }
+        }.nonisolated().recover { _ in }
+    }
+
     /// Reads a file of flags on an I/O thread when it has changed, and looks again soon.
     func readFlags(_ path: String) {
         let mark = self.fileMark

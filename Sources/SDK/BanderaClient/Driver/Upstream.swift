@@ -66,6 +66,12 @@ package final class Upstream {
     /// Completes when the file is up to date.
     package func stop() -> EventLoopFuture<Void> { self.driver.stop() }
 
+    /// Deletes the file of the flags; the next change writes it again.
+    package func removeFile() { self.driver.removeFile() }
+
+    /// Writes the file of the flags soon, even if they have not changed.
+    package func saveFile() { self.driver.saveSoon() }
+
     /// Whether a watch is open.
     package var isConnected: Bool { self.driver.watch != nil }
 

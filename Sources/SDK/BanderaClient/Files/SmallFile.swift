@@ -100,6 +100,9 @@ package enum SmallFile {
         return true
     }
 
+    /// Deletes a file, if there is one.
+    package static func remove(_ path: String) { unsafe unlink(path) }
+
     private static func failure(_ what: String, _ path: String) -> BanderaError {
         let reason = unsafe String(cString: strerror(errno))
         return BanderaError(.invalidConfiguration, "\(path) \(what): \(reason)")
