@@ -36,7 +36,9 @@ extension CallerView {
         let stored = self.store(.readReleases, in: environment)?
             .changeSet(id, of: environment.organization)
         guard let stored, stored.set.isWaiting else { return [] }
-        return stored.parts.prefix(ChangeSetLimits.flagsNamedMax).filter(self.mayRead)
+        return stored.parts.prefix(ChangeSetLimits.flagsNamedMax).filter(
+            self.caller.authority.mayRead
+        )
     }
 
     /// The objects that those parts change, each once.
@@ -89,7 +91,9 @@ extension CallerView {
     package func settings(in proposal: Proposal) -> [Environment] {
         let stored = self.store(.readReleases, in: proposal.environment)?.changeSet(of: proposal)
         return stored?.parts.compactMap { part -> Environment? in
-            guard case .putEnvironment(let setting) = part.command, self.mayRead(part) else {
+            guard case .putEnvironment(let setting) = part.command,
+                self.caller.authority.mayRead(part)
+            else {
                 return nil
             }
             return setting
@@ -121,16 +125,11 @@ extension CallerView {
         )
         let plan = ChangePlan(
             waiting: stored,
-            parts: first.filter(self.mayRead),
-            hiding: first.prefix(range.lowerBound).count(where: self.mayRead),
+            parts: first.filter(self.caller.authority.mayRead),
+            hiding: first.prefix(range.lowerBound).count(where: self.caller.authority.mayRead),
             in: self.planning
         )
         return self.view(of: plan)
-    }
-
-    private func mayRead(_ part: ChangePart) -> Bool {
-        part.place.map { self.caller.authority.permits(.readFlags, in: $0) }
-            ?? self.caller.authority.permits(.readTenancy, organization: part.command.organization)
     }
 
     /// The set without the keys of environments that the caller may not read; `nil` if it is not about this one.

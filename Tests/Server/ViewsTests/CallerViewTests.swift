@@ -19,20 +19,18 @@ import struct Raft.NodeID
 
 /// The objects that a caller sees of its own, a foreign and a missing organization.
 struct CallerViewTests {
-    private typealias Query = (CallerView, EnvironmentID) -> Bool
-
-    private static let own = EnvironmentID(organization: "acme", environment: "production")
-    private static let staging = EnvironmentID(organization: "acme", environment: "staging")
-    private static let foreign = EnvironmentID(organization: "globex", environment: "production")
-    private static let missing = EnvironmentID(organization: "nobody", environment: "production")
-    private static let key = FlagKey("checkout")
-    private static let live = FlagKey("search")
-    private static let now = Timestamp(milliseconds: 1_000_000)
+    static let own = EnvironmentID(organization: "acme", environment: "production")
+    static let staging = EnvironmentID(organization: "acme", environment: "staging")
+    static let foreign = EnvironmentID(organization: "globex", environment: "production")
+    static let missing = EnvironmentID(organization: "nobody", environment: "production")
+    static let key = FlagKey("checkout")
+    static let live = FlagKey("search")
+    static let now = Timestamp(milliseconds: 1_000_000)
 
     private let node: NodeProfile
-    private var store = FlagStore()
-    private var alerts: [EnvironmentID: Revision] = [:]
-    private var sets: [EnvironmentID: Revision] = [:]
+    var store = FlagStore()
+    var alerts: [EnvironmentID: Revision] = [:]
+    var sets: [EnvironmentID: Revision] = [:]
 
     init() throws {
         self.node = NodeProfile(
@@ -94,86 +92,6 @@ struct CallerViewTests {
             self.apply(.createFlag(id, flag))
             self.propose(in: id)
         }
-    }
-
-    /// Whether each query finds something, by the permission that it requires.
-    private var queries: [(name: String, right: AccessAction, finds: Query)] {
-        [
-            ("environment", .readFlags, { $0.hasEnvironment($1) }),
-            (
-                "environments", .readFlags,
-                { $0.environments(of: $1.organization).map(\.id).contains($1) }
-            ),
-            ("view", .readFlags, { $0.view(of: $1) != nil }),
-            ("flag", .readFlags, { $0.flag($1, Self.key) != nil }),
-            ("segment", .readFlags, { $0.segment($1, "beta") != nil }),
-            ("segments", .readFlags, { !$0.segments(in: $1).isEmpty }),
-            ("releases", .readReleases, { !$0.releases(in: $1).isEmpty }),
-            ("release plans", .readReleases, { !$0.releasePlans(in: $1).isEmpty }),
-            ("alerts", .readReleases, { !$0.alerts(in: $1, includeAcknowledged: true).isEmpty }),
-            ("alert", .readReleases, { $0.alert(self.alerts[$1] ?? .zero) != nil }),
-            ("change sets", .readReleases, { !$0.changeSets(in: $1).isEmpty }),
-            (
-                "sets of a flag", .readReleases,
-                { !$0.changeSets(changing: Self.live, in: $1).isEmpty }
-            ),
-            ("change set", .readReleases, { $0.changeSet(self.sets[$1] ?? .zero, in: $1) != nil }),
-            (
-                "preview", .readReleases,
-                {
-                    $0.plan(ofSet: self.sets[$1] ?? .zero, in: $1, parts: 0..<9)?.previews(
-                        seenFrom: $1
-                    ).isEmpty == false
-                }
-            ),
-            (
-                "approvals needed", .readReleases,
-                { self.proposal(in: $1).map($0.approvalsNeeded) == 2 }
-            ),
-            ("settings", .readReleases, { self.proposal(in: $1).map($0.settings)?.count == 1 }),
-            (
-                "approvers", .readReleases,
-                { $0.approvers(in: [$1]) != nil && $0.hasEnvironment($1) }
-            ),
-            (
-                "objects of a set", .readReleases,
-                { !$0.objects(of: self.sets[$1] ?? .zero, in: $1).isEmpty }
-            ),
-            ("can approve", .release, { self.proposal(in: $1).map($0.canApprove) == true }),
-            ("reach", .readFlags, self.estimatesReach),
-            (
-                "reach change", .readFlags,
-                { $0.reachChange(of: Self.live, in: $1, until: $0) != nil }
-            ),
-            ("serving", .readFlags, { !$0.serving(of: [Self.live], in: $1).isEmpty }),
-            ("reached flags", .readFlags, Self.reachesFlags),
-            ("plans", .readTenancy, { !$0.plans(of: $1.organization).isEmpty }),
-            ("company", .readTenancy, { $0.company("c1", of: $1.organization) != nil }),
-            ("companies", .readTenancy, Self.visitsCompanies),
-            (
-                "flag names", .readFlags,
-                { !$0.names(in: $1, language: .english).suggestions(.flag, for: "CHECK").isEmpty }
-            ),
-            (
-                "company names", .readTenancy,
-                { !$0.names(in: $1, language: .english).suggestions(.company, for: "c").isEmpty }
-            ),
-            ("size", .readTenancy, { $0.size(of: $1.organization).companies > 0 }),
-            ("overview", .readTenancy, { $0.overview(of: $1.organization)?.companies == 1 }),
-            ("quotas", .readTenancy, { $0.organization($1.organization)?.quotas.flags == 100 }),
-            ("members", .readAccess, { !$0.members(of: $1.organization).isEmpty }),
-            ("member", .readAccess, { $0.member("ana", of: $1.organization) != nil }),
-            (
-                "accounts", .readAccess,
-                {
-                    $0.accounts(
-                        of: [TeamMember(organization: $1.organization, name: "ana", role: .viewer)]
-                    ).count == 1
-                }
-            ),
-            ("member count", .readAccess, { $0.size(of: $1.organization).members > 0 }),
-            ("tokens", .readAccess, { !$0.tokens(of: $1.organization).isEmpty }),
-        ]
     }
 
     @Test(
@@ -372,32 +290,6 @@ struct CallerViewTests {
         #expect(found == expected, sourceLocation: sourceLocation)
     }
 
-    private static func visitsCompanies(_ view: CallerView, _ id: EnvironmentID) -> Bool {
-        var count = 0
-        view.visitCompanies(of: id.organization) { _ in count += 1 }
-        return count > 0
-    }
-
-    private static func reachesFlags(_ view: CallerView, _ id: EnvironmentID) -> Bool {
-        let preview = WritePreview(
-            kind: "flag",
-            subject: Self.live.rawValue,
-            before: .null,
-            after: .null
-        )
-        return !view.flags(reachedBy: [preview], in: id).isEmpty
-    }
-
-    private func estimatesReach(_ view: CallerView, _ id: EnvironmentID) -> Bool {
-        guard let flag = self.store.flag(id, Self.live)?.flag else { return false }
-        return view.reach(of: flag, in: id).served.users > 0
-    }
-
-    private func proposal(in id: EnvironmentID) -> Proposal? {
-        self.store.proposals(in: id, includeFinished: false)?.first
-    }
-
-    /// Requires two approvals, and proposes to turn a flag off and to rename the environment.
     private mutating func propose(in id: EnvironmentID) {
         var environment = Environment(id: id, name: "")
         environment.approvals = 2
@@ -418,7 +310,7 @@ struct CallerViewTests {
         self.sets[id] = self.store.applied
     }
 
-    private func view(_ authority: Authority) -> CallerView {
+    func view(_ authority: Authority) -> CallerView {
         let caller = Caller(actor: "token/acme/test", authority: authority)
         return CallerView(of: self.store, for: caller, on: self.node, now: Self.now)
     }

@@ -82,11 +82,16 @@ extension ChangeSetsRequest: ServedRequest {
 }
 
 extension Authority {
+    /// Whether it may read the object that a part changes.
+    package func mayRead(_ part: ChangePart) -> Bool {
+        part.place.map { self.permits(.readFlags, in: $0) }
+            ?? self.permits(.readTenancy, organization: part.command.organization)
+    }
+
     /// Whether it may read all that a set changes, and so its plan.
     func mayRead(_ stored: StoredChangeSet) -> Bool {
         stored.set.places.allSatisfy { self.permits(.readFlags, in: $0) }
-            && (self.permits(.readTenancy, organization: stored.set.organization)
-                || stored.parts.allSatisfy { $0.place != nil })
+            && stored.parts.allSatisfy(self.mayRead)
     }
 
     /// The same for a proposal.
