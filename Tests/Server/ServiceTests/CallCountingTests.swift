@@ -20,6 +20,8 @@ import Testing
             .eraseEvents, .localEvents,
             .whoAmI, .topology, .evaluate, .evaluateAll, .watch, .write, .administer, .reportUsage,
             .change, .promote, .cloneFlag, .undo, .apply, .transfer,
+            .putChannel, .removeChannel, .testChannel, .testNotification, .inject, .invite,
+            .withdrawInvitation, .resubmit, .retryRelease,
         ]
         for method in ClientMethod.allCases {
             let call = try AccessTableTests.call(method, in: AccessTableTests.own)

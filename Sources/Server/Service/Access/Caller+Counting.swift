@@ -35,15 +35,14 @@ extension Caller {
     package func read(by call: MethodCall, at format: UInt32) -> CallCount? {
         guard self.authority.role.isHuman, format >= FormatLevel.epochs else { return nil }
         switch call {
-        case .write, .administer, .reportUsage, .localEvents: return nil
-        case .change, .promote, .cloneFlag, .undo, .transfer: return nil
-        case .apply(let request) where !request.comparesOnly: return nil
+        case .reportUsage, .localEvents, .transfer: return nil
+        case .apply(let request) where request.comparesOnly: break
         // Programs call these all the time, and they show nothing that is stored.
         case .whoAmI, .topology, .evaluate, .evaluateAll, .watch: return nil
-        default: if call.request is any ResourceWrite { return nil }
+        default: if call.method.isWrite { return nil }
         }
         return self.counted(
-            type(of: call.request).method.rawValue,
+            call.method.rawValue,
             of: call.question(own: self.authority).organization,
             at: format
         )
