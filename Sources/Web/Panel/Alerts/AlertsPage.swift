@@ -100,7 +100,7 @@ struct AlertWords: PanelView {
         }
         guard let cause = self.cause else {
             return Principal(self.alert.raisedBy).isCluster
-                ? .message(.untranslated(self.alert.message), in: self.format.language) : nil
+                ? self.clusterMessage(self.alert.phrase) : nil
         }
         return
             "\(self.wording.sentence(cause.decision, of: cause.experiment)) \(GuardrailsView(context: self.context).reportLink(cause.experiment.id))"
