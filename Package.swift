@@ -402,7 +402,10 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests("BanderaTestingTests", "BanderaClient BanderaTesting Flags"),
     ],
     "Server": [
-        tests("AccountsTests", "Accounts FlagStore Flags Service"),
+        tests(
+            "AccountsTests",
+            "Accounts ClusterTestKit FlagStore Flags LocalCluster Service VirtualCluster"
+        ),
         tests("BackupsTests", "Backups BanderaChecksum BanderaValues"),
         tests(
             "DeclarativeTests",

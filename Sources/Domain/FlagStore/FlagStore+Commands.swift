@@ -74,6 +74,8 @@ extension FlagStore {
         case .removeEnvironment(let id): try self.removeEnvironment(id, stamp)
         case .removeOrganization(let id): try self.removeOrganization(id, stamp)
         case .erasePerson(let organization, let name): try self.erase(name, of: organization, stamp)
+        case .signOutMember(let organization, let name):
+            try self.signOut(name, of: organization, stamp)
         case .pruneHistory(let organization, let revision):
             try self.prune(.history(through: revision), of: organization, stamp)
         case .pruneUsage(let organization, let time, let sha256):

@@ -2,26 +2,28 @@ package import Flags
 
 extension FlagStore {
     mutating func put(_ member: TeamMember, _ stamp: CommandStamp) throws(Refusal) -> [Effect] {
-        try Refusal.checking { () throws(FlagsError) in try member.validate() }
+        try Refusal.checking { () throws(FlagsError) in
+            try member.validate(allowsSigns: self.rules.completesRemovals)
+        }
         let organization = member.organization
         guard let count = self.tenants[organization]?.members.count else {
             throw .noOrganization(organization)
         }
-        let before = self.tenants[organization]?.members[member.name]
+        let before = self.member(named: member.name, of: organization)
         try Self.checkBase(stamp, .member(member.name), changedAt: before?.revision)
         var after = member
+        after.name = before?.name ?? member.name
         after.environmentRoles = member.exceptions(since: before)
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
         guard before != nil || count < FlagsLimits.membersPerOrganizationMax else {
             throw .tooMany(.membersOf(organization), FlagsLimits.membersPerOrganizationMax)
         }
-        if before == nil { try self.checkHasNoTwin(member) }
         after.revision = stamp.revision
-        self.tenants[organization]?.members[member.name] = after
+        self.tenants[organization]?.members[after.name] = after
         let row = self.history(
             .member,
-            member.name,
+            after.name,
             of: organization,
             from: before,
             to: after,
@@ -30,21 +32,22 @@ extension FlagStore {
         return [.member(after), row]
     }
 
-    /// Signing in ignores letter case, so a twin would keep its access when the person is removed.
-    private func checkHasNoTwin(_ member: TeamMember) throws(Refusal) {
-        guard self.rules.refusesMemberTwins else { return }
-        let name = member.name.utf8
-        // Names are ASCII, and only their letters can differ in this bit alone.
-        let twins = self.tenants[member.organization]?.members.keys.filter { other in
-            other.utf8.count == name.count
-                && other.utf8.elementsEqual(name) { $0 | 0x20 == $1 | 0x20 }
-        }
-        if let twin = twins?.min() {
-            throw Refusal(code: .alreadyExists, message: .memberTwin(member.name, twin))
-        }
+    /// The member with a name that somebody has entered, in any letter case; the exact spelling comes first.
+    package func member(named name: String, of organization: String) -> TeamMember? {
+        self.member(name, of: organization) ?? self.members(named: name, of: organization).first
     }
 
-    /// Revokes the member's tokens, so that none comes back with another member of that name.
+    func members(named name: String, of organization: String) -> [TeamMember] {
+        self.tenants[organization]?.members.values.filter { self.isSameName($0.name, name) }.sorted
+        { $0.name < $1.name } ?? []
+    }
+
+    /// Whether two names of members, or two actors, are one person.
+    func isSameName(_ name: String, _ other: String) -> Bool {
+        self.rules.completesRemovals ? MemberName.isSame(name, other) : name == other
+    }
+
+    /// Ends the member's holdings, so that none comes back with another member of that name.
     ///
     /// One row of history stands for all of it.
     mutating func removeMember(
@@ -52,25 +55,48 @@ extension FlagStore {
         of organization: String,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
-        guard let before = self.tenants[organization]?.members[name] else {
+        guard let before = self.member(named: name, of: organization) else {
             throw .missing(.member(name), in: organization)
         }
         try Self.checkBase(stamp, .member(name), changedAt: before.revision)
-        self.tenants[organization]?.members[name] = nil
+        let used = stamp.authority.organization == organization ? stamp.token : nil
+        let held = self.holdings(of: before.name, in: organization, sparing: used)
+        // Released levels record the name as it was entered.
+        let names = self.rules.completesRemovals ? held.members.map(\.name) : [name]
+        for name in names { self.tenants[organization]?.members[name] = nil }
+        var effects = names.map { Effect.memberRemoved(organization, $0) }
+        effects += self.end(held.signIns)
+        effects += self.removeResources(of: organization) { names.contains($0.member) }
+        effects += self.removeRecipient(before.name, from: held.channels, stamp)
+        effects += held.endingTokens.map { .token(self.revoked($0, stamp)) }
+        let subject = self.rules.completesRemovals ? before.name : name
+        return effects + [
+            self.history(.member, subject, of: organization, from: before, to: nil, stamp)
+        ]
+    }
+
+    /// Ends a member's sessions and sign-in links; their credentials stay valid.
+    mutating func signOut(
+        _ name: String,
+        of organization: String,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        guard let member = self.member(named: name, of: organization) else {
+            throw .missing(.member(name), in: organization)
+        }
+        try Self.checkBase(stamp, .member(name), changedAt: member.revision)
+        let signIns = self.holdings(of: member.name, in: organization).signIns
+        guard !signIns.isEmpty else { return [] }
         let row = self.history(
             .member,
-            name,
+            member.name,
             of: organization,
-            from: before,
-            to: nil,
+            .update,
+            before: .document(["sessions": .number(Double(signIns.count))]),
+            after: .document(["sessions": .number(0)]),
             stamp
         )
-        let ended = self.endSignIns(of: organization) {
-            $0.actor == ActorID.member(organization: organization, name: name).name
-        }
-        let removed = self.removeResources(of: organization) { $0.member == name }
-        return [.memberRemoved(organization, name)] + ended + removed
-            + self.revokeTokens(of: name, in: organization, stamp) + [row]
+        return self.end(signIns) + [row]
     }
 }
 

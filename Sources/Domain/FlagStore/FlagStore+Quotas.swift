@@ -103,6 +103,7 @@ extension Command {
             switch command.kind {
             case .pruneHistory, .pruneUsage, .steer, .stageChanges, .runChangeSet, .cancelChangeSet:
                 false
+            case .signOutMember: false
             case .changeResources(let change): change.isRecorded
             default: true
             }

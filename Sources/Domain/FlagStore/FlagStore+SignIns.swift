@@ -77,7 +77,7 @@ extension FlagStore {
         return self.end(ended)
     }
 
-    private mutating func end(_ ended: [SignIn]) -> [Effect] {
+    mutating func end(_ ended: [SignIn]) -> [Effect] {
         for signIn in ended { self.signIns.remove(signIn) }
         return ended.map { .signInEnded($0.sha256) }
     }

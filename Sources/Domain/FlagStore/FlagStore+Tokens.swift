@@ -9,7 +9,9 @@ extension FlagStore {
         created.createdBy = stamp.actor
         created.revokedAt = nil
         created.revision = stamp.revision
-        try Refusal.checking { () throws(FlagsError) in try created.validate() }
+        try Refusal.checking { () throws(FlagsError) in
+            try created.validate(allowsSigns: self.rules.completesRemovals)
+        }
         let organization = token.organization
 
         guard organization.isEmpty || self.tenants[organization] != nil else {
@@ -20,9 +22,10 @@ extension FlagStore {
             guard self.hasEnvironment(id) else { throw .noEnvironment(id) }
         }
         if !token.member.isEmpty {
-            guard let member = self.tenants[organization]?.members[token.member] else {
+            guard let member = self.member(named: token.member, of: organization) else {
                 throw .missing(.member(token.member), in: Self.owner(organization))
             }
+            created.member = member.name
             let roles = [member.role] + member.environmentRoles.map(\.role)
             guard roles.contains(where: { $0.rank <= token.role.rank }) else {
                 throw Refusal(
@@ -106,21 +109,7 @@ extension FlagStore {
 }
 
 extension FlagStore {
-    /// Revokes what a member has of tokens; their effects are in order of their ids.
-    mutating func revokeTokens(
-        of member: String,
-        in organization: String,
-        _ stamp: CommandStamp
-    ) -> [Effect] {
-        var effects: [Effect] = []
-        for token in self.tokens.all(of: organization)
-        where token.member == member && token.revokedAt == nil {
-            effects.append(.token(self.revoked(token, stamp)))
-        }
-        return effects
-    }
-
-    private mutating func revoked(_ token: AccessToken, _ stamp: CommandStamp) -> AccessToken {
+    mutating func revoked(_ token: AccessToken, _ stamp: CommandStamp) -> AccessToken {
         var revoked = token
         revoked.revokedAt = self.time
         revoked.revision = stamp.revision
@@ -173,7 +162,7 @@ extension FlagStore {
 
 extension AccessToken {
     /// Whether it is neither revoked nor expired.
-    fileprivate func isValid(at now: Timestamp) -> Bool {
+    func isValid(at now: Timestamp) -> Bool {
         self.revokedAt == nil && self.expiresAt.map { now < $0 } ?? true
     }
 }

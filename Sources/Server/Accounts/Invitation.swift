@@ -101,7 +101,7 @@ extension AccountsRequest: ServedRequest {
 extension ServiceContext {
     /// The account of a member who has no role that the caller could not grant.
     fileprivate func account(of name: String, in organization: String) throws(Status) -> Account {
-        guard let member = self.store.member(name, of: organization),
+        guard let member = self.store.member(named: name, of: organization),
             let account = self.store.account(of: member.actor)
         else { throw Status(code: .notFound, message: .noMemberToInvite(name, organization)) }
         let roles = [member.role] + member.environmentRoles.map(\.role)

@@ -13,6 +13,8 @@ package struct KeptStream: Sendable {
     package let id: UInt64
     package let environment: EnvironmentID
     package var days: UInt32
+    /// The least role that may list and export the events.
+    package var readers = Role.viewer
     /// When the environment began to keep events.
     package let since: Timestamp
     /// The last change of the settings.
@@ -40,6 +42,7 @@ package struct KeptStream: Sendable {
         else { return nil }
         (self.id, self.days, self.key, self.revision) = (id, days, key, resource.revision)
         self.since = Timestamp(milliseconds: since)
+        self.readers = (try? content.choice("readers")) ?? .viewer
         self.environment = EnvironmentID(
             organization: resource.organization,
             environment: resource.name
@@ -55,6 +58,7 @@ package struct KeptStream: Sendable {
             name: self.environment.environment,
             content: .document([
                 "days": .number(Double(self.days)), "hash_users": .bool(self.hashesUsers),
+                "readers": self.readers == .viewer ? .null : .string(self.readers.rawValue),
             ]),
             unrecorded: .document([
                 "stream": .number(Double(self.id)),

@@ -31,7 +31,8 @@ extension Database {
             try mark.execute(arguments: [id, person.organization])
         }
         try self.execute(
-            sql: "UPDATE pruned_flags SET actor = ? WHERE organization = ? AND actor = ?",
+            sql:
+                "UPDATE pruned_flags SET actor = ? WHERE organization = ? AND actor = ? \(person.collation)",
             arguments: [
                 person.erased(from: person.actor) ?? person.actor, person.organization,
                 person.actor,
@@ -44,29 +45,36 @@ extension Database {
         let rows = try self.rows(
             sql: """
                 SELECT * FROM \(table.rawValue)
-                WHERE actor = ?1 OR substr(actor, 1, length(?1) + 1) = ?1 || '#'
+                WHERE substr(actor || '#', 1, length(?1) + 1) \(person.collation) = ?1 || '#'
                 """,
             arguments: [person.actor]
         )
         for row in rows {
             let actor = try row.text("actor")
+            guard let alias = person.erased(from: actor), alias != actor else { continue }
             let key: StatementArguments = [
                 try row.integer("start_ms"), try row.text("organization"), actor,
                 try row.text("method"),
             ]
-            // The alias is of this erasure alone: no row has it yet.
+            let place = "start_ms = ? AND organization = ? AND actor = ? AND method = ?"
+            // Two spellings of the name can have a row each.
             try self.execute(
                 sql: """
-                    UPDATE \(table.rawValue) SET actor = ?
-                    WHERE start_ms = ? AND organization = ? AND actor = ? AND method = ?
+                    INSERT INTO \(table.rawValue)
+                    SELECT start_ms, organization, ?, method, count, last_ms FROM \(table.rawValue) WHERE \(place)
+                    ON CONFLICT (start_ms, organization, actor, method)
+                    DO UPDATE SET count = count + excluded.count, last_ms = max(last_ms, excluded.last_ms)
                     """,
-                arguments: [person.erased(from: actor) ?? actor] + key
+                arguments: [alias] + key
             )
+            try self.execute(sql: "DELETE FROM \(table.rawValue) WHERE \(place)", arguments: key)
         }
     }
 }
 
 extension ErasedPerson {
+    fileprivate var collation: String { self.ignoresCase ? "COLLATE NOCASE" : "" }
+
     /// Subject, actor, reason, old and new value of a row without the name; `nil` when it does not have it.
     fileprivate func texts(erasedFrom row: Row) throws -> [String]? {
         let kind = try row.text("kind")
@@ -75,15 +83,12 @@ extension ErasedPerson {
             try row.oldValue, try row.text("new_value"),
         ]
         var after = before.map { self.erased(from: $0) ?? $0 }
-        if kind == ObjectHistoryRow.Kind.member.rawValue, after[0] == self.name {
+        if kind == ObjectHistoryRow.Kind.member.rawValue, self.isNamed(after[0]) {
             after[0] = self.alias
         }
         if let member = Self.members[kind] {
             for index in 3...4 {
-                after[index] = after[index].replacing(
-                    "\"\(member)\":\"\(self.name)\"",
-                    with: "\"\(member)\":\"\(self.alias)\""
-                )
+                after[index] = self.erased(field: member, from: after[index])
             }
         }
         guard after != before else { return nil }

@@ -194,7 +194,8 @@ extension AuditSelection {
             for _ in 0..<(isWide ? 4 : 1) { arguments += [text] }
         }
         if !self.subject.isEmpty {
-            match("subject", self.subject, hasSets && self.kind.isEmpty) { "\($0) = ?" }
+            let collation = self.kind == "member" ? " COLLATE NOCASE" : ""
+            match("subject", self.subject, hasSets && self.kind.isEmpty) { "\($0) = ?\(collation)" }
         }
         if self.before > 0 {
             conditions.append("id < ?")

@@ -6,7 +6,7 @@ internal import WebClient
 package struct ProviderIdentity: Equatable, Sendable {
     /// The value of the configured claim, in ASCII.
     package let name: String
-    /// Whether the name is a login name in the form of an address, whose letter case can vary.
+    /// Whether the name is an e-mail address, or a login name in that form, whose letter case can vary.
     package let isLoginAddress: Bool
     /// When the person last presented a credential to the provider; `nil` if unknown.
     package let authenticatedAt: Timestamp?
@@ -94,7 +94,7 @@ struct IDToken {
         let name = try (userInfo ?? self.claims).memberName(for: settings)
         return ProviderIdentity(
             name: name,
-            isLoginAddress: ["preferred_username", "upn"].contains(settings.claim)
+            isLoginAddress: ["email", "preferred_username", "upn"].contains(settings.claim)
                 && name.contains("@"),
             authenticatedAt: self.claims.moment("auth_time").map { min(now, $0) }
                 ?? (settings.assumesRecentSignIn ? now : nil),

@@ -35,8 +35,17 @@ package struct AnonymousView: Sendable {
     }
 
     /// The member whom an identity provider has authenticated; `nil` if there is no such member.
-    package func caller(providerMember name: String, of organization: String) -> Caller? {
-        self.store.member(name, of: organization).flatMap {
+    ///
+    /// Only an address matches in any letter case: opaque IDs that differ in it are different people.
+    package func caller(
+        providerMember name: String,
+        isAddress: Bool,
+        of organization: String
+    ) -> Caller? {
+        let member =
+            self.store.member(name, of: organization)
+            ?? (isAddress ? self.store.member(named: name.lowercased(), of: organization) : nil)
+        return member.flatMap {
             Caller(providerMember: $0.actor, in: self.store)
         }
     }

@@ -29,6 +29,7 @@ import Testing
         (.managePlatform, "1000000"),
         (.manageCluster, "1000000"),
         (.uploadReferences, "1111000"),
+        (.readEvents, "1111100"),
     ]
 
     @Test func everyRoleMayDoWhatTheTableSaysAndNothingElse() {

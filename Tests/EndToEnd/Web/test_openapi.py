@@ -195,6 +195,7 @@ def visit_removals(call):
     call("removeSegment", key="beta")
     call("removeCompany", id="initech")
     call("removePlan", id="PREMIUM")
+    call("signOutMember", name="bob")
     call("removeMember", name="bob")
     call("erasePerson", {"name": "bob"})
     call("revokeToken", id="shop")

@@ -174,7 +174,7 @@ def test_settings_that_delete_events_need_a_confirmation(shop):
     assert shop.read("event-settings")["days"] == 60
     assert shop.users() == ["new", "old"]
     shop.keep(days=7, discard=True)
-    assert shop.json("events keep") == {"days": 7, "hash_users": False, "storage": "embedded"}
+    assert shop.json("events keep") == {"days": 7, "hash_users": False, "storage": "embedded", "readers": "viewer"}
     assert shop.users() == ["new"]
     shop.keep(days=0, discard=True)
     assert not shop.commit(units=[unit("unkept")]).get("keep_events")

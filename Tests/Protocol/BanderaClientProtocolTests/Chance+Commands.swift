@@ -57,6 +57,7 @@ extension Chance {
             + [
                 TenancyCommand.Kind.deleteFlag(environment, key), .removeEnvironment(environment),
                 .removeOrganization(self.string()), .erasePerson(self.string(), self.string()),
+                .signOutMember(self.string(), self.string()),
                 .decideProposal(environment, self.revision(), isApproved: self.flip()),
             ].map { .tenancy(TenancyCommand(kind: $0)) }
     }

@@ -96,11 +96,7 @@ struct ServedValueTests {
     @Test func aMemberHasNoTwinInAnotherLetterCase() throws {
         let admin = try Acme.start()
         try admin.run("member put Dana@corp.example --role organization_admin")
-        #expect(
-            try admin.refusal("member put dana@corp.example --role viewer").contains(
-                "as Dana@corp.example"
-            )
-        )
-        try admin.run("member put Dana@corp.example --role viewer")
+        try admin.run("member put dana@corp.example --role viewer")
+        #expect(try admin.run("member list")["members"].each("name") == ["Dana@corp.example"])
     }
 }

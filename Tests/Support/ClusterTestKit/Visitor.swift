@@ -80,13 +80,19 @@ package final class Visitor {
     }
 
     /// Posts a form of acme/production, and confirms its review.
-    package func act(_ action: String, _ form: Form) throws -> VirtualResponse {
+    package func act(
+        _ action: String,
+        _ form: Form,
+        confirming name: String? = nil
+    ) throws -> VirtualResponse {
         let path = "\(Self.home)/do/\(action)"
         let review = try self.visit(path, form)
         let hidden = review.text.matches(of: /type="hidden" name="(_\w+)" value="(.*?)"/).map {
             (String($0.1), String($0.2).unescaped)
         }
-        return hidden.isEmpty ? review : try self.visit(path, Form(hidden) { $1 })
+        var confirmation = Form(hidden) { $1 }
+        confirmation["_typed"] = name
+        return hidden.isEmpty ? review : try self.visit(path, confirmation)
     }
 
     @discardableResult

@@ -325,6 +325,7 @@ struct RoleTableSamples {
         "member invite": { [.invite(InviteRequest(organization: $0.organization, name: "eva"))] },
         "member accounts": { [.accounts(AccountsRequest(organization: $0.organization))] },
         "member erase": Self.tenancy { .erasePerson($0.organization, "eva") },
+        "member sign-out": Self.tenancy { .signOutMember($0.organization, "eva") },
         "member remove": Self.write { .removeMember($0.organization, "eva") },
         "token create": Self.write { .createToken(Self.token($0.organization)) },
         "example shop": Self.write { .createToken(Self.token($0.organization)) },

@@ -96,6 +96,7 @@ extension FlagStore {
     /// That nobody is left who can manage who may do what.
     private func warnings(aboutLosing name: String, of organization: String) -> [Phrase] {
         guard let members = self.directory(of: organization)?.members,
+            let name = self.member(named: name, of: organization)?.name,
             members[name]?.role == .organizationAdmin,
             !members.values.contains(where: { $0.role == .organizationAdmin && $0.name != name })
         else { return [] }

@@ -69,9 +69,9 @@ struct FormatRules {
     var deniesUnknownActors: Bool { self.level >= FormatLevel.fourth }
     /// A change of the value that a draft serves needs the permission to release, and approvals.
     var guardsValuesOfDrafts: Bool { self.level >= FormatLevel.fourth }
-    /// No new member has the name of another in a different letter case.
-    var refusesMemberTwins: Bool { self.level >= FormatLevel.fourth }
     /// Removals and erasures reach everything that a person holds, created or waits for.
+    ///
+    /// A name is one member in any letter case, and an address can contain `+` and `'`.
     var completesRemovals: Bool { self.level >= FormatLevel.fourth }
 }
 

@@ -2,10 +2,6 @@ internal import Flags
 
 /// Members, tokens and permissions.
 extension Phrase {
-    static let memberTwin = Phrase(
-        en: "{0} is already a member as {1}: use that spelling",
-        es: "{0} ya es miembro como {1}: escríbelo así"
-    )
     static let tokenNoLongerValid = Phrase(
         en: "the token {0} was revoked, has expired, or is of a member that has gone",
         es: "el token {0} fue revocado, venció o es de un miembro eliminado"

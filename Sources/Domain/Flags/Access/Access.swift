@@ -59,6 +59,8 @@ public enum AccessAction: String, Hashable, Sendable, CaseIterable {
     case manageCluster
     /// List flag keys, and upload and remove code references.
     case uploadReferences
+    /// List and export raw events, which contain the IDs and metadata of users.
+    case readEvents
 
     /// What somebody may not do, in words.
     var words: Phrase {
@@ -73,6 +75,7 @@ public enum AccessAction: String, Hashable, Sendable, CaseIterable {
         case .readHistory: .readHistory
         case .readReleases: .readReleases
         case .readUsage: .readUsage
+        case .readEvents: .readEvents
         case .readTenancy: .readOrganizations
         case .readAccess: .readMembersAndTokens
         case .readCluster: .readCluster
@@ -193,7 +196,7 @@ extension Role {
             !self.isHuman || self == .superAdmin
         case .watchRules, .readFlags:
             self != .clientSDK
-        case .readHistory, .readReleases, .readUsage, .readTenancy, .readCluster:
+        case .readHistory, .readReleases, .readUsage, .readEvents, .readTenancy, .readCluster:
             self.rank <= Role.viewer.rank
         case .openSession, .prepare, .uploadReferences:
             self.rank <= Role.developer.rank

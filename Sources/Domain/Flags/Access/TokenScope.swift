@@ -1,6 +1,6 @@
 /// A task that a token is limited to, such as one job of a pipeline; narrower scopes come first.
 ///
-/// Scopes only take permissions away from a role. No scope manages tokens or signs in to the panel.
+/// Scopes only take permissions away from a role. No scope reads raw events, manages tokens or signs in to the panel.
 package enum TokenScope: String, Hashable, Sendable, CaseIterable {
     /// Read releases, proposals and alerts, and wait for releases.
     case wait

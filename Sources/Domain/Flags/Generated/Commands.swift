@@ -29,6 +29,8 @@ public indirect enum Command: Hashable, Sendable {
     /// Create or change a member.
     case putMember(TeamMember)
     /// Remove a member and revoke their tokens.
+    ///
+    /// The warnings list what else ends, and what remains.
     case removeMember(String, String)
     /// Create a token.
     ///
@@ -236,6 +238,8 @@ extension TenancyCommand {
         case decideProposal(EnvironmentID, Revision, isApproved: Bool)
         /// Erase the name of a former member from all records.
         case erasePerson(String, String)
+        /// End all sessions of a member in the panel, and their unused sign-in links.
+        case signOutMember(String, String)
         /// Upload the code references of a repository.
         ///
         /// This replaces its earlier scan.
@@ -282,6 +286,7 @@ extension TenancyCommand {
         case .removeOrganization: nil
         case .decideProposal(let environment, _, _): environment
         case .erasePerson: nil
+        case .signOutMember: nil
         case .putCodeScan(let value): value.environment
         case .removeCodeScan(let environment, _): environment
         case .pruneHistory: nil
@@ -307,6 +312,7 @@ extension TenancyCommand {
         case .removeOrganization(let organization): organization
         case .decideProposal(let environment, _, _): environment.organization
         case .erasePerson(let organization, _): organization
+        case .signOutMember(let organization, _): organization
         case .putCodeScan(let value): value.environment.organization
         case .removeCodeScan(let environment, _): environment.organization
         case .pruneHistory(let organization, _): organization
@@ -335,6 +341,7 @@ extension TenancyCommand {
         case .decideProposal(let environment, let id, let isApproved):
             Self.leastAction(ofDecideProposal: environment, id, isApproved)
         case .erasePerson: .manageAccess
+        case .signOutMember: .manageAccess
         case .putCodeScan: .uploadReferences
         case .removeCodeScan: .uploadReferences
         case .pruneHistory: .managePlatform
@@ -361,6 +368,7 @@ extension TenancyCommand {
         case .decideProposal(let environment, let id, let isApproved):
             Self.summary(ofDecideProposal: environment, id, isApproved)
         case .erasePerson(_, let name): ("erase", "member", name)
+        case .signOutMember(_, let name): ("sign-out", "member", name)
         case .putCodeScan(let value): ("put", "scan", value.repository)
         case .removeCodeScan(_, let repository): ("remove", "scan", repository)
         case .pruneHistory(let organization, _): ("prune", "history", organization)

@@ -1717,7 +1717,9 @@ extension Authority: Packed {
 public struct TeamMember: Hashable, Sendable {
     /// The ID of the organization.
     public var organization: String
-    /// Unique within the organization, 1-128 of `a-z A-Z 0-9 . _ - @`.
+    /// Unique within the organization in any letter case, 1-128 of `a-z A-Z 0-9 . _ - @`.
+    ///
+    /// An address can also have `+` and `'`.
     public var name: String
     /// The role.
     ///

@@ -42,6 +42,7 @@ extension TenancyCommand {
         case .removeOrganization: 2
         case .decideProposal: 2
         case .erasePerson: 2
+        case .signOutMember: 4
         case .putCodeScan: 2
         case .removeCodeScan: 2
         case .pruneHistory: 2

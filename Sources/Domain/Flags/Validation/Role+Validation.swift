@@ -1,11 +1,14 @@
 extension TeamMember {
     /// Validates the member's name and roles.
     ///
-    /// The name must have 1 to 128 characters from `a-z A-Z 0-9 . _ - @`. Each role must be a role
-    /// for people, other than `super_admin`.
-    public func validate() throws(FlagsError) {
+    /// The name must have 1 to 128 characters from `a-z A-Z 0-9 . _ - @`; an address can also have `+` and `'`
+    /// before its `@`. Each role must be a role for people, other than `super_admin`.
+    public func validate() throws(FlagsError) { try self.validate(allowsSigns: true) }
+
+    /// The same; released format levels allow no `+` and `'`.
+    package func validate(allowsSigns: Bool) throws(FlagsError) {
         try TextRules.checkTenant(self.organization, .organizationID)
-        try Self.check(name: self.name)
+        try Self.check(name: self.name, allowsSigns: allowsSigns)
         try Self.check(role: self.role)
         var last = ""
         for exception in self.environmentRoles {
@@ -34,7 +37,8 @@ extension TeamMember {
         }
     }
 
-    static func check(name: String) throws(FlagsError) {
+    static func check(name: String, allowsSigns: Bool) throws(FlagsError) {
+        if allowsSigns, MemberName.isAddress(name) { return }
         try TextRules.checkName(
             name,
             .memberName,
@@ -49,7 +53,10 @@ extension AccessToken {
     /// suit its role.
     ///
     /// The expiry must be later than the creation time.
-    public func validate() throws(FlagsError) {
+    public func validate() throws(FlagsError) { try self.validate(allowsSigns: true) }
+
+    /// The same; released format levels allow no `+` and `'` in the member's name.
+    package func validate(allowsSigns: Bool) throws(FlagsError) {
         try TextRules.checkIdentifier(self.id, .tokenID)
         guard self.organization.isEmpty == (self.role == .superAdmin) else {
             throw FlagsError(
@@ -72,7 +79,9 @@ extension AccessToken {
             throw FlagsError(.invalidToken, .tokenWithoutEnvironment(self.role.rawValue))
         }
         try self.checkScopes()
-        if !self.member.isEmpty { try TeamMember.check(name: self.member) }
+        if !self.member.isEmpty {
+            try TeamMember.check(name: self.member, allowsSigns: allowsSigns)
+        }
         guard self.sha256.utf8.count == 64, self.sha256.utf8.allSatisfy(Self.isHexadecimal) else {
             throw FlagsError(
                 .invalidToken,

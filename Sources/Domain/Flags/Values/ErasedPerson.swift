@@ -5,9 +5,17 @@ package struct ErasedPerson: Hashable, Sendable {
     package let name: String
     /// What stands in the name's place.
     package let alias: String
+    /// Whether the name matches in any letter case, and other names can contain `+` and `'`: from format level 4.
+    package let ignoresCase: Bool
 
     /// - Parameter revision: that of the erasure, after which the alias is named.
-    package init(_ name: String, of organization: String, at revision: Revision) {
+    package init(
+        _ name: String,
+        of organization: String,
+        at revision: Revision,
+        ignoresCase: Bool = false
+    ) {
+        self.ignoresCase = ignoresCase
         self.organization = organization
         self.name = name
         self.alias = "erased-\(revision)"
@@ -16,27 +24,50 @@ package struct ErasedPerson: Hashable, Sendable {
     /// How the history names who acted.
     package var actor: String { "member/\(self.organization)/\(self.name)" }
 
+    /// Whether a name is the person's.
+    package func isNamed(_ other: String) -> Bool {
+        self.ignoresCase ? MemberName.isSame(other, self.name) : other == self.name
+    }
+
+    /// A JSON document with the alias wherever the name is the value of `field`.
+    package func erased(field: String, from json: String) -> String {
+        let start = "\"\(field)\":\""
+        guard self.ignoresCase else {
+            return json.replacing("\(start)\(self.name)\"", with: "\(start)\(self.alias)\"")
+        }
+        return self.replacing("\(start)\(self.name)\"", with: "\(start)\(self.alias)\"", in: json)
+            ?? json
+    }
+
     /// The text without the name; `nil` when it does not have it.
     ///
     /// A name that is an e-mail address is found anywhere, any other one only where it says who acted: it could
     /// be the name of something else.
     package func erased(from text: String) -> String? {
-        let wanted = Array((self.name.utf8.contains(0x40) ? self.name : self.actor).utf8)
-        let alias = Array(self.alias.utf8)
-        let prefix = Array(
-            (self.name.utf8.contains(0x40) ? "" : "member/\(self.organization)/").utf8
+        guard !self.name.utf8.contains(0x40) else {
+            return self.replacing(self.name, with: self.alias, in: text)
+        }
+        return self.replacing(
+            self.actor,
+            with: "member/\(self.organization)/\(self.alias)",
+            in: text
         )
+    }
+
+    /// Replaces a text where it is no part of a longer name; `nil` if it is nowhere.
+    private func replacing(_ old: String, with new: String, in text: String) -> String? {
+        let wanted = Array(old.utf8)
         let bytes = Array(text.utf8)
         var erased: [UInt8] = []
         var index = 0
         var isFound = false
         while index < bytes.count {
-            if bytes[index] == wanted[0], index + wanted.count <= bytes.count,
-                bytes[index..<index + wanted.count].elementsEqual(wanted),
-                !Self.isPartOfName(before: index, in: bytes),
-                !Self.isPartOfName(after: index + wanted.count, in: bytes)
+            if self.matches(bytes[index], wanted[0]), index + wanted.count <= bytes.count,
+                bytes[index..<index + wanted.count].elementsEqual(wanted, by: self.matches),
+                !self.isPartOfName(before: index, in: bytes),
+                !self.isPartOfName(after: index + wanted.count, in: bytes)
             {
-                erased += prefix + alias
+                erased += new.utf8
                 index += wanted.count
                 isFound = true
             } else {
@@ -47,24 +78,28 @@ package struct ErasedPerson: Hashable, Sendable {
         return isFound ? String(decoding: erased, as: UTF8.self) : nil
     }
 
-    private static func isPartOfName(before index: Int, in bytes: [UInt8]) -> Bool {
-        index > 0 && self.isNameByte(bytes[index - 1])
+    private func matches(_ byte: UInt8, _ other: UInt8) -> Bool {
+        self.ignoresCase ? MemberName.isSame(byte, other) : byte == other
+    }
+
+    private func isPartOfName(before index: Int, in bytes: [UInt8]) -> Bool {
+        bytes[..<index].last { !self.ignoresCase || !MemberName.isSign($0) }.map(Self.isNameByte)
+            ?? false
     }
 
     /// A full stop ends a sentence unless a name goes on after it.
-    private static func isPartOfName(after index: Int, in bytes: [UInt8]) -> Bool {
+    private func isPartOfName(after index: Int, in bytes: [UInt8]) -> Bool {
         guard index < bytes.count else { return false }
-        guard bytes[index] == UInt8(ascii: ".") else { return self.isNameByte(bytes[index]) }
-        return index + 1 < bytes.count && self.isNameByte(bytes[index + 1])
+        if self.ignoresCase, !self.name.utf8.contains(0x40) {
+            // `ana` is the start of `ana+flags@acme.example`.
+            let rest = bytes[index...].prefix { Self.isNameByte($0) || MemberName.isSign($0) }
+            if rest.contains(0x40) { return true }
+        }
+        guard bytes[index] == UInt8(ascii: ".") else { return Self.isNameByte(bytes[index]) }
+        return index + 1 < bytes.count && Self.isNameByte(bytes[index + 1])
     }
 
     private static func isNameByte(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "."), UInt8(ascii: "_"),
-            UInt8(ascii: "-"), UInt8(ascii: "@"):
-            true
-        default: false
-        }
+        TextRules.Alphabet.member.has(byte)
     }
 }

@@ -52,6 +52,7 @@ extension Phrase {
     static let readHistory = Phrase(en: "read the history", es: "ver el historial")
     static let readReleases = Phrase(en: "read releases", es: "ver lanzamientos")
     static let readUsage = Phrase(en: "read usage", es: "ver el uso")
+    static let readEvents = Phrase(en: "read raw events", es: "ver los eventos sin procesar")
     static let readOrganizations = Phrase(en: "read organizations", es: "ver organizaciones")
     static let readMembersAndTokens = Phrase(
         en: "read members and tokens",

@@ -650,6 +650,7 @@ extension EventSettingsResponse: JSONAnswer {
         json.member("days", self.days)
         json.member("hash_users", self.hashesUsers)
         json.member("storage", self.storage)
+        if self.readers != "" { json.member("readers", self.readers) }
         json.endObject()
     }
 }

@@ -468,6 +468,12 @@ extension TenancyCommand.Kind {
                 message.organization = arena.bytes(organization)
                 message.name = arena.bytes(name)
             }
+        case .signOutMember(let organization, let name):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_SIGN_OUT_MEMBER
+            message.sign_out_member = arena.message(bandera__v1__sign_out_member__init) { message in
+                message.organization = arena.bytes(organization)
+                message.name = arena.bytes(name)
+            }
         case .putCodeScan(let value):
             message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_PUT_CODE_SCAN
             message.put_code_scan = value.build(in: arena)
@@ -573,6 +579,12 @@ extension TenancyCommand.Kind {
         case BANDERA__V1__TENANCY_COMMAND__KIND_ERASE_PERSON:
             let raw = try require(message.erase_person, "erase person").pointee
             self = .erasePerson(
+                try raw.organization.identifier("organization"),
+                try raw.name.identifier("name")
+            )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_SIGN_OUT_MEMBER:
+            let raw = try require(message.sign_out_member, "sign out member").pointee
+            self = .signOutMember(
                 try raw.organization.identifier("organization"),
                 try raw.name.identifier("name")
             )

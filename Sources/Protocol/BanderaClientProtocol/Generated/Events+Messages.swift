@@ -736,17 +736,20 @@ package struct EventSettingsResponse: Hashable, Sendable {
     package var hashesUsers: Bool
     /// Where this node stores events: `embedded`, `clickhouse` or `postgresql`.
     package var storage: String
+    /// The least role that may list and export the events.
+    package var readers: String
 
-    package init(days: UInt32, hashesUsers: Bool, storage: String) {
+    package init(days: UInt32, hashesUsers: Bool, storage: String, readers: String = "") {
         self.days = days
         self.hashesUsers = hashesUsers
         self.storage = storage
+        self.readers = readers
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.days == rhs.days && lhs.hashesUsers == rhs.hashesUsers
-            && lhs.storage.isSame(as: rhs.storage)
+            && lhs.storage.isSame(as: rhs.storage) && lhs.readers.isSame(as: rhs.readers)
     }
 }
 
@@ -761,6 +764,7 @@ extension EventSettingsResponse: WireStruct {
         message.days = self.days
         message.hash_users = self.hashesUsers ? 1 : 0
         message.storage = arena.bytes(self.storage)
+        message.readers = arena.bytes(self.readers)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__EventSettingsResponse>) throws(WireError) {
@@ -768,7 +772,8 @@ extension EventSettingsResponse: WireStruct {
         self.init(
             days: raw.days,
             hashesUsers: raw.hash_users != 0,
-            storage: try raw.storage.identifier("storage")
+            storage: try raw.storage.identifier("storage"),
+            readers: try raw.readers.identifier("readers")
         )
     }
 }
@@ -808,6 +813,11 @@ package struct PutEventSettingsRequest: Hashable, Sendable {
     package var reason: String
     /// Only check the change.
     package var isDryRun: Bool
+    /// The least role that may list and export the events: `viewer`, `developer`,
+    /// `release_manager` or `organization_admin`.
+    ///
+    /// Empty = unchanged, or `viewer` if none are kept yet.
+    package var readers: String
 
     package init(
         environment: EnvironmentID,
@@ -815,7 +825,8 @@ package struct PutEventSettingsRequest: Hashable, Sendable {
         hashesUsers: Bool? = nil,
         discards: Bool = false,
         reason: String = "",
-        isDryRun: Bool = false
+        isDryRun: Bool = false,
+        readers: String = ""
     ) {
         self.environment = environment
         self.days = days
@@ -823,6 +834,7 @@ package struct PutEventSettingsRequest: Hashable, Sendable {
         self.discards = discards
         self.reason = reason
         self.isDryRun = isDryRun
+        self.readers = readers
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -830,6 +842,7 @@ package struct PutEventSettingsRequest: Hashable, Sendable {
         lhs.environment == rhs.environment && lhs.days == rhs.days
             && lhs.hashesUsers == rhs.hashesUsers && lhs.discards == rhs.discards
             && lhs.reason.isSame(as: rhs.reason) && lhs.isDryRun == rhs.isDryRun
+            && lhs.readers.isSame(as: rhs.readers)
     }
 }
 
@@ -853,6 +866,7 @@ extension PutEventSettingsRequest: WireStruct {
         message.discard = self.discards ? 1 : 0
         message.reason = arena.bytes(self.reason)
         message.dry_run = self.isDryRun ? 1 : 0
+        message.readers = arena.bytes(self.readers)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__PutEventSettingsRequest>) throws(WireError) {
@@ -866,7 +880,8 @@ extension PutEventSettingsRequest: WireStruct {
                 ? raw.hash_users != 0 : nil,
             discards: raw.discard != 0,
             reason: try raw.reason.text("reason"),
-            isDryRun: raw.dry_run != 0
+            isDryRun: raw.dry_run != 0,
+            readers: try raw.readers.identifier("readers")
         )
     }
 }

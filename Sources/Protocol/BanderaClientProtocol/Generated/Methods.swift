@@ -1479,7 +1479,7 @@ extension RawEventsRequest: MethodRequest {
     package static let method = ClientMethod.rawEvents
 
     package func question(own: Authority) -> AccessQuestion {
-        AccessQuestion(.readUsage, self.environment)
+        AccessQuestion(.readEvents, self.environment)
     }
 
     package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
@@ -1492,7 +1492,7 @@ extension ExportEventsRequest: MethodRequest {
     package static let method = ClientMethod.exportEvents
 
     package func question(own: Authority) -> AccessQuestion {
-        AccessQuestion(.readUsage, self.environment)
+        AccessQuestion(.readEvents, self.environment)
     }
 
     package var freshness: Freshness { Freshness(atLeast: self.atLeast) }

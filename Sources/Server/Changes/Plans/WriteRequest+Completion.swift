@@ -49,6 +49,11 @@ extension WriteRequest {
     ) -> [Phrase] {
         var all = store.warnings(about: self.command)
         all += store.nameWarnings(about: self.command)
+        all += store.leavingWarnings(
+            about: self.command,
+            by: context.caller.authority,
+            token: context.caller.token
+        )
         all += store.startDateWarnings(about: self.command, now: time)
         all += store.skipWarnings(about: self.command, source: context.signals, now: time)
         all += context.clientLevels.warnings(about: self.command, in: store)

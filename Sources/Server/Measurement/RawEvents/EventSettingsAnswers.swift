@@ -17,7 +17,8 @@ extension EventSettingsRequest {
         return EventSettingsResponse(
             days: stream?.days ?? 0,
             hashesUsers: stream?.hashesUsers ?? false,
-            storage: storage.rawValue
+            storage: storage.rawValue,
+            readers: (stream?.readers ?? .viewer).rawValue
         )
     }
 }
@@ -52,6 +53,8 @@ extension PutEventSettingsRequest: ServedRequest {
             if !deletesAll { stream = present }
         }
         stream.days = days
+        stream.readers =
+            try self.readerRole(at: context.store.cluster.format) ?? present?.readers ?? .viewer
         var resource = stream.resource
         resource.revision = present?.revision ?? .zero
         let edit = ResourceEdit(resource: resource, isRemoval: days == 0)
@@ -60,5 +63,15 @@ extension PutEventSettingsRequest: ServedRequest {
             reason: self.reason,
             isDryRun: self.isDryRun
         )
+    }
+
+    private func readerRole(at format: UInt32) throws(Status) -> Role? {
+        guard !self.readers.isEmpty else { return nil }
+        guard let role = Role(rawValue: self.readers), role.isHuman, role != .superAdmin else {
+            throw .invalid(.invalidEventReaders)
+        }
+        // Nodes of earlier releases would ignore the limit.
+        guard role == .viewer || format >= FormatLevel.fourth else { throw .formatTooLow }
+        return role
     }
 }

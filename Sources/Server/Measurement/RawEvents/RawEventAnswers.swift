@@ -55,6 +55,16 @@ extension RawEventsRequest {
         of stream: KeptStream,
         in context: ServiceContext
     ) throws(Status) -> LocalEventsRequest {
+        guard
+            context.caller.authority.role(in: self.environment.environment).rank
+                <= stream.readers.rank
+        else {
+            throw Status(
+                code: .permissionDenied,
+                message: .eventsWithheld(self.environment, stream.readers.rawValue),
+                detail: ErrorDetail(reason: .permissionDenied)
+            )
+        }
         guard self.limit <= EventLimits.pageRowsMax else {
             throw .invalid(.tooManyEventRows(EventLimits.pageRowsMax))
         }

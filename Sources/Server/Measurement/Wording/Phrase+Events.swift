@@ -4,6 +4,14 @@ package import Flags
 
 /// The messages about raw events and saved metrics.
 extension Phrase {
+    static let invalidEventReaders = Phrase(
+        en: "readers must be viewer, developer, release_manager or organization_admin",
+        es: "readers debe ser viewer, developer, release_manager u organization_admin"
+    )
+    static let eventsWithheld = Phrase(
+        en: "reading the raw events of {0} requires the role {1}: ask an administrator",
+        es: "ver los eventos sin procesar de {0} requiere el rol {1}: consulta a un administrador"
+    )
     static let tooManyEventQueries = Phrase(
         en: "too many queries of events run on this node: try again, or ask another node",
         es: "hay demasiadas consultas de eventos en este nodo: reintenta o pregunta a otro nodo"

@@ -10,7 +10,7 @@ extension Command {
         switch self {
         case .putMember(var member):
             let named = Set(member.environmentRoles.map(\.environment))
-            let before = store.member(member.name, of: member.organization)
+            let before = store.member(named: member.name, of: member.organization)
             // One that has the general role is no exception any more.
             for exception in before?.environmentRoles ?? []
             where !named.contains(exception.environment) {

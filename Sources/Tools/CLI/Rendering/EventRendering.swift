@@ -28,6 +28,8 @@ enum EventRendering {
         let users = settings.hashesUsers ? "hashed" : "as they are"
         let text =
             "\(environment) keeps events for \(settings.days) days, with user IDs \(users). Storage: \(settings.storage)."
+            + (["", Role.viewer.rawValue].contains(settings.readers)
+                ? "" : " Reading them requires the role \(settings.readers).")
         return Document(
             text: settings.days == 0 ? "\(environment) keeps no events." : text,
             json: settings

@@ -56,6 +56,7 @@ enum WriteRendering {
         case "cancel": "cancelled"
         case "comment": "commented on"
         case "stop": "stopped"
+        case "sign-out": "signed out"
         case "reject": "rejected"
         case "override": "changed the overrides of"
         case "rollout": "changed the rollout of"

@@ -15,9 +15,11 @@ extension Turn {
             where token.member == name || token.creator == name {
                 let works = try world.get("/environments/acme/production", as: id).status != 401
                 self.expect(
-                    !works || answer.mentions(id),
+                    !works
+                        || answer.mentions(id) && token.member != name
+                            && (token.role != .organizationAdmin || id == call.token),
                     .leaver,
-                    "\(name) knows the token \(id), which works and was not named"
+                    "\(name) knows the token \(id), which works and was not named, or lets them return"
                 )
             }
         }
@@ -52,7 +54,7 @@ extension Turn {
         for path in lists {
             let answer = try world.get(path)
             self.expect(answer.isSuccess, .serverError, answer.body.json)
-            let text = answer.body.json
+            let text = answer.body.json.lowercased()
             for name in world.journal.erased {
                 guard let found = text.firstRange(of: name) else { continue }
                 self.expect(

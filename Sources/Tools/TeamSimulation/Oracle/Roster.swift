@@ -69,7 +69,16 @@ struct Roster {
         case .putMember: self.members[name] = Role(rawValue: call.body["role"].text)
         case .removeMember:
             self.members[name] = nil
-            self.revoked.formUnion(self.tokens.filter { $0.value.member == name }.keys)
+            for (id, token) in self.tokens {
+                let isWayBack =
+                    token.creator == name && token.role == .organizationAdmin && id != call.token
+                if token.member == name || isWayBack { self.revoked.insert(id) }
+            }
+        case .erasePerson:
+            // Nothing links a later member of this name to these tokens.
+            for (id, token) in self.tokens where token.creator == call.body["name"].text {
+                self.tokens[id]?.creator = "erased-\(answer.body["revision"].text)"
+            }
         case .revokeToken: self.revoked.insert(call.name)
         case .createToken:
             self.tokens[call.body["id"].text] = Token(

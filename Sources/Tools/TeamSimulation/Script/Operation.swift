@@ -7,6 +7,7 @@ package enum Operation: String, CaseIterable, Sendable {
     case makeChanges, promoteFlags, applyFile, exportFile, undo
     case decideProposal, commentOnProposal, cancelChangeSet, acknowledgeAlert
     case putMember, removeMember, erasePerson, createToken, revokeToken, invite, withdrawInvitation
+    case signOutMember
     case putOrganization, putEnvironment, updateEnvironment, removeEnvironment
     case putPlan, removePlan, putCompany, removeCompany
     case putChannel, removeChannel, testChannel, saveReleasePlan, removeReleasePlan

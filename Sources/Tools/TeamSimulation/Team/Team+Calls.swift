@@ -119,6 +119,7 @@ extension Team {
             self.queue.append(calls[1])
             return calls[0]
         case .removeMember: return onOrganization("DELETE", "/members/\(person)")
+        case .signOutMember: return onOrganization("DELETE", "/members/\(person)/sessions")
         case .erasePerson:
             return self.any(of: Self.people.filter { self.world.roster.members[$0] == nil }).map {
                 onOrganization("POST", "/erasures", ["name": .string($0)])

@@ -54,7 +54,10 @@ struct DocumentPacker<Request: JSONRequest>: AnswerPacker {
             json.endObject()
             return self.packed(json.bytes, of: answer, after: next)
         }
-        guard let found = items.first(where: { $0.name == item }) else {
+        let found =
+            items.first { $0.name == item }
+            ?? items.first { list == "members" && MemberName.isSame($0.name, item) }
+        guard let found else {
             var missing = PackedAnswer(body: [])
             missing.refusal = Status(
                 code: .notFound,

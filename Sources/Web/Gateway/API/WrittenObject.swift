@@ -78,7 +78,7 @@ struct WrittenObject {
             }
         case .putMember(let member):
             Self(["members", member.name], of: member.organization, needs: .readAccess) {
-                $0.member(member.name, of: member.organization)?.document
+                $0.member(named: member.name, of: member.organization)?.document
             }
         case .createToken(let token):
             Self(["tokens", token.id], of: token.organization, needs: .readAccess) {

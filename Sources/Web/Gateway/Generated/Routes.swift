@@ -21,9 +21,9 @@ extension APIRoute {
         .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
         .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
         .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
-        .erasePerson, .putCodeScan, .removeCodeScan, .startExperiment, .stopExperiment,
-        .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode, .replaceNode,
-        .transferNode,
+        .erasePerson, .signOutMember, .putCodeScan, .removeCodeScan, .startExperiment,
+        .stopExperiment, .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode,
+        .replaceNode, .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -1202,7 +1202,7 @@ extension APIRoute {
         .put,
         [.word("environments"), .pair("environment"), .word("event-settings")],
         body: .members,
-        names: ["environment", "days", "hash_users", "discard", "reason", "dry_run"]
+        names: ["environment", "days", "hash_users", "discard", "reason", "dry_run", "readers"]
     ) { reader throws(FlagsError) in
         .read(
             PutEventSettingsRequest(
@@ -1211,7 +1211,8 @@ extension APIRoute {
                 hashesUsers: try reader.boolIfAny("hash_users"),
                 discards: try reader.bool("discard", default: false),
                 reason: try reader.text("reason", default: ""),
-                isDryRun: try reader.bool("dry_run", default: false)
+                isDryRun: try reader.bool("dry_run", default: false),
+                readers: try reader.text("readers", default: "")
             ),
             MethodCall.putEventSettings
         )
@@ -1762,6 +1763,24 @@ extension APIRoute {
             .tenancy(
                 TenancyCommand(
                     kind: .erasePerson(try reader.text("organization"), try reader.text("name"))
+                )
+            )
+        )
+    }
+
+    private static let signOutMember = APIRoute(
+        .delete,
+        [
+            .word("organizations"), .name("organization"), .word("members"), .name("name"),
+            .word("sessions"),
+        ],
+        body: .none,
+        names: ["organization", "name"]
+    ) { reader throws(FlagsError) in
+        .change(
+            .tenancy(
+                TenancyCommand(
+                    kind: .signOutMember(try reader.text("organization"), try reader.text("name"))
                 )
             )
         )

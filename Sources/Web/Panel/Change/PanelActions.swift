@@ -29,7 +29,7 @@ enum PanelActions {
             // People.
             AddMembersAction.self, ChangeRolesAction.self, RemoveMemberAction.self,
             InviteMemberAction.self, WithdrawInvitationAction.self,
-            CreateTokenAction.self,
+            SignOutMemberAction.self, EraseMemberAction.self, CreateTokenAction.self,
             RevokeTokenAction.self, RenewTokenAction.self,
         ]
     }

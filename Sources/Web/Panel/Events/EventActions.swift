@@ -21,6 +21,12 @@ struct EventSettingsAction: PanelAction {
             "type=\"number\" min=\"0\" required",
             hint: self.say("0 turns it off.", "0 lo desactiva.")
         )
+        let readers = HTML.choice(
+            self.say("Least role that may read them", "Rol mínimo para verlos"),
+            "readers",
+            RoleGuide.memberRoles.map { ($0.rawValue, $0.rawValue) },
+            chosen: settings.readers
+        )
         let discard: HTML = """
             <label><input type="checkbox" name="discard"> \(self.say(
                 "Discard events if necessary: fewer days delete the older ones, and other hashing deletes all",
@@ -28,7 +34,7 @@ struct EventSettingsAction: PanelAction {
             ))</label>
             """
         let fields: HTML = """
-            \(days)<label><input type="checkbox" name="hash_users"\(if: settings.hashesUsers, " checked")> \
+            \(days)\(readers)<label><input type="checkbox" name="hash_users"\(if: settings.hashesUsers, " checked")> \
             \(self.say("Store user IDs as hashes", "Guardar los ID de usuario como hashes"))</label>\(if: settings.days > 0, discard)
             """
         return self.dialog(
@@ -45,7 +51,8 @@ struct EventSettingsAction: PanelAction {
             environment: self.environment,
             days: try self.wholeNumber("days", in: form),
             hashesUsers: form.has("hash_users"),
-            discards: form.has("discard")
+            discards: form.has("discard"),
+            readers: form["readers"]
         )
         var change = self.calling(
             request,

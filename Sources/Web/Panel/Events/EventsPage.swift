@@ -8,12 +8,20 @@ internal import Markup
 struct EventsPage: PanelPage {
     let context: PanelContext
     private let frame: EventsFrame
-    private let page: RawEventsResponse?
+    private var page: RawEventsResponse?
+    /// Replaces the list if the environment withholds it; breakdowns and metrics stay in reach.
+    private var refusal: HTML = ""
 
     init(_ context: PanelContext) async throws {
         self.context = context
         self.frame = try await EventsFrame(context)
-        self.page = self.frame.isKeeping ? try await context.ask(self.frame.request) : nil
+        guard self.frame.isKeeping else { return }
+        do {
+            self.page = try await context.ask(self.frame.request)
+        } catch {
+            guard error.code == .permissionDenied else { throw error }
+            self.refusal = .notice(.warn, self.clusterMessage(error.phrase))
+        }
     }
 
     static func isLive(_ context: PanelContext) -> Bool {
@@ -21,7 +29,7 @@ struct EventsPage: PanelPage {
     }
 
     var contents: HTML {
-        guard let page = self.page else { return self.frame.html("") }
+        guard let page = self.page else { return self.frame.html(self.refusal) }
         let fields = [
             ("user", self.say("User", "Usuario")), ("company", self.say("Company", "Empresa")),
             ("flag", "Flag"),

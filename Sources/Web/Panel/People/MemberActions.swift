@@ -18,7 +18,7 @@ struct AddMembersAction: PanelAction {
         let fields: HTML = """
             <label class="field">\(self.say("Names or email addresses", "Nombres o correos"))\
             <textarea name="names" rows="3" required placeholder="camila@acme.example"></textarea>\
-            <small>\(self.say("Up to \(PanelLimits.differencesMax), one per line: letters without accents, digits and . _ - @", "Hasta \(PanelLimits.differencesMax), uno por línea: letras sin acentos, dígitos y . _ - @"))</small></label>
+            <small>\(self.say("Up to \(PanelLimits.differencesMax), one per line: letters without accents, digits and . _ - @ + '", "Hasta \(PanelLimits.differencesMax), uno por línea: letras sin acentos, dígitos y . _ - @ + '"))</small></label>
             \(RoleGuide(context: self.context).field(RoleGuide.memberRoles))
             """
         return self.dialog(Self.name, title: self.title, Self.self, fields)
@@ -33,7 +33,7 @@ struct AddMembersAction: PanelAction {
                 self.say("Enter 1 to \(limit) names.", "Escribe de 1 a \(limit) nombres.")
             )
         }
-        // A twin in another letter case would be overlooked when the person leaves.
+        // Adding a member again would change their role.
         let folded = Set(names.map { $0.lowercased() })
         if let name = self.store.members(of: organization).map(\.name).first(where: {
             folded.contains($0.lowercased())
@@ -58,8 +58,8 @@ struct AddMembersAction: PanelAction {
                 "Recibirás un enlace para cada persona, con el que creará su propia passkey o contraseña."
             )
             : self.say(
-                "They can use single sign-on at once. Email addresses must be in lower case.",
-                "Podrán usar el inicio de sesión único de inmediato. Los correos deben estar en minúsculas."
+                "They can use single sign-on at once.",
+                "Podrán usar el inicio de sesión único de inmediato."
             )
         return PanelChange(
             title: self.title,
@@ -135,6 +135,81 @@ struct RemoveMemberAction: PanelAction {
                 "Their sessions end, and their tokens, passkeys and password are revoked. The audit log keeps their changes.",
                 "Sus sesiones terminan y se revocan sus tokens, sus passkeys y su contraseña. La auditoría conserva sus cambios."
             ),
+            isDestructive: true,
+            isSensitive: true
+        )
+    }
+}
+
+/// Ends all sessions of a member.
+struct SignOutMemberAction: PanelAction {
+    static let name = "sign-out-member"
+    static let right = AccessAction.manageAccess
+    let context: PanelContext
+
+    func change(_ form: PanelForm) -> PanelChange {
+        let name = form["member"]
+        let command = TenancyCommand(kind: .signOutMember(self.environment.organization, name))
+        return PanelChange(
+            title: self.say("End the sessions of \(name)", "Terminar las sesiones de \(name)"),
+            verb: self.say("End sessions", "Terminar sesiones"),
+            writes: [WriteRequest(command: .tenancy(command))],
+            effect: self.say(
+                "Their passkeys and password stay valid. To replace these, invite the member again.",
+                "Sus passkeys y su contraseña siguen vigentes. Para reemplazarlas, vuelve a invitar al miembro."
+            ),
+            summary: "",
+            isDestructive: true
+        )
+    }
+}
+
+/// Replaces the name of a former member with an alias.
+struct EraseMemberAction: PanelAction {
+    static let name = "erase-member"
+    static let right = AccessAction.manageAccess
+    let context: PanelContext
+
+    var title: String { self.say("Erase a former member", "Borrar a un exmiembro") }
+
+    /// The dialog with the form.
+    var html: HTML {
+        let field = HTML.field(self.say("Former member", "Exmiembro"), "former", "", "required")
+        return self.dialog(Self.name, title: self.title, Self.self, field)
+    }
+
+    func change(_ form: PanelForm) async throws -> PanelChange {
+        let name = form["former"].trimmed
+        let organization = self.environment.organization
+        let history = try await self.context.ask(
+            AuditRequest(
+                organization: organization,
+                kind: ObjectHistoryRow.Kind.member.rawValue,
+                subject: name,
+                limit: 1
+            )
+        )
+        let unknown = self.say(
+            "The audit log has no member \(name). Check the spelling.",
+            "La auditoría no tiene ningún miembro \(name). Revisa cómo se escribe."
+        )
+        // A typing error must not pass for an erasure.
+        if history.rows.isEmpty, history.prunedThrough == .zero { throw InputError(unknown) }
+        return PanelChange(
+            title: self.title,
+            verb: self.say("Erase the name", "Borrar el nombre"),
+            writes: [
+                WriteRequest(
+                    command: .tenancy(TenancyCommand(kind: .erasePerson(organization, name)))
+                )
+            ],
+            effect: self.say(
+                "An alias replaces \(name) in the audit log, and as author, approver and owner. This cannot be undone.",
+                "Un alias reemplaza a \(name) en la auditoría, y como autor, aprobador y responsable. No se puede deshacer."
+            ),
+            advice: history.rows.isEmpty ? [unknown] : [],
+            summary: "",
+            confirmation: name,
             isDestructive: true,
             isSensitive: true
         )

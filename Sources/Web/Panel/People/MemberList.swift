@@ -66,6 +66,7 @@ struct MemberList: PanelView {
             \(PanelForm.base(RoleCells(shown)))\(HTML.scrolling(self.say("Members", "Miembros"), table))
             \(pages.footer(csv: nil))\(self.saveBar(needs: .manageAccess))</form>
             <form id="remove-member" method="post" action="\(self.link(to: RemoveMemberAction.self))"></form>
+            <form id="sign-out-member" method="post" action="\(self.link(to: SignOutMemberAction.self))"></form>
             <form id="invite-member" method="post" action="\(self.link(to: InviteMemberAction.self))"></form>
             <form id="withdraw-invitation" method="post" action="\(self.link(to: WithdrawInvitationAction.self))"></form>
             """
@@ -94,13 +95,18 @@ struct MemberList: PanelView {
             self.cell(member, in: $0, isLocked: isReader)
         }
         let remove = self.button(self.say("Remove…", "Quitar…"), form: "remove-member", member)
+        let signOut = self.button(
+            self.say("End sessions…", "Terminar sesiones…"),
+            form: "sign-out-member",
+            member
+        )
         let you: HTML = "<span class=\"any\">\(self.say("you", "tú"))</span>"
         let since = self.signedIn[member.actor].map { start -> HTML in
             "<small>\(self.say("Session since", "Sesión desde")) \(self.format.time(start))</small>"
         }
         return """
             <tr id="member:\(member.name)"><th scope="row">\(member.name)\(if: !elsewhere.isEmpty, "<small>\(elsewhere)</small>")\(since ?? "")</th>
-            \(cells)<td>\(self.credentials(of: member, account))<div class="invite">\(self.invitationButtons(member, account))</div></td>\
+            \(cells)<td>\(self.credentials(of: member, account))<div class="invite">\(self.invitationButtons(member, account))\(if: since != nil, signOut)</div></td>\
             <td class="r">\(isReader ? you : remove)</td></tr>
             """
     }

@@ -37,8 +37,8 @@ struct RoleGuide: PanelView {
         switch role {
         case .viewer:
             self.say(
-                "See flags, releases, metrics and the audit log.",
-                "Ver flags, lanzamientos, métricas y la auditoría."
+                "See flags, releases, metrics and the audit log; raw events unless the environment withholds them.",
+                "Ver flags, lanzamientos, métricas y la auditoría; los eventos, salvo que el entorno los restrinja."
             )
         case .developer:
             self.say(

@@ -43,10 +43,12 @@ struct ProviderSignIn {
             try await provider.identity(code: code, of: attempt, now: now)
         }
         let state = await self.backend.state().view
-        let names = [identity.name] + (identity.isLoginAddress ? [identity.name.lowercased()] : [])
         guard
-            let caller = names.compactMap({ state.caller(providerMember: $0, of: organization) })
-                .first
+            let caller = state.caller(
+                providerMember: identity.name,
+                isAddress: identity.isLoginAddress,
+                of: organization
+            )
         else {
             self.backend.countDenied("anonymous", in: organization)
             throw SignInProblem.noMember(identity.name)

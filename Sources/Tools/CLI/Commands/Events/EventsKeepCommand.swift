@@ -10,7 +10,7 @@ struct EventsKeepCommand: AsyncParsableCommand {
         commandName: "keep",
         abstract: "Show or set whether an environment keeps raw events, and for how long.",
         discussion:
-            "Without options, it shows the settings. JSON fields: days, hash_users, storage."
+            "Without options, it shows the settings. JSON fields: days, hash_users, storage, readers."
     )
 
     @Option(help: "For how many days events are kept; 0 turns that off.")
@@ -22,6 +22,14 @@ struct EventsKeepCommand: AsyncParsableCommand {
         help: "Whether user IDs are stored as keyed hashes."
     )
     var hashesUsers: Bool?
+
+    @Option(
+        help: ArgumentHelp(
+            "The least role that may list and export the events; viewer at first.",
+            valueName: "role"
+        )
+    )
+    var readers: String?
 
     @ArgumentParser.Flag(
         help: "Confirm a change that deletes events: fewer days, or other hashing."
@@ -37,7 +45,7 @@ struct EventsKeepCommand: AsyncParsableCommand {
             doing: Texts.cannot("set", "the keeping of events")
         ) { session in
             let environment = try session.settings.requiredEnvironment()
-            guard self.days != nil || self.hashesUsers != nil else {
+            guard self.days != nil || self.hashesUsers != nil || self.readers != nil else {
                 let present = try await session.client.call(
                     EventSettingsRequest(environment: environment)
                 )
@@ -49,7 +57,8 @@ struct EventsKeepCommand: AsyncParsableCommand {
                 hashesUsers: self.hashesUsers,
                 discards: self.discard,
                 reason: self.why.reason,
-                isDryRun: self.why.trial.isDryRun
+                isDryRun: self.why.trial.isDryRun,
+                readers: self.readers ?? ""
             )
             let response = try await session.client.call(request)
             var document = WriteRendering.document(request.document(of: response))

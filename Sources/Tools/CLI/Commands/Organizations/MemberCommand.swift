@@ -11,13 +11,13 @@ struct MemberCommand: AsyncParsableCommand {
         abstract: "Manage the members of an organization and their roles.",
         subcommands: [
             Put.self, MemberInviteCommand.self, Remove.self, List.self, MemberAccountsCommand.self,
-            Erase.self,
+            SignOut.self, Erase.self,
         ]
     )
 
-    /// Asks a person on a terminal before the organization loses its last administrator.
+    /// Asks a person on a terminal before a change with warnings, such as the loss of the last administrator.
     ///
-    /// A script gets the warning with the answer.
+    /// A script gets the warnings with the answer.
     fileprivate static func confirm(
         _ command: Command,
         in session: ClusterSession,
@@ -25,8 +25,8 @@ struct MemberCommand: AsyncParsableCommand {
     ) async throws {
         guard Confirmation.isPossible, terms.asksBeforeLoss, !terms.isDryRun else { return }
         let trial = try await session.client.write(command, on: WriteTerms(isDryRun: true))
-        guard let warning = trial.warnings.first else { return }
-        guard Confirmation.ask("\(warning). Continue?") else {
+        guard !trial.warnings.isEmpty else { return }
+        guard Confirmation.ask("\(trial.warnings.joined(separator: ".\n")). Continue?") else {
             throw CommandFailure.cancelled()
         }
     }
@@ -111,6 +111,11 @@ struct MemberCommand: AsyncParsableCommand {
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Remove a member and revoke their tokens.",
+            discussion: """
+                Also revokes the administrator tokens that the member created, except the one that you use. \
+                Lists the other tokens that they created, their waiting changes, releases and flags. \
+                Use --dry-run to see the list first.
+                """,
             aliases: ["rm"]
         )
 
@@ -133,6 +138,36 @@ struct MemberCommand: AsyncParsableCommand {
                 let command = Command.removeMember(owner, self.name)
                 try await MemberCommand.confirm(command, in: session, on: self.change.terms)
                 return (owner, command)
+            }
+        }
+    }
+
+    /// The command `bandera member sign-out`.
+    struct SignOut: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "sign-out",
+            abstract: "End all sessions of a member in the panel, such as on a lost phone.",
+            discussion:
+                "Their tokens, passkeys and password stay valid: see 'token revoke' and 'member invite'."
+        )
+
+        @Argument(help: "The member's name.")
+        var name: String
+
+        @OptionGroup var owner: OrganizationOption
+        @OptionGroup var change: ImmediateChangeOptions
+        @OptionGroup var connection: ConnectionOptions
+
+        func run() async throws {
+            try await TenancyChange.run(
+                self.connection,
+                "sign-out",
+                "member",
+                self.name,
+                on: self.change.terms
+            ) { session in
+                let owner = try self.owner.id(session.settings)
+                return (owner, .tenancy(TenancyCommand(kind: .signOutMember(owner, self.name))))
             }
         }
     }

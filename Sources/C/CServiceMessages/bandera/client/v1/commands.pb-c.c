@@ -592,6 +592,51 @@ void   bandera__v1__erase_person__free_unpacked
   assert(message->base.descriptor == &bandera__v1__erase_person__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__sign_out_member__init
+                     (Bandera__V1__SignOutMember         *message)
+{
+  static const Bandera__V1__SignOutMember init_value = BANDERA__V1__SIGN_OUT_MEMBER__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__sign_out_member__get_packed_size
+                     (const Bandera__V1__SignOutMember *message)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_out_member__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__sign_out_member__pack
+                     (const Bandera__V1__SignOutMember *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_out_member__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__sign_out_member__pack_to_buffer
+                     (const Bandera__V1__SignOutMember *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_out_member__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__SignOutMember *
+       bandera__v1__sign_out_member__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__SignOutMember *)
+     protobuf_c_message_unpack (&bandera__v1__sign_out_member__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__sign_out_member__free_unpacked
+                     (Bandera__V1__SignOutMember *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__sign_out_member__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__prune_history__init
                      (Bandera__V1__PruneHistory         *message)
 {
@@ -2607,7 +2652,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[19] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[20] =
 {
   {
     "delete_flag",
@@ -2814,6 +2859,18 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "sign_out_member",
+    30,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, sign_out_member),
+    &bandera__v1__sign_out_member__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "prune_history",
     50,
     PROTOBUF_C_LABEL_NONE,
@@ -2846,24 +2903,26 @@ static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   3,   /* field[3] = decide_proposal */
   0,   /* field[0] = delete_flag */
   4,   /* field[4] = erase_person */
-  17,   /* field[17] = prune_history */
-  18,   /* field[18] = prune_usage */
+  18,   /* field[18] = prune_history */
+  19,   /* field[19] = prune_usage */
   5,   /* field[5] = put_code_scan */
   6,   /* field[6] = remove_code_scan */
   1,   /* field[1] = remove_environment */
   2,   /* field[2] = remove_organization */
   12,   /* field[12] = run_change_set */
+  17,   /* field[17] = sign_out_member */
   10,   /* field[10] = stage_changes */
   7,   /* field[7] = start_experiment */
   9,   /* field[9] = steer */
   8,   /* field[8] = stop_experiment */
   11,   /* field[11] = submit_changes */
 };
-static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 50, 17 },
-  { 0, 19 }
+  { 30, 17 },
+  { 50, 18 },
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -2873,10 +2932,10 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  19,
+  20,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
-  2,  bandera__v1__tenancy_command__number_ranges,
+  3,  bandera__v1__tenancy_command__number_ranges,
   (ProtobufCMessageInit) bandera__v1__tenancy_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3543,6 +3602,57 @@ const ProtobufCMessageDescriptor bandera__v1__erase_person__descriptor =
   bandera__v1__erase_person__field_indices_by_name,
   1,  bandera__v1__erase_person__number_ranges,
   (ProtobufCMessageInit) bandera__v1__erase_person__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__sign_out_member__field_descriptors[2] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignOutMember, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "name",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignOutMember, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__sign_out_member__field_indices_by_name[] = {
+  1,   /* field[1] = name */
+  0,   /* field[0] = organization */
+};
+static const ProtobufCIntRange bandera__v1__sign_out_member__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__sign_out_member__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.SignOutMember",
+  "SignOutMember",
+  "Bandera__V1__SignOutMember",
+  "bandera.v1",
+  sizeof(Bandera__V1__SignOutMember),
+  2,
+  bandera__v1__sign_out_member__field_descriptors,
+  bandera__v1__sign_out_member__field_indices_by_name,
+  1,  bandera__v1__sign_out_member__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__sign_out_member__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__prune_history__field_descriptors[2] =

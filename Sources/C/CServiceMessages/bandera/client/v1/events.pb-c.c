@@ -1769,7 +1769,7 @@ const ProtobufCMessageDescriptor bandera__v1__event_settings_request__descriptor
   (ProtobufCMessageInit) bandera__v1__event_settings_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__event_settings_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__event_settings_response__field_descriptors[4] =
 {
   {
     "days",
@@ -1807,16 +1807,29 @@ static const ProtobufCFieldDescriptor bandera__v1__event_settings_response__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "readers",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EventSettingsResponse, readers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__event_settings_response__field_indices_by_name[] = {
   0,   /* field[0] = days */
   1,   /* field[1] = hash_users */
+  3,   /* field[3] = readers */
   2,   /* field[2] = storage */
 };
 static const ProtobufCIntRange bandera__v1__event_settings_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__event_settings_response__descriptor =
 {
@@ -1826,14 +1839,14 @@ const ProtobufCMessageDescriptor bandera__v1__event_settings_response__descripto
   "Bandera__V1__EventSettingsResponse",
   "bandera.v1",
   sizeof(Bandera__V1__EventSettingsResponse),
-  3,
+  4,
   bandera__v1__event_settings_response__field_descriptors,
   bandera__v1__event_settings_response__field_indices_by_name,
   1,  bandera__v1__event_settings_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__event_settings_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__put_event_settings_request__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__v1__put_event_settings_request__field_descriptors[7] =
 {
   {
     "environment",
@@ -1907,6 +1920,18 @@ static const ProtobufCFieldDescriptor bandera__v1__put_event_settings_request__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "readers",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PutEventSettingsRequest, readers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__put_event_settings_request__field_indices_by_name[] = {
   1,   /* field[1] = days */
@@ -1914,12 +1939,13 @@ static const unsigned bandera__v1__put_event_settings_request__field_indices_by_
   5,   /* field[5] = dry_run */
   0,   /* field[0] = environment */
   2,   /* field[2] = hash_users */
+  6,   /* field[6] = readers */
   4,   /* field[4] = reason */
 };
 static const ProtobufCIntRange bandera__v1__put_event_settings_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__put_event_settings_request__descriptor =
 {
@@ -1929,7 +1955,7 @@ const ProtobufCMessageDescriptor bandera__v1__put_event_settings_request__descri
   "Bandera__V1__PutEventSettingsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__PutEventSettingsRequest),
-  6,
+  7,
   bandera__v1__put_event_settings_request__field_descriptors,
   bandera__v1__put_event_settings_request__field_indices_by_name,
   1,  bandera__v1__put_event_settings_request__number_ranges,

@@ -2662,7 +2662,8 @@ struct  Bandera__Flags__V1__TeamMember
    */
   ProtobufCBinaryData organization;
   /*
-   * Unique within the organization, 1-128 of `a-z A-Z 0-9 . _ - @`.
+   * Unique within the organization in any letter case, 1-128 of `a-z A-Z 0-9 . _ - @`. An address can also have `+`
+   * and `'`.
    */
   ProtobufCBinaryData name;
   /*

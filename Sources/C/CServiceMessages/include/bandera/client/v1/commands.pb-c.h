@@ -32,6 +32,7 @@ typedef struct Bandera__V1__StopExperiment Bandera__V1__StopExperiment;
 typedef struct Bandera__V1__RemoveEnvironment Bandera__V1__RemoveEnvironment;
 typedef struct Bandera__V1__RemoveOrganization Bandera__V1__RemoveOrganization;
 typedef struct Bandera__V1__ErasePerson Bandera__V1__ErasePerson;
+typedef struct Bandera__V1__SignOutMember Bandera__V1__SignOutMember;
 typedef struct Bandera__V1__PruneHistory Bandera__V1__PruneHistory;
 typedef struct Bandera__V1__PruneUsage Bandera__V1__PruneUsage;
 typedef struct Bandera__V1__DecideProposal Bandera__V1__DecideProposal;
@@ -218,7 +219,7 @@ struct  Bandera__V1__WriteRequest
      */
     Bandera__Flags__V1__TeamMember *put_member;
     /*
-     * Remove a member and revoke their tokens.
+     * Remove a member and revoke their tokens. The warnings list what else ends, and what remains.
      */
     Bandera__V1__RemoveMember *remove_member;
     /*
@@ -338,6 +339,7 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_ORGANIZATION = 3,
   BANDERA__V1__TENANCY_COMMAND__KIND_DECIDE_PROPOSAL = 4,
   BANDERA__V1__TENANCY_COMMAND__KIND_ERASE_PERSON = 5,
+  BANDERA__V1__TENANCY_COMMAND__KIND_SIGN_OUT_MEMBER = 30,
   BANDERA__V1__TENANCY_COMMAND__KIND_PUT_CODE_SCAN = 6,
   BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_CODE_SCAN = 7,
   BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_HISTORY = 50,
@@ -383,6 +385,10 @@ struct  Bandera__V1__TenancyCommand
      * Erase the name of a former member from all records.
      */
     Bandera__V1__ErasePerson *erase_person;
+    /*
+     * End all sessions of a member in the panel, and their unused sign-in links.
+     */
+    Bandera__V1__SignOutMember *sign_out_member;
     /*
      * Upload the code references of a repository. This replaces its earlier scan.
      */
@@ -675,6 +681,20 @@ struct  Bandera__V1__ErasePerson
 };
 #define BANDERA__V1__ERASE_PERSON__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__erase_person__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+/*
+ * Ends the sessions of a member.
+ */
+struct  Bandera__V1__SignOutMember
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData organization;
+  ProtobufCBinaryData name;
+};
+#define BANDERA__V1__SIGN_OUT_MEMBER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__sign_out_member__descriptor) \
     , {0,NULL}, {0,NULL} }
 
 
@@ -1532,6 +1552,25 @@ Bandera__V1__ErasePerson *
 void   bandera__v1__erase_person__free_unpacked
                      (Bandera__V1__ErasePerson *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__SignOutMember methods */
+void   bandera__v1__sign_out_member__init
+                     (Bandera__V1__SignOutMember         *message);
+size_t bandera__v1__sign_out_member__get_packed_size
+                     (const Bandera__V1__SignOutMember   *message);
+size_t bandera__v1__sign_out_member__pack
+                     (const Bandera__V1__SignOutMember   *message,
+                      uint8_t             *out);
+size_t bandera__v1__sign_out_member__pack_to_buffer
+                     (const Bandera__V1__SignOutMember   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__SignOutMember *
+       bandera__v1__sign_out_member__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__sign_out_member__free_unpacked
+                     (Bandera__V1__SignOutMember *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__PruneHistory methods */
 void   bandera__v1__prune_history__init
                      (Bandera__V1__PruneHistory         *message);
@@ -2181,6 +2220,9 @@ typedef void (*Bandera__V1__RemoveOrganization_Closure)
 typedef void (*Bandera__V1__ErasePerson_Closure)
                  (const Bandera__V1__ErasePerson *message,
                   void *closure_data);
+typedef void (*Bandera__V1__SignOutMember_Closure)
+                 (const Bandera__V1__SignOutMember *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__PruneHistory_Closure)
                  (const Bandera__V1__PruneHistory *message,
                   void *closure_data);
@@ -2298,6 +2340,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__stop_experiment__descriptor
 extern const ProtobufCMessageDescriptor bandera__v1__remove_environment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_organization__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__erase_person__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__sign_out_member__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__prune_history__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__prune_usage__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__decide_proposal__descriptor;

@@ -404,10 +404,14 @@ struct  Bandera__V1__EventSettingsResponse
    * Where this node stores events: `embedded`, `clickhouse` or `postgresql`.
    */
   ProtobufCBinaryData storage;
+  /*
+   * The least role that may list and export the events.
+   */
+  ProtobufCBinaryData readers;
 };
 #define BANDERA__V1__EVENT_SETTINGS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__event_settings_response__descriptor) \
-    , 0, 0, {0,NULL} }
+    , 0, 0, {0,NULL}, {0,NULL} }
 
 
 typedef enum {
@@ -444,6 +448,11 @@ struct  Bandera__V1__PutEventSettingsRequest
    * Only check the change.
    */
   protobuf_c_boolean dry_run;
+  /*
+   * The least role that may list and export the events: `viewer`, `developer`, `release_manager` or
+   * `organization_admin`. Empty = unchanged, or `viewer` if none are kept yet.
+   */
+  ProtobufCBinaryData readers;
   Bandera__V1__PutEventSettingsRequest__RetentionCase retention_case;
   union {
     /*
@@ -461,7 +470,7 @@ struct  Bandera__V1__PutEventSettingsRequest
 };
 #define BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__put_event_settings_request__descriptor) \
-    , NULL, 0, {0,NULL}, 0, BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__RETENTION__NOT_SET, {0}, BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__HASHING__NOT_SET, {0} }
+    , NULL, 0, {0,NULL}, 0, {0,NULL}, BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__RETENTION__NOT_SET, {0}, BANDERA__V1__PUT_EVENT_SETTINGS_REQUEST__HASHING__NOT_SET, {0} }
 
 
 /*

@@ -1,0 +1,111 @@
+internal import FlagStore
+package import Flags
+
+extension FlagStore {
+    /// The most objects of one kind that a warning names.
+    private static let holdingsNamedMax = 50
+
+    /// The holdings that a removal, an erasure or a sign-out ends, and those that remain.
+    ///
+    /// - Parameter token: the ID of the caller's token.
+    package func leavingWarnings(
+        about command: Command,
+        by authority: Authority,
+        token: String?
+    ) -> [Phrase] {
+        guard let name = command.leaver,
+            authority.permits(.readAccess, organization: command.organization)
+        else { return [] }
+        let held = self.holdings(
+            of: name,
+            in: command.organization,
+            sparing: authority.organization.isEmpty ? nil : token
+        )
+        let ending = held.endingTokens.filter { self.authority(of: $0, now: self.time) != nil }.map(
+            \.id
+        )
+        let known = held.knownTokens.map(\.id)
+        let channels = held.channels.map(\.name)
+        let lists: [(entry: Phrase, items: [String])]
+        if case .tenancy(let tenancy) = command {
+            lists = [
+                (.knownTokens, (ending + known).sorted()),
+                (
+                    .leftChannels,
+                    tenancy.kind == .erasePerson(command.organization, name) ? channels : []
+                ),
+            ]
+        } else {
+            lists = [
+                (.knownTokens, known),
+                (.endingTokens, ending),
+                (.spellings, held.members.count > 1 ? held.members.map(\.name) : []),
+                (.leftChannels, channels),
+                (.heldProposals, held.proposals.map(\.description)),
+                (.heldSchedules, held.schedules.map(\.description)),
+                (.heldApprovals, held.approvals.map(\.description)),
+                (.heldReleases, held.releases),
+                (.ownedFlags, held.flags),
+            ]
+        }
+        return lists.filter { !$0.items.isEmpty }.map { entry, items in
+            let named = items.prefix(Self.holdingsNamedMax).joined(separator: ", ")
+            let rest = items.count - Self.holdingsNamedMax
+            return entry(rest > 0 ? "\(named), … (+\(rest))" : named)
+        }
+    }
+}
+
+extension Command {
+    /// The person whom it removes, erases or signs out.
+    fileprivate var leaver: String? {
+        if case .removeMember(_, let name) = self { return name }
+        guard case .tenancy(let tenancy) = self else { return nil }
+        return switch tenancy.kind {
+        case .erasePerson(_, let name), .signOutMember(_, let name): name
+        default: nil
+        }
+    }
+}
+
+/// They omit the name, because the response to an erasure can be stored.
+extension Phrase {
+    fileprivate static let knownTokens = Phrase(
+        en:
+            "this person has seen the secrets of tokens that stay valid; replace and revoke them: {0}",
+        es:
+            "esta persona vio los secretos de tokens que siguen vigentes; reemplázalos y revócalos: {0}"
+    )
+    fileprivate static let endingTokens = Phrase(
+        en: "the removal revokes these tokens: {0}",
+        es: "al quitar al miembro se revocan estos tokens: {0}"
+    )
+    fileprivate static let spellings = Phrase(
+        en: "the removal applies to every spelling of the name: {0}",
+        es: "se quitan todas las variantes del nombre: {0}"
+    )
+    fileprivate static let leftChannels = Phrase(
+        en: "these channels lose the address, and are removed if they have no other recipient: {0}",
+        es: "estos canales pierden la dirección, y se eliminan si no tienen otro destinatario: {0}"
+    )
+    fileprivate static let heldProposals = Phrase(
+        en: "open proposals of this person: {0}",
+        es: "propuestas abiertas de esta persona: {0}"
+    )
+    fileprivate static let heldSchedules = Phrase(
+        en: "scheduled changes of this person: {0}",
+        es: "cambios programados de esta persona: {0}"
+    )
+    fileprivate static let heldApprovals = Phrase(
+        en: "waiting changes that this person approved: {0}",
+        es: "cambios en espera que aprobó esta persona: {0}"
+    )
+    fileprivate static let heldReleases = Phrase(
+        en: "unfinished releases that this person started or approved: {0}",
+        es: "lanzamientos en curso que inició o aprobó esta persona: {0}"
+    )
+    fileprivate static let ownedFlags = Phrase(
+        en: "these flags need a new owner: {0}",
+        es: "estos flags necesitan un nuevo responsable: {0}"
+    )
+}

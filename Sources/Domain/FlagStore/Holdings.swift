@@ -1,0 +1,85 @@
+internal import BanderaReleases
+package import Flags
+
+/// Everything that a person holds, created or waits for in an organization.
+///
+/// A removal, an erasure and the warnings of both read this list. All parts are sorted.
+package struct Holdings: Sendable {
+    /// The person's memberships; several if an earlier release accepted the name in several letter cases.
+    package var members: [TeamMember] = []
+    /// Sessions of the panel, and unused sign-in links.
+    package var signIns: [SignIn] = []
+    /// The tokens that a removal revokes: the person's own, and those with which they could add themselves again.
+    package var endingTokens: [AccessToken] = []
+    /// The other valid tokens that the person created, also with another token; programs may depend on them.
+    package var knownTokens: [AccessToken] = []
+    /// The e-mail channels that send to the person.
+    package var channels: [Resource] = []
+    /// The person's open proposals.
+    package var proposals: [Revision] = []
+    /// The person's scheduled change sets.
+    package var schedules: [Revision] = []
+    /// The proposals and scheduled change sets that wait with the person's approval.
+    package var approvals: [Revision] = []
+    /// The flags with an unfinished release that the person started or approved, as `environment/key`.
+    package var releases: [String] = []
+    /// The flags that the person owns, as `environment/key`, without archived ones.
+    package var flags: [String] = []
+}
+
+extension FlagStore {
+    /// The holdings of a member or a former member.
+    ///
+    /// - Parameter used: the ID of the caller's token. It ends only if it is the person's own, so that nobody is
+    ///   locked out by removing its creator.
+    package func holdings(
+        of name: String,
+        in organization: String,
+        sparing used: String? = nil
+    ) -> Holdings {
+        guard let tenant = self.tenants[organization] else { return Holdings() }
+        let own = ActorID.member(organization: organization, name: name).name
+        let isOwn = { (actor: String) in self.isSameName(actor, own) }
+        var held = Holdings()
+        held.members = self.members(named: name, of: organization)
+        held.signIns = self.signIns(of: organization).filter { isOwn($0.actor) }
+        for token in self.tokens.all(of: organization) where token.revokedAt == nil {
+            if !token.member.isEmpty, self.isSameName(token.member, name) {
+                held.endingTokens.append(token)
+            } else if token.isValid(at: self.time), isOwn(self.person(behind: token.createdBy)) {
+                let managesAccess = token.role == .organizationAdmin && token.environment.isEmpty
+                if self.rules.completesRemovals, managesAccess, token.id != used {
+                    held.endingTokens.append(token)
+                } else {
+                    held.knownTokens.append(token)
+                }
+            }
+        }
+        if self.rules.completesRemovals {
+            held.channels = self.channels(sendingTo: name, of: organization)
+        }
+        let scheduled = self.changeSets.unfinished(of: organization).map(\.set).filter {
+            $0.state == .scheduled
+        }
+        held.schedules = scheduled.filter { isOwn($0.author) }.map(\.id).sorted()
+        let open = tenant.proposals.sorted.filter { $0.state == .open }
+        held.proposals = open.filter { isOwn($0.proposedBy) }.map(\.id)
+        held.approvals = open.filter { $0.approvals.map(\.actor).contains(where: isOwn) }.map(\.id)
+        held.approvals += scheduled.filter { $0.approvals.map(\.actor).contains(where: isOwn) }.map(
+            \.id
+        )
+        held.approvals.sort()
+        for release in tenant.releases.sorted.map(\.release) where release.isUnfinished {
+            guard isOwn(release.startedBy) || release.approvals.contains(where: { isOwn($0.actor) })
+            else { continue }
+            held.releases.append("\(release.environment.environment)/\(release.flag)")
+        }
+        for id in self.environments(of: organization).map(\.id) {
+            guard let view = self.view(of: id) else { continue }
+            held.flags += view.unsortedFlags.lazy.map(\.compiled.flag)
+                .filter { !$0.isArchived && self.isSameName($0.labels.owner, name) }
+                .map { "\(id.environment)/\($0.key)" }.sorted()
+        }
+        return held
+    }
+}
