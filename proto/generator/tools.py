@@ -151,7 +151,12 @@ WRITTEN = [
         "apply_file",
         "Make flags match a file, all or none. In production this only proposes it.",
         ["environment", "file"],
-        {"environment": ENVIRONMENT, "file": TEXT | {"description": "YAML or JSON text"}, "prune": {"type": "boolean"}},
+        {
+            "environment": ENVIRONMENT,
+            "file": TEXT | {"description": "YAML or JSON text"},
+            "prune": {"type": "boolean"},
+            "overwrite": {"type": "boolean"},
+        },
     ),
 ]
 

@@ -93,6 +93,7 @@ extension FlagStore {
         effects.append(.environmentRemoved(id))
         effects += self.removeResources(of: id.organization) {
             $0.kind == Resource.eventSettingsKind && $0.name == id.environment
+                || $0.kind == Resource.sourceKind && $0.name.hasPrefix("\(id.environment)/")
         }
         for token in self.tokens.all(of: id.organization) where token.environment == id.environment
         {

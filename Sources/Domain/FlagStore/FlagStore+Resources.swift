@@ -130,6 +130,9 @@ extension FlagStore {
 }
 
 extension Resource {
+    /// The kind of the records of named sources; their names start with their environment, with which they are removed.
+    package static let sourceKind = "source_record"
+
     /// Its key among all resources.
     package var path: [String] { [self.organization, self.kind, self.name] }
 }

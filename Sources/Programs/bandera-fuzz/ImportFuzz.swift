@@ -19,7 +19,7 @@ enum ImportFuzz {
                     try DeclarativeFile.parse(request.files, within: .local),
                     for: request
                 )
-                _ = try FilePlan(files, from: CurrentState(), for: request)
+                _ = try FilePlan(files, from: CurrentState(), for: request).keeping([:])
             } catch {
                 preconditionFailure("apply refuses an import from \(system.name): \(error.what)")
             }

@@ -11,7 +11,11 @@ extension ChangeSetMessage {
     /// Each change is checked by itself, so this only excludes those who can change nothing in the organization.
     package func question(own: Authority) -> AccessQuestion {
         let isForeign = !own.organization.isEmpty && own.organization != self.organization
-        return AccessQuestion(isForeign ? .prepare : .openSession, organization: self.organization)
+        guard isForeign || !own.permits(.openSession) else {
+            return AccessQuestion(.openSession, organization: self.organization)
+        }
+        // The refusal names the least permission that a change needs.
+        return AccessQuestion(.prepare, organization: self.organization, environment: isForeign ? "" : own.environment)
     }
 
     /// A plan from an old state could leave out a change, or undo one.
@@ -40,7 +44,10 @@ extension ApplyRequest: ChangeSetMessage {
             .question(own: own)
     }
 
-    package var freshness: Freshness { Freshness(isLinearizable: !self.comparesOnly) }
+    package var freshness: Freshness { Freshness(isLinearizable: !self.comparesOnly || !self.differences.isEmpty) }
+
+    /// The format level that a node must know: an earlier one would ignore the source, and overwrite the drift.
+    package var format: UInt32 { self.sourceName.isEmpty ? FormatLevel.first : FormatLevel.fourth }
 }
 
 extension ChangeSetsRequest {

@@ -17,6 +17,10 @@ enum ChangeLimits {
     static let fileWarningsMax = 3_000
     /// The rows of history that are searched for changes after their export.
     static let fileHistoryRowsMax = 50_000
+    /// The latest changes of one object that are searched for a rollback or an undo.
+    static let objectHistoryRowsMax = 1_000
+    /// The name of the source of files.
+    static let sourceNameBytesMax = 100
     /// The warnings of one plan.
     static let planWarningsMax = 200
     /// The time within which the same changes with the same duration are a repeated request.

@@ -21,6 +21,8 @@ package struct FileLimits: Sendable {
     static let directivesMax = 100
     /// Errors of a file that are shown to people, and that are looked for in one of its items.
     static let problemsShownMax = 50
+    /// Fields of one object that a warning names.
+    static let fieldsNamedMax = 8
     /// Objects whose histories are read one by one; for more, all rows are read once.
     static let historiesReadMax = 32
     /// Rows of history in the error of a change that came too late.

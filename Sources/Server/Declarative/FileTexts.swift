@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// Messages about files.
 package enum FileTexts {
@@ -52,6 +52,11 @@ package enum FileTexts {
     static func promotion(from source: EnvironmentID?, to target: EnvironmentID) -> String {
         "to bring flags to \(target), use 'bandera flag promote KEY --from "
             + "\(source?.description ?? "ENVIRONMENT") --to \(target)'"
+    }
+
+    /// A value in a difference.
+    package static func printable(json value: Value) -> String {
+        value == .null ? "nothing" : Self.printable(value.json)
     }
 
     /// A text without control characters, and without those that reorder a line or hide a text in it.

@@ -199,7 +199,9 @@ import Testing
         for index in flags.indices { flags[index].isArchived = true }
         let state = self.current(flags)
         let failure = #expect(throws: FileFailure.self) {
-            try Self.steps("flags: [{key: crm_advanced_features}, {key: second}]", from: state)
+            try ApplyPlan.refuseArchived(
+                Self.steps("flags: [{key: crm_advanced_features}, {key: second}]", from: state)
+            )
         }
         #expect(failure?.next.contains("unarchive crm_advanced_features -e") == true)
         #expect(failure?.next.contains("unarchive second -e") == true)
@@ -256,13 +258,11 @@ import Testing
         #expect(taken.count == 1)
     }
 
-    @Test func anArchivedFlagAndAnotherSaltAreRefused() throws {
+    @Test func anArchivedFlagIsRestoredAndAnotherSaltIsRefused() throws {
         var archived = makeFlag()
         archived.isArchived = true
         let text = "flags: [{key: crm_advanced_features}]"
-        #expect(throws: FileFailure.self) {
-            try Self.steps(text, from: self.current([archived]))
-        }
+        #expect(try Self.steps(text, from: self.current([archived])).map(\.isRestoration) == [true])
         let salted = "flags: [{key: crm_advanced_features, salt: other}]"
         #expect(throws: FileFailure.self) {
             try Self.steps(salted, from: self.current([makeFlag()]))

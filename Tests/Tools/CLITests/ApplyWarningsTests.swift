@@ -35,6 +35,11 @@ import Testing
         #expect(warnings.count == 1)
         #expect(warnings.first?.contains("change from Booleans to strings") == true)
         #expect(warnings.first?.hasSuffix("yes and no are strings: write true and false") == true)
+        let one = try Self.warnings(
+            text.replacing("value: no", with: "value: never"),
+            over: present
+        )
+        #expect(one.first?.hasSuffix("yes is a string: write true or false") == true)
         #expect(try Self.warnings(text).isEmpty)
         #expect(try Self.warnings("flags: [{key: a, name: b}]", over: present).isEmpty)
     }

@@ -59,7 +59,10 @@ extension FlagDefinition {
             guard case .string(let text) = variation.value else { return nil }
             return ["yes", "no", "on", "off"].contains(text.lowercased()) ? text : nil
         }
-        guard before.servedType == .boolean, words.count > 1 else { return [warning] }
-        return [.wordsAreStrings(warning, words[0], words[1])]
+        guard before.servedType == .boolean, !words.isEmpty else { return [warning] }
+        return [
+            words.count == 1
+                ? .wordIsString(warning, words[0]) : .wordsAreStrings(warning, words[0], words[1])
+        ]
     }
 }

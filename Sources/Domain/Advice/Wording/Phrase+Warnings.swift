@@ -30,6 +30,10 @@ extension Phrase {
         en: "{0}; {1} and {2} are strings: write true and false",
         es: "{0}; {1} y {2} son strings: escribe true y false"
     )
+    static let wordIsString = Phrase(
+        en: "{0}; {1} is a string: write true or false",
+        es: "{0}; {1} es un string: escribe true o false"
+    )
     static let endDatePassed = Phrase(
         en: "the end date of flag {0} has passed",
         es: "la fecha de fin del flag {0} ya pasó"
@@ -114,7 +118,8 @@ extension Phrase {
         en: "{0} was planned with this change of {1}: check it",
         es: "{0} se planeó con este cambio de {1}: revísalo"
     )
-    static let inEnvironment = Phrase(en: "{0}: {1}", es: "{0}: {1}")
+    /// A sentence about one of several environments.
+    package static let inEnvironment = Phrase(en: "{0}: {1}", es: "{0}: {1}")
     static let exceptionsUnmeasured = Phrase(
         en: "users that match a rule, target or override of flag {0} are not measured",
         es:

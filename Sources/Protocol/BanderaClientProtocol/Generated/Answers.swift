@@ -440,6 +440,7 @@ extension ChangeResponse: JSONAnswer {
         if self.rights != [] { json.member("rights", self.rights) }
         if self.approvals != 0 { json.member("approvals", self.approvals) }
         if self.digest != "" { json.member("digest", self.digest) }
+        if self.drift != [] { json.member("drift", self.drift) }
         json.endObject()
     }
 }
@@ -450,6 +451,19 @@ extension RequiredRight: JSONAnswer {
         json.member("permission", self.permission)
         if self.environment != "" { json.member("environment", self.environment) }
         json.member("role", self.role)
+        json.endObject()
+    }
+}
+
+extension FileDrift: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("kind", self.kind)
+        if self.environment != "" { json.member("environment", self.environment) }
+        json.member("subject", self.subject)
+        if self.fields != [] { json.member("fields", self.fields) }
+        json.member("cause", self.cause)
+        if self.revision != .zero { json.member("revision", self.revision.rawValue) }
         json.endObject()
     }
 }

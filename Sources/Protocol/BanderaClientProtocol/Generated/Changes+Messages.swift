@@ -393,6 +393,8 @@ package struct ApplyRequest: Hashable, Sendable {
     /// The files are an import: it leaves alone existing environments, and what was edited
     /// since an earlier import.
     package var isImport: Bool
+    /// Also write the drift: see `FileDrift`.
+    ///
     /// An import also replaces what was edited.
     package var overwrites: Bool
     /// Import files of `launchdarkly`, `unleash`, `growthbook` or `flagd`.
@@ -413,6 +415,16 @@ package struct ApplyRequest: Hashable, Sendable {
     ///
     /// Those of an earlier import are disabled.
     package var disabled: [String]
+    /// Names the source of the files, such as their repository.
+    ///
+    /// Only its changes since its last files are written, and they replace its open proposal.
+    /// Empty = all differences are written. Requires format level 4.
+    package var sourceName: String
+    /// With `compares_only`, in place of `files`: differences that the caller has found, each
+    /// with the revision of its export, if any.
+    ///
+    /// The response has only their drift.
+    package var differences: [ObjectChange]
 
     package init(
         organization: String = "",
@@ -429,7 +441,9 @@ package struct ApplyRequest: Hashable, Sendable {
         flagdHash: UInt32 = 0,
         partial: Bool = false,
         inclusiveCoverage: Bool = false,
-        disabled: [String] = []
+        disabled: [String] = [],
+        sourceName: String = "",
+        differences: [ObjectChange] = []
     ) {
         self.organization = organization
         self.files = files
@@ -446,6 +460,8 @@ package struct ApplyRequest: Hashable, Sendable {
         self.partial = partial
         self.inclusiveCoverage = inclusiveCoverage
         self.disabled = disabled
+        self.sourceName = sourceName
+        self.differences = differences
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -458,7 +474,8 @@ package struct ApplyRequest: Hashable, Sendable {
             && lhs.system.isSame(as: rhs.system) && lhs.source.isSame(as: rhs.source)
             && lhs.flagdHash == rhs.flagdHash && lhs.partial == rhs.partial
             && lhs.inclusiveCoverage == rhs.inclusiveCoverage
-            && lhs.disabled.isSame(as: rhs.disabled)
+            && lhs.disabled.isSame(as: rhs.disabled) && lhs.sourceName.isSame(as: rhs.sourceName)
+            && lhs.differences == rhs.differences
     }
 }
 
@@ -485,6 +502,9 @@ extension ApplyRequest: WireStruct {
         message.inclusive_coverage = self.inclusiveCoverage ? 1 : 0
         message.n_disabled = self.disabled.count
         message.disabled = arena.strings(self.disabled)
+        message.source_name = arena.bytes(self.sourceName)
+        message.n_differences = self.differences.count
+        message.differences = arena.messages(self.differences)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ApplyRequest>) throws(WireError) {
@@ -504,7 +524,14 @@ extension ApplyRequest: WireStruct {
             flagdHash: raw.flagd_hash,
             partial: raw.partial != 0,
             inclusiveCoverage: raw.inclusive_coverage != 0,
-            disabled: try readTexts(raw.n_disabled, raw.disabled, max: 200000, "disabled")
+            disabled: try readTexts(raw.n_disabled, raw.disabled, max: 200000, "disabled"),
+            sourceName: try raw.source_name.identifier("source name"),
+            differences: try readMessages(
+                raw.n_differences,
+                raw.differences,
+                max: ListMax.objectChange,
+                "differences"
+            )
         )
     }
 }
@@ -521,6 +548,76 @@ extension ApplyRequest: WireMessage {
         try arena.unpack(bytes, with: bandera__v1__apply_request__unpack) {
             (message) throws(WireError) -> ApplyRequest in try ApplyRequest(message)
         }
+    }
+}
+
+/// Differences between a file and the cluster that are not written.
+package struct FileDrift: Hashable, Sendable {
+    /// Such as `flag`, `segment` or `company`.
+    package var kind: String
+    /// Such as `acme/production`; empty if the object belongs to no environment.
+    package var environment: String
+    /// The object's key or ID.
+    package var subject: String
+    /// Such as `rules` or `overrides/company/globex`.
+    ///
+    /// Empty = the object is not created, restored or removed.
+    package var fields: [String]
+    /// `rollback` (or an undo), `scheduled`, `unchanged` (in the named source), or `ignored`
+    /// (changed there, but under `ignore`).
+    package var cause: String
+    /// The revision of the rollback, or the ID of the scheduled change set; otherwise 0.
+    package var revision: Revision
+
+    package init(
+        kind: String,
+        environment: String = "",
+        subject: String,
+        fields: [String] = [],
+        cause: String,
+        revision: Revision = .zero
+    ) {
+        self.kind = kind
+        self.environment = environment
+        self.subject = subject
+        self.fields = fields
+        self.cause = cause
+        self.revision = revision
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.kind.isSame(as: rhs.kind) && lhs.environment.isSame(as: rhs.environment)
+            && lhs.subject.isSame(as: rhs.subject) && lhs.fields.isSame(as: rhs.fields)
+            && lhs.cause.isSame(as: rhs.cause) && lhs.revision == rhs.revision
+    }
+}
+
+extension FileDrift: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__FileDrift>?) {
+        bandera__v1__file_drift__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__FileDrift, in arena: Arena) {
+        message.kind = arena.bytes(self.kind)
+        message.environment = arena.bytes(self.environment)
+        message.subject = arena.bytes(self.subject)
+        message.n_fields = self.fields.count
+        message.fields = arena.strings(self.fields)
+        message.cause = arena.bytes(self.cause)
+        message.revision = self.revision.rawValue
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__FileDrift>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            kind: try raw.kind.identifier("kind"),
+            environment: try raw.environment.identifier("environment"),
+            subject: try raw.subject.identifier("subject"),
+            fields: try readTexts(raw.n_fields, raw.fields, max: 4096, "fields"),
+            cause: try raw.cause.identifier("cause"),
+            revision: Revision(raw.revision)
+        )
     }
 }
 
@@ -1477,6 +1574,8 @@ package struct ChangeResponse: Hashable, Sendable {
     package var digest: String
     /// For `Apply`: the environments in the files, or their organization.
     package var subject: String
+    /// For `Apply`: the first differences that are not written.
+    package var drift: [FileDrift]
 
     package init(
         revision: Revision,
@@ -1491,7 +1590,8 @@ package struct ChangeResponse: Hashable, Sendable {
         rights: [RequiredRight] = [],
         approvals: UInt32 = 0,
         digest: String = "",
-        subject: String = ""
+        subject: String = "",
+        drift: [FileDrift] = []
     ) {
         self.revision = revision
         self.state = state
@@ -1506,6 +1606,7 @@ package struct ChangeResponse: Hashable, Sendable {
         self.approvals = approvals
         self.digest = digest
         self.subject = subject
+        self.drift = drift
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1515,7 +1616,7 @@ package struct ChangeResponse: Hashable, Sendable {
             && lhs.changes == rhs.changes && lhs.warnings.isSame(as: rhs.warnings)
             && lhs.effects == rhs.effects && lhs.rights == rhs.rights
             && lhs.approvals == rhs.approvals && lhs.digest.isSame(as: rhs.digest)
-            && lhs.subject.isSame(as: rhs.subject)
+            && lhs.subject.isSame(as: rhs.subject) && lhs.drift == rhs.drift
     }
 }
 
@@ -1546,6 +1647,8 @@ extension ChangeResponse: WireStruct {
         message.approvals = self.approvals
         message.digest = arena.bytes(self.digest)
         message.subject = arena.bytes(self.subject)
+        message.n_drift = self.drift.count
+        message.drift = arena.messages(self.drift)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ChangeResponse>) throws(WireError) {
@@ -1574,7 +1677,8 @@ extension ChangeResponse: WireStruct {
             ),
             approvals: raw.approvals,
             digest: try raw.digest.identifier("digest"),
-            subject: try raw.subject.text("subject")
+            subject: try raw.subject.text("subject"),
+            drift: try readMessages(raw.n_drift, raw.drift, max: ListMax.fileDrift, "drift")
         )
     }
 }

@@ -86,6 +86,7 @@ package enum ListMax {
     package static let changeSet = 16_384
     package static let changeApproval = 16_384
     package static let changeTally = 64
+    package static let fileDrift = 125_000
     package static let fileText = 1_000
     package static let objectChange = 125_000
     package static let channelSummary = 1_024

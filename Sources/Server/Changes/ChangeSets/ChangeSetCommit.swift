@@ -6,13 +6,21 @@ internal import Measurement
 internal import Service
 
 extension ChangesFeature {
-    /// Plans a change set, and commits it entry by entry, so that other writes go between them.
+    /// Plans a change set, and commits it.
     func answer(
         _ request: some ChangeSetRequest,
         in context: ServiceContext
     ) async throws(Status) -> ChangeResponse {
         if let answer = request.earlierAnswer(in: context) { return answer }
-        switch try await request.prepare(in: context) {
+        return try await self.commit(try await request.prepare(in: context), in: context)
+    }
+
+    /// Commits a change set entry by entry, so that other writes go between them.
+    func commit(
+        _ preparation: Preparation,
+        in context: ServiceContext
+    ) async throws(Status) -> ChangeResponse {
+        switch preparation {
         case .answered(let answer): return answer
         case .planned(var set):
             for write in set.queried {

@@ -7,6 +7,9 @@ internal import Ledger
 internal import Service
 
 extension UndoRequest: ChangeSetRequest {
+    /// The source of its change set.
+    static let source = "undo"
+
     package var readsRecords: Bool { true }
 
     package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
@@ -30,7 +33,7 @@ extension UndoRequest: ChangeSetRequest {
         else { throw nothing }
         var undoing = Undoing(context: context, ledger: ledger, organization: self.organization)
         for change in changes.reversed() { try undoing.add(change) }
-        var draft = ChangeDraft(undoing.writes, source: "undo")
+        var draft = ChangeDraft(undoing.writes, source: Self.source)
         draft.warnings = undoing.warnings
         draft.undoes = id
         return draft

@@ -4,63 +4,110 @@ internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
-package import Service
+internal import Service
 internal import TimeZones
 
-/// Compares files with the state, searches the history if they are exports, and then plans a change set.
+extension ChangesFeature {
+    /// Compares files with the state, commits their change set, and records them for their source.
+    func answer(
+        _ request: ApplyRequest,
+        in context: ServiceContext
+    ) async throws(Status) -> ChangeResponse {
+        guard request.comparesOnly || context.store.cluster.format >= FormatLevel.events else {
+            throw .formatTooLow
+        }
+        try request.checkSourceName(at: context.store.cluster.format)
+        if request.comparesOnly, !request.differences.isEmpty {
+            return try await request.drift(in: context)
+        }
+        let isRecorded =
+            !request.sourceName.isEmpty && !request.comparesOnly && !request.terms.isDryRun
+        var answer: ChangeResponse
+        var found: FileComparison?
+        if let earlier = request.earlierAnswer(in: context) {
+            answer = earlier
+        } else {
+            let comparison = try await request.compare(in: context)
+            answer = try await self.commit(try await comparison.prepare(in: context), in: context)
+            if let replaced = comparison.source?.replaced, replaced != answer.id {
+                answer.warnings.append(Phrase.replacesProposal(replaced).english)
+            }
+            found = comparison
+        }
+        guard isRecorded else { return answer }
+        let isUnchanged = answer.state == ChangeResponse.unchanged
+        do throws(Status) {
+            // An earlier attempt may have ended before it recorded the files.
+            if found == nil { found = try await request.compare(in: context) }
+            if isUnchanged {
+                try await found?.source?.withdraw(reason: request.terms.reason, in: context)
+            }
+            try await found?.source?.record(answer, in: context)
+        } catch {
+            guard !isUnchanged else { throw error }
+            answer.warnings.append(
+                Phrase.sourceNotRecorded(request.sourceName, error.phrase).english
+            )
+        }
+        return answer
+    }
+}
+
 extension ApplyRequest: ChangeSetRequest {
+    package var readsRecords: Bool { true }
+
     /// For previews; only the answer also searches the history after an export.
     package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
-        let (plan, _) = try self.plan(in: context)
-        var draft = ChangeDraft(plan.steps.flatMap(\.writes), source: FilePlan.source)
-        draft.warnings = plan.warnings.map(Phrase.untranslated)
+        let all = try self.differences(in: context)
+        let found = try FileComparison(
+            all,
+            protected: all.protected.causes(reading: context.ledger),
+            in: context
+        )
+        var draft = found.draft
+        draft.warnings = found.plan.warnings.map(Phrase.untranslated)
         return draft
     }
 
-    package func prepare(in context: ServiceContext) async throws(Status) -> Preparation {
-        guard self.comparesOnly || context.store.cluster.format >= FormatLevel.events else {
-            throw .formatTooLow
-        }
+    fileprivate func compare(in context: ServiceContext) async throws(Status) -> FileComparison {
         let planning = PlanningContext(context)
         let scope = context.caller.scope(self.organization) ?? ""
-        let found = try await context.compute(for: scope, isPlan: true) { () throws(Status) in
-            let (request, report) = try self.translated()
-            return try request.compare(in: planning, reporting: report)
+        let all = try await context.compute(for: scope, isPlan: true) { () throws(Status) in
+            try self.differences(in: planning)
         }
-        guard !found.steps.isEmpty else { return .answered(found.answer) }
-        guard !self.comparesOnly else {
-            guard !found.searches.isEmpty else { return .answered(found.answer) }
-            return try await context.records(of: found.owner) { ledger in
-                .answered(Self.foretelling(found.searches, in: found.answer, ledger, planning))
-            }
-        }
-        if !found.searches.isEmpty {
-            try await context.records(of: found.owner) { ledger throws(Status) in
-                try Self.run(found.searches, on: ledger, in: planning)
-            }
-        }
-        return try await context.compute(for: found.owner, isPlan: true) { () throws(Status) in
-            .planned(try found.changeSet(in: planning))
+        let protected = try await all.protected.causes(in: context)
+        return try await context.compute(for: scope, isPlan: true) { () throws(Status) in
+            try FileComparison(all, protected: protected, in: planning)
         }
     }
 
-    private func compare(
-        in context: PlanningContext,
-        reporting report: [String]
-    ) throws(Status) -> FileComparison {
-        let (plan, owner) = try self.plan(in: context)
-        if !self.comparesOnly {
-            try Status.declaring { () throws(FileFailure) in
-                try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
-            }
+    /// The drift among the differences that the caller has found.
+    fileprivate func drift(in context: ServiceContext) async throws(Status) -> ChangeResponse {
+        let planning = PlanningContext(context)
+        let owner = context.caller.scope(self.organization) ?? ""
+        return try await context.records(of: owner) { ledger throws(Status) in
+            let protected = try ProtectedChanges(
+                among: self.differences,
+                of: owner,
+                self.terms,
+                in: planning
+            )
+            var answer = ChangeResponse(
+                revision: planning.store.applied,
+                state: ChangeResponse.planned
+            )
+            answer.drift = FileDrift.list(try protected.causes(reading: ledger), of: owner)
+            return answer
         }
-        return FileComparison(
-            owner: owner,
-            terms: self.terms,
-            steps: plan.steps,
-            searches: plan.searches(by: context.caller.actor, in: context.readableCluster),
-            answer: self.comparison(plan, of: owner, after: report, in: context)
-        )
+    }
+
+    private func differences(in context: PlanningContext) throws(Status) -> FileDifferences {
+        let (request, report) = try self.translated()
+        let (plan, owner) = try request.plan(in: context)
+        let changes =
+            self.overwrites ? [] : plan.differences(of: owner, in: context.readableCluster)
+        let protected = try ProtectedChanges(among: changes, of: owner, self.terms, in: context)
+        return FileDifferences(plan: plan, owner: owner, report: report, protected: protected)
     }
 
     /// The plan of the files, and the organization that they are about.
@@ -124,165 +171,5 @@ extension ApplyRequest: ChangeSetRequest {
             throw Status(code: .failedPrecondition, message: .timeZoneMissing(name))
         }
         return zone
-    }
-
-    /// The answer that follows from the files alone.
-    private func comparison(
-        _ plan: FilePlan,
-        of owner: String,
-        after report: [String],
-        in context: PlanningContext
-    ) -> ChangeResponse {
-        // The plan of the change set has exact warnings of its own.
-        let foretold =
-            self.comparesOnly ? plan.forecast + plan.overlaps(of: owner, in: context) : []
-        let warnings =
-            report + foretold + plan.supersededSets(of: owner, in: context) + plan.warnings
-        let shown = warnings.prefix(ChangeLimits.fileWarningsMax)
-        let rest = warnings.count - shown.count
-        var answer = ChangeResponse(
-            revision: context.store.applied,
-            state: plan.steps.isEmpty ? ChangeResponse.unchanged : ChangeResponse.planned
-        )
-        answer.counts = Dictionary(grouping: plan.steps) {
-            [$0.action.rawValue, $0.difference.kind]
-        }
-        .sorted { $0.key.lexicographicallyPrecedes($1.key) }
-        .map { ChangeTally(action: $0.key[0], kind: $0.key[1], count: .init($0.value.count)) }
-        answer.changes = plan.steps.prefix(self.terms.listedCount).map(\.change)
-        answer.warnings = Array(shown) + (rest > 0 ? ["there are \(rest) more warnings"] : [])
-        if self.comparesOnly {
-            answer.effects = plan.current.effects(of: plan.steps, now: context.now)
-        }
-        answer.subject = plan.files.merged.subject
-        return answer
-    }
-
-    /// A comparison with a warning if applying would undo the changes of others, as far as the caller can read them.
-    private static func foretelling(
-        _ searches: [HistorySearch],
-        in comparison: ChangeResponse,
-        _ ledger: Ledger,
-        _ context: PlanningContext
-    ) -> ChangeResponse {
-        var answer = comparison
-        do throws(Status) {
-            try Self.run(searches, on: ledger, in: context)
-        } catch {
-            guard error.code == .failedPrecondition else { return answer }
-            let cause = error.message.prefix { $0 != "\n" }
-            answer.warnings.insert(FilePlan.warning(ofRefusal: String(cause)), at: 0)
-        }
-        return answer
-    }
-
-    /// Refuses to undo the changes that others made after an export.
-    private static func run(
-        _ searches: [HistorySearch],
-        on ledger: Ledger,
-        in context: PlanningContext
-    ) throws(Status) {
-        var room = ChangeLimits.fileHistoryRowsMax
-        for var search in searches {
-            while let request = search.next {
-                let environment = EnvironmentID(
-                    organization: request.organization,
-                    environment: request.environment
-                )
-                try context.demand(.readHistory, in: environment)
-                let selection = request.selection(for: context.caller)
-                let page = try Status.reading { () throws(LedgerError) in
-                    try ledger.audit(selection)
-                }
-                search.take(page.rows.map { AuditRow($0, changeSet: .zero) })
-                room -= max(1, page.rows.count)
-                guard room < 0 else { continue }
-                throw Status(
-                    code: .failedPrecondition,
-                    message: "the history after the export is too long to check: export again",
-                    detail: ErrorDetail(
-                        reason: .unspecified,
-                        metadata: [RefusalCause.longHistory.field]
-                    )
-                )
-            }
-            try Status.declaring { () throws(FileFailure) in try search.check() }
-        }
-    }
-}
-
-/// The differences between files and the state.
-private struct FileComparison: Sendable {
-    let owner: String
-    let terms: ChangeTerms
-    let steps: [ApplyStep]
-    /// The searches for changes that others made after an export.
-    let searches: [HistorySearch]
-    /// The answer that follows from the files alone.
-    let answer: ChangeResponse
-
-    /// Plans the steps; the answer lists the objects of the files.
-    func changeSet(in context: PlanningContext) throws(Status) -> PreparedChangeSet {
-        let draft = ChangeDraft(self.steps.flatMap(\.writes), source: FilePlan.source)
-        var terms = self.terms
-        terms.listed = 1
-        let plan = try ChangePlan(draft, of: self.owner, terms, in: context)
-        var prepared = try PreparedChangeSet(plan, terms)
-        // If the plan has left out parts that change nothing, all steps get its last revision.
-        let isWhole = plan.writes.count == draft.writes.count
-        var end = -1
-        let parts = self.steps.prefix(self.answer.changes.count).map { step in
-            end += step.commands.count
-            return isWhole ? end : plan.writes.count - 1
-        }
-        prepared.list(self.answer.changes, endingAt: parts)
-        prepared.answer.warnings = self.answer.warnings + prepared.answer.warnings
-        prepared.answer.subject = self.answer.subject
-        return prepared
-    }
-}
-
-extension FilePlan {
-    /// Warnings about scheduled sets that change the same objects as the files.
-    fileprivate func overlaps(of owner: String, in context: PlanningContext) -> [String] {
-        let store = context.store
-        let changed = self.changedObjects
-        return store.schedules(of: owner)
-            .compactMap { stored in
-                guard let at = stored.set.at,
-                    let object = stored.parts.lazy.map(\.object).first(where: changed.contains)
-                else { return nil }
-                return
-                    "change set \(stored.set.id) is scheduled to change \(object.phrase.english) "
-                    + "at \(context.scheduledTime(at, of: owner)); a change of the same fields stops it"
-            }
-    }
-
-    /// Warnings about sets from earlier files that still wait to change what these files leave as it is.
-    ///
-    /// A commit that is reverted before its approval, for example, must not be applied unnoticed.
-    fileprivate func supersededSets(of owner: String, in context: PlanningContext) -> [String] {
-        let waiting = context.store.changeSets(of: owner).filter {
-            $0.isWaiting && $0.conflict == nil && $0.source == Self.source
-        }
-        guard !waiting.isEmpty else { return [] }
-        let unchanged = self.unchangedObjects
-        let changed = self.changedObjects
-        let places = Set(self.files.merged.places)
-        return waiting.reversed().compactMap { set in
-            let part = context.store.changeSet(set.id, of: owner)?.parts.first { part in
-                guard case .createFlag = part.command else {
-                    return unchanged.contains(part.object)
-                }
-                // A new flag that the same author's files no longer have.
-                return set.author == context.caller.actor && !changed.contains(part.object)
-                    && part.place.map(places.contains) == true
-            }
-            guard let object = part?.object else { return nil }
-            let command = set.state == .proposed ? "proposal reject" : "schedule cancel"
-            return "change set \(set.id), from other files, still waits to change "
-                + "\(object.kind.rawValue) \(object.subject), which these files leave as it is; "
-                + "to withdraw it: bandera \(command) \(set.id)"
-        }
     }
 }

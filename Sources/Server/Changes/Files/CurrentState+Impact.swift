@@ -98,6 +98,15 @@ extension CurrentState {
     }
 }
 
+extension UserEffect {
+    /// The effect as a plan with several environments words it.
+    package func naming(_ environment: EnvironmentID) -> UserEffect {
+        var named = self
+        named.message = Phrase.inEnvironment(environment, self.message).english
+        return named
+    }
+}
+
 /// Some flags and segments of an environment.
 private struct Objects {
     let now: Timestamp

@@ -1,5 +1,6 @@
 internal import BanderaWire
 package import Declarative
+internal import Service
 
 extension Status {
     /// The detail with the advice that ends the message.
@@ -33,11 +34,22 @@ extension Status {
         )
     }
 
-    /// The conflict of a file with the state; `nil` for other failures.
-    package var fileConflict: FileFailure? {
-        guard self.detail?.reason == .fileConflict else { return nil }
-        let next = self.detail?.metadata.first { $0.key == Self.nextKey }?.value ?? ""
-        return .conflict(String(self.message.dropLast(Self.line(ofAdvice: next).count)), next: next)
+    /// The conflict of a file with the state, or its errors; `nil` for other failures.
+    package var fileFailure: FileFailure? {
+        guard let detail, [.fileConflict, .invalidFile].contains(detail.reason) else { return nil }
+        let next = detail.metadata.first { $0.key == Self.nextKey }?.value ?? ""
+        let what = String(self.message.dropLast(Self.line(ofAdvice: next).count))
+        return detail.reason == .fileConflict
+            ? .conflict(what, next: next) : .invalid(what, next: next)
+    }
+
+    /// Whether files or their response exceed a limit of the node that the command line does not have.
+    ///
+    /// The limits of the transport are the only ones without a reason.
+    package var exceedsNodeLimits: Bool {
+        self.cause == .longHistory
+            || self.code == .resourceExhausted
+                && (self.detail?.reason ?? .unspecified) == .unspecified
     }
 
     private static func line(ofAdvice next: String) -> String {

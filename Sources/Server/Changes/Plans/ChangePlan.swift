@@ -127,7 +127,7 @@ extension ChangePlan {
             }
             self.warn(row.warnings(causedBy: write.command, at: self.at ?? row.after.updatedAt))
         }
-        self.rights += rights.filter { !self.rights.contains($0) }
+        for right in rights where !self.rights.contains(right) { self.rights.append(right) }
         self.objects.add(effects, ofPart: self.writes.count)
         self.effects += effects
         self.writes.append(write)

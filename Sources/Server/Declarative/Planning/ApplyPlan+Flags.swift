@@ -27,7 +27,7 @@ extension ApplyPlan {
             step.definition = wanted
             return [step]
         }
-        let present = FlagDefinition(known)
+        var present = FlagDefinition(known)
         var wanted = item.definition
         // Fields that cannot be changed keep their values if the file does not have them.
         if wanted.salt.isEmpty { wanted.salt = present.salt }
@@ -36,16 +36,24 @@ extension ApplyPlan {
         for field in item.ignored.inOrder { wanted.take(field, from: present) }
         wanted.keepControlled(of: known)
         wanted = try self.completed(wanted, replacing: present)
+        var before = present.document
+        var commands: [Command] = []
+        if known.isArchived {
+            before = .document(before, and: ["archived": true])
+            let past = Revision(known.revision.rawValue - 1)
+            commands = [.restoreFlag(place, known.key, present, from: past)]
+            // A flag leaves the archive disabled.
+            present.enabled = false
+        }
         let difference = Difference(
             kind: "flag",
             subject: wanted.key.rawValue,
-            before: present.document,
+            before: before,
             after: wanted.document
         )
         guard !difference.isEmpty else { return [] }
-        let commands: [Command]
         do throws(FlagsError) {
-            commands = try wanted.update(from: present, in: place)
+            commands += try wanted.update(from: present, in: place)
         } catch {
             throw .invalid(error.message)
         }
@@ -56,7 +64,7 @@ extension ApplyPlan {
             in: place,
             basis: known.revision,
             commands,
-            checkedAlone: self.independent(commands, of: present),
+            checkedAlone: known.isArchived ? nil : self.independent(commands, of: present),
             needs: self.needs(of: wanted, in: place)
         )
         step.referred = self.needs(of: present, in: place)
@@ -76,7 +84,7 @@ extension ApplyPlan {
         ["environment \(place)", "organization \(place.organization)"]
     }
 
-    private static func completed(
+    static func completed(
         _ definition: FlagDefinition,
         replacing present: FlagDefinition? = nil
     ) throws(FileFailure) -> FlagDefinition {

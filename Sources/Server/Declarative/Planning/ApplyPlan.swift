@@ -11,7 +11,6 @@ package enum ApplyPlan {
         to desired: DesiredState,
         isPruning: Bool
     ) throws(FileFailure) -> [ApplyStep] {
-        try self.checkArchived(current, desired)
         var steps = self.tenancy(from: current, to: desired)
         let segments = try self.ordered(
             desired.segments.map { ("\($0.environment)/\($0.definition.key)", $0) },
@@ -51,19 +50,14 @@ package enum ApplyPlan {
         return steps + (isPruning ? try self.pruning(current, desired) : [])
     }
 
-    /// Refuses to change archived flags, and names all of them.
-    private static func checkArchived(
-        _ current: CurrentState,
-        _ desired: DesiredState
-    ) throws(FileFailure) {
-        let archived = desired.flags.filter {
-            current.flags[$0.environment]?[$0.definition.key]?.isArchived == true
+    /// Refuses steps that take flags out of the archive, and names all of them.
+    static func refuseArchived(_ steps: [ApplyStep]) throws(FileFailure) {
+        let archived = steps.compactMap { step in
+            step.environment.map { (place: $0, key: step.difference.subject) }
         }
         guard !archived.isEmpty else { return }
-        let names = archived.map { "\($0.environment)/\($0.definition.key)" }
-        let commands = archived.map {
-            "\n  bandera flag unarchive \($0.definition.key) -e \($0.environment)"
-        }
+        let names = archived.map { "\($0.place)/\($0.key)" }
+        let commands = archived.map { "\n  bandera flag unarchive \($0.key) -e \($0.place)" }
         throw .invalid(
             "the file has archived flags: \(names.joined(separator: ", "))",
             next: "remove them from the file, or restore them first:\(commands.joined())"

@@ -64,6 +64,9 @@ package struct ApplyStep: Sendable {
     /// Whether it takes the object from its users.
     package var isRemoval: Bool { self.action == .archive || self.action == .remove }
 
+    /// Whether it takes a flag out of the archive.
+    var isRestoration: Bool { self.difference.before[Flag.Field.archived.rawValue] == true }
+
     /// The step in an answer.
     package var change: ObjectChange {
         ObjectChange(

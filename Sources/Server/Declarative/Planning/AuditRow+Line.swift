@@ -25,7 +25,6 @@ extension Difference {
 extension DocumentDiff.Entry {
     /// The values before and after, such as `10 -> 50`.
     package var transition: String {
-        [self.before, self.after].map { $0 == .null ? "nothing" : FileTexts.printable($0.json) }
-            .joined(separator: " -> ")
+        [self.before, self.after].map { FileTexts.printable(json: $0) }.joined(separator: " -> ")
     }
 }

@@ -6,12 +6,18 @@ package struct FilePlan: Sendable {
     /// The source of its change set.
     package static let source = "apply"
 
+    package let request: ApplyRequest
     package let files: DesiredFiles
     package let current: CurrentState
-    package let steps: [ApplyStep]
+    /// The state of the files; for an import, merged with later edits.
+    let desired: DesiredState
+    package private(set) var steps: [ApplyStep]
+    /// The differences that no step writes.
+    package private(set) var drift: [FileDrift] = []
     /// The warnings that concern files; the plan of the change set has all others.
-    package let warnings: [String]
+    package private(set) var warnings: [String]
 
+    /// Plans a step for every difference; `keeping` completes the plan.
     package init(
         _ files: DesiredFiles,
         from current: CurrentState,
@@ -19,20 +25,79 @@ package struct FilePlan: Sendable {
     ) throws(FileFailure) {
         let merge =
             request.isImport ? try ImportMerge(files.merged, into: current, for: request) : nil
-        let (desired, kept) = (merge?.desired ?? files.merged, merge?.warnings ?? [])
-        var steps = try ApplyPlan.steps(from: current, to: desired, isPruning: request.prune)
-        if request.isImport {
-            steps = try ImportMerge.detaching(before: steps, in: current) + steps
-        }
+        self.request = request
         self.files = files
         self.current = current
-        self.steps = steps
-        self.warnings =
-            files.warnings + kept + ApplyWarnings.missing(in: steps, from: current)
-            + ApplyWarnings.ignored(desired, current) + ApplyWarnings.lostFloats(desired, current)
-            + steps.flatMap(\.commands).compactMap {
-                ApplyWarnings.missingLogo(in: $0, from: current)
+        self.desired = merge?.desired ?? files.merged
+        self.steps = try ApplyPlan.steps(from: current, to: self.desired, isPruning: request.prune)
+        self.warnings = files.warnings + (merge?.warnings ?? [])
+    }
+
+    /// The differences in an organization, each with the revision of its export from `cluster`, if it has one.
+    package func differences(of organization: String, in cluster: String?) -> [ObjectChange] {
+        let exports = self.files.parts.filter { $0.state.exported?.isFrom(cluster) == true }
+        return self.steps.filter { $0.organization == organization }.map { step in
+            var change = step.change
+            if let origin = exports.first(where: { $0.causes(step) })?.state.exported,
+                step.environment.map(origin.covers) != false
+            {
+                change.revision = origin.revision
             }
+            return change
+        }
+    }
+
+    /// The complete plan, which leaves the drift of each organization as it is.
+    package func keeping(_ drift: [String: [FileDrift]]) throws(FileFailure) -> FilePlan {
+        let byObject = drift.mapValues { Dictionary(grouping: $0, by: \.object) }
+        let entries = { (step: ApplyStep) in byObject[step.organization]?[step.change.object] ?? []
+        }
+        try ApplyPlan.refuseArchived(
+            self.steps.filter { entries($0).contains { $0.cause == FileDrift.archived } }
+        )
+        var plan = self
+        plan.drift = drift.sorted { $0.key < $1.key }.flatMap(\.value)
+        if !plan.drift.isEmpty {
+            plan.steps = try self.steps { byObject[$0]?[$1].map { Set($0.flatMap(\.fields)) } }
+                .filter { !entries($0).contains(where: \.fields.isEmpty) }
+        }
+        if self.request.isImport {
+            plan.steps =
+                try ImportMerge.detaching(before: plan.steps, in: self.current) + plan.steps
+        }
+        plan.warnings += plan.drift.map(\.warning.english)
+        plan.warnings += ApplyWarnings.missing(in: plan.steps, from: self.current)
+        plan.warnings += ApplyWarnings.ignored(self.desired, self.current)
+        plan.warnings += ApplyWarnings.lostFloats(self.desired, self.current)
+        plan.warnings += plan.steps.flatMap(\.commands).compactMap {
+            ApplyWarnings.missingLogo(in: $0, from: self.current)
+        }
+        return plan
+    }
+
+    /// Refuses archived flags, where no node can tell whether a file has pruned them.
+    package func refuseArchived() throws(FileFailure) {
+        try ApplyPlan.refuseArchived(self.steps.filter(\.isRestoration))
+    }
+
+    private func steps(
+        keeping kept: (String, ChangedObject) -> Set<String>?
+    ) throws(FileFailure) -> [ApplyStep] {
+        do {
+            var desired = self.desired
+            try desired.keep(from: self.current, kept)
+            return try ApplyPlan.steps(
+                from: self.current,
+                to: desired,
+                isPruning: self.request.prune
+            )
+        } catch {
+            let cause = (error as? FileFailure)?.what ?? "\(error)"
+            throw .conflict(
+                Phrase.driftDoesNotFit(cause).english,
+                next: Phrase.resolveDrift.english
+            )
+        }
     }
 
     /// The refusal and the warnings that `apply` will give, for a comparison.
@@ -56,16 +121,11 @@ package struct FilePlan: Sendable {
         Set(self.steps.flatMap(\.commands).map { ChangePart($0).object })
     }
 
-    /// The flags and segments in the files that need no step.
+    /// The flags and segments in the files that match the cluster.
     package var unchangedObjects: Set<ChangedObject> {
         let desired = self.files.merged
-        let flags = desired.flags.map {
-            ChangedObject(.flag, $0.definition.key.rawValue, in: $0.environment.environment)
-        }
-        let segments = desired.segments.map {
-            ChangedObject(.segment, $0.definition.key, in: $0.environment.environment)
-        }
-        return Set(flags + segments).subtracting(self.changedObjects)
+        return Set(desired.flags.map(\.object) + desired.segments.map(\.object))
+            .subtracting(self.changedObjects).subtracting(self.drift.map(\.object))
     }
 
     /// Whether any of the files is an export.
@@ -73,12 +133,18 @@ package struct FilePlan: Sendable {
 
     /// The searches for changes of others that the steps would undo, and that an export does not have.
     ///
-    /// `cluster` is the name of the cluster, or `nil` if the caller cannot read it.
-    package func searches(by caller: String, in cluster: String?) -> [HistorySearch] {
+    /// `cluster` is the name of the cluster, or `nil` if the caller cannot read it. `merged` are the objects that a named
+    /// source compares with its last files instead.
+    package func searches(
+        by caller: String,
+        in cluster: String?,
+        except merged: Set<ChangedObject> = []
+    ) -> [HistorySearch] {
+        guard !self.request.overwrites else { return [] }
         var searches: [HistorySearch] = []
         for file in self.files.parts {
             guard let origin = file.state.exported else { continue }
-            var own = self.steps.filter(file.causes)
+            var own = self.steps.filter { file.causes($0) && !merged.contains($0.change.object) }
             for place in file.state.places where !origin.covers(place) {
                 let source = self.current.environments.keys.first {
                     ExportOrigin.fingerprint($0.description) == origin.source
@@ -92,10 +158,7 @@ package struct FilePlan: Sendable {
                 )
                 own.removeAll { $0.environment == place }
             }
-            // A file from another cluster has no revision of this one.
-            guard origin.cluster.isEmpty || cluster?.isSame(as: origin.cluster) != false else {
-                continue
-            }
+            guard origin.isFrom(cluster) else { continue }
             searches.append(
                 HistorySearch(own, since: origin.revision, by: caller) {
                     $0.failure(file.path, origin)
@@ -103,5 +166,12 @@ package struct FilePlan: Sendable {
             )
         }
         return searches.filter { $0.next != nil }
+    }
+}
+
+extension ExportOrigin {
+    /// Whether its revision can be one of this cluster, whose name is `nil` if the caller cannot read it.
+    fileprivate func isFrom(_ cluster: String?) -> Bool {
+        self.cluster.isEmpty || cluster?.isSame(as: self.cluster) != false
     }
 }

@@ -6,7 +6,7 @@ package struct DesiredState: Sendable {
     /// A segment and its environment.
     struct PlacedSegment: Equatable, Sendable {
         let environment: EnvironmentID
-        let definition: SegmentDefinition
+        var definition: SegmentDefinition
     }
 
     /// A flag and its environment; fields that the file does not have are filled in later.

@@ -45,6 +45,9 @@ extension ChangeResponse: KeptAnswer {
         kept.warnings = room.take(warnings: self.warnings)
         kept.rights = room.take(self.rights) { $0.environment.utf8.count + 48 }
         kept.effects = room.take(effects: self.effects)
+        kept.drift = room.take(self.drift) {
+            ChangeResponse(revision: .zero, state: "", drift: [$0]).encode().count
+        }
         kept.changes = room.take(self.changes) {
             ChangeResponse(revision: .zero, state: "", changes: [$0]).encode().count
         }

@@ -8,6 +8,7 @@ struct ApplyAnswer: JSONAnswer {
     let outcome: ApplyOutcome
     let effects: [UserEffect]
     let warnings: [String]
+    let drift: [FileDrift]
 
     func write(to json: inout JSONWriter) {
         json.beginObject()
@@ -33,6 +34,7 @@ struct ApplyAnswer: JSONAnswer {
         }
         self.effects.writeMember(to: &json)
         json.members("warnings", self.warnings) { warning, json in json.value(.string(warning)) }
+        if !self.drift.isEmpty { json.member("drift", self.drift) }
         json.endObject()
     }
 }

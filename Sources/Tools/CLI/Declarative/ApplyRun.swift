@@ -19,7 +19,10 @@ struct ApplyRun {
     private var current = CurrentState()
     /// The effects of sets that no node can plan, by organization.
     private var ownEffects: [String: [UserEffect]] = [:]
-    private var warnings: [String] = []
+    /// The warnings that were printed.
+    var warnings: [String] = []
+    /// The differences that no step writes.
+    var drift: [FileDrift] = []
     /// A refusal that follows the list of the steps.
     var refusal: (any Error)?
 
@@ -50,6 +53,7 @@ struct ApplyRun {
         self.subject = subject
         self.terms = terms
         self.warnings = answer.warnings
+        self.drift = answer.drift
         self.sets = [
             StepSet(
                 organization: steps.first?.organization ?? subject,
@@ -64,22 +68,19 @@ struct ApplyRun {
     /// The effects on users, as far as the sets are planned.
     var effects: [UserEffect] {
         self.sets.flatMap { set in
-            var effects = set.answer?.effects ?? self.ownEffects[set.organization] ?? []
+            let effects = set.answer?.effects ?? self.ownEffects[set.organization] ?? []
             // A plan names environments only if it has several.
             let environments = Set(set.steps.compactMap(\.environment))
             guard self.sets.count > 1, environments.count == 1, let only = environments.first else {
                 return effects
             }
-            for index in effects.indices {
-                effects[index].message = "\(only): \(effects[index].message)"
-            }
-            return effects
+            return effects.map { $0.naming(only) }
         }
     }
 
     /// Prints the changes and makes them; for a dry run, only has the cluster check them.
     ///
-    /// - Parameter confirm: asks a person, who has seen the plan; `nil` if nobody is asked.
+    /// - Parameter confirm: asks or warns once the plan is known; `nil` for neither.
     mutating func carryOut(
         in session: ClusterSession,
         isVerbose: Bool,
@@ -117,7 +118,7 @@ struct ApplyRun {
         ofSet index: Int,
         after done: [String] = []
     ) -> CommandFailure {
-        if let conflict = error.status?.fileConflict { return CommandFailure(conflict) }
+        if let failure = error.status?.fileFailure { return CommandFailure(failure) }
         let failure = CommandFailure(error, doing: self.sets[index].failure)
         let others = done.joined(separator: ", ")
         return CommandFailure(
@@ -138,6 +139,7 @@ struct ApplyRun {
                 in: self.subject,
                 effects: self.effects,
                 warnings: self.warnings,
+                drift: self.drift,
                 isVerbose: isVerbose
             )
         )

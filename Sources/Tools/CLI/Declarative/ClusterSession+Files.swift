@@ -2,6 +2,7 @@ internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import Declarative
 internal import Flags
 internal import Service
@@ -12,28 +13,30 @@ extension ClusterSession {
     /// The node's answer; `nil` if it declines, so that nothing has changed.
     ///
     /// That happens during an upgrade, and for files that a node does not read: those of several organizations,
-    /// beyond its limits on requests and answers, or with errors, of which the command line then lists all. Other refusals are final.
+    /// beyond its limits on requests and answers, or with errors, of which the command line then lists all. Other refusals are final,
+    /// as are all for a named source, whose last files only a node has.
     func served<Request: MethodRequest>(
         _ request: Request
     ) async throws(BanderaError) -> Request.Answer? {
-        if let files = (request as? ApplyRequest)?.files, !FileLimits.node.admits(files) {
-            return nil
+        if let files = request as? ApplyRequest {
+            guard files.sourceName.isEmpty else { return try await self.client.call(request) }
+            guard FileLimits.node.admits(files.files) else { return nil }
         }
         do {
             return try await self.client.call(request)
         } catch {
             guard
                 [.formatLevel, .invalidFile].contains(error.reason)
-                    || error.status?.cause == .longHistory
-                    || error.status?.code == .resourceExhausted
-                        && [.unspecified, .tooLarge, .responseTooLarge].contains(error.reason)
+                    || error.status?.exceedsNodeLimits == true
             else { throw error }
             return nil
         }
     }
 
     /// Compares the files with the cluster, and prints the warnings about them.
-    func plan(_ request: ApplyRequest) async throws -> FilePlan {
+    ///
+    /// - Returns: the plan, and its searches for changes that others made after an export.
+    func plan(_ request: ApplyRequest) async throws -> (plan: FilePlan, searches: [HistorySearch]) {
         let files = try DeclarativeFile.parse(request.files, within: .local)
         var desired = try DesiredFiles(files, for: request)
         var zones: [String: TimeZoneRules] = [:]
@@ -44,17 +47,60 @@ extension ClusterSession {
         }
         if !zones.isEmpty { desired = try DesiredFiles(files, for: request, zones: zones) }
         let current = try await CurrentState(for: desired.merged, from: self.client)
-        let plan = try FilePlan(desired, from: current, for: request)
+        let all = try FilePlan(desired, from: current, for: request)
+        var cluster: String?
+        var searches: [HistorySearch] = []
+        if all.hasExports, !all.steps.isEmpty {
+            cluster = try await self.clusterName()
+            searches = all.searches(by: try await self.client.whoAmI().actor, in: cluster)
+        }
+        let plan = try all.keeping(
+            request.overwrites ? [:] : try await self.drift(of: all, in: cluster)
+        )
         self.announce(plan.warnings, about: desired.merged.subject)
-        return plan
+        return (plan, searches)
     }
 
-    /// Refuses to undo a rollback, or the changes that others made after a file was exported.
-    func check(_ plan: FilePlan) async throws {
+    /// Asks a node which differences its rollbacks and schedules protect, by organization.
+    private func drift(of plan: FilePlan, in cluster: String?) async throws -> [String: [FileDrift]]
+    {
+        var drift: [String: [FileDrift]] = [:]
+        for owner in Set(plan.steps.map(\.organization)).sorted() {
+            var request = ApplyRequest(
+                organization: owner,
+                files: [],
+                comparesOnly: true,
+                terms: ChangeTerms()
+            )
+            request.terms.at = plan.request.terms.at
+            request.terms.isDryRun = true
+            var rest = plan.differences(of: owner, in: cluster)[...]
+            while !rest.isEmpty {
+                var room = FileLimits.node.bytes / 8
+                request.differences = []
+                while room > 0, let change = rest.popFirst() {
+                    request.differences.append(change)
+                    room -= change.before.json.utf8.count + change.after.json.utf8.count
+                }
+                var answer: ChangeResponse?
+                do throws(BanderaError) { answer = try await self.client.call(request) } catch {
+                    guard error.reason == .formatLevel else { throw error }
+                }
+                // A node of an earlier release lacks the method, or sees a request without files.
+                guard let answer, answer.state == ChangeResponse.planned else {
+                    try plan.refuseArchived()
+                    return drift
+                }
+                drift[owner, default: []] += answer.drift
+            }
+        }
+        return drift
+    }
+
+    /// Refuses to undo an emergency rollback, or the changes that others made after a file was exported.
+    func check(_ plan: FilePlan, _ searches: [HistorySearch]) async throws {
         try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
-        guard plan.hasExports, !plan.steps.isEmpty else { return }
-        let (caller, cluster) = (try await self.client.whoAmI().actor, try await self.clusterName())
-        for var search in plan.searches(by: caller, in: cluster) {
+        for var search in searches {
             while let request = search.next {
                 search.take(try await self.client.audit(request).rows)
             }
@@ -117,6 +163,20 @@ extension ClusterSession {
         } catch {
             guard error.code == .unauthorized else { throw error }
             return nil
+        }
+    }
+}
+
+extension ApplyRequest {
+    /// A node's refusal; for invalid files, all of their errors, each with its line.
+    func failure(_ refusal: BanderaError) -> any Error {
+        do {
+            if refusal.reason == .invalidFile {
+                _ = try DesiredFiles(DeclarativeFile.parse(self.files, within: .local), for: self)
+            }
+            return refusal.status?.fileFailure ?? refusal
+        } catch {
+            return error
         }
     }
 }

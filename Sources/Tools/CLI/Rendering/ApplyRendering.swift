@@ -16,10 +16,15 @@ enum ApplyRendering {
     }
 
     /// What 'bandera diff' prints; `subject` names the environments of the file.
-    static func comparison(_ steps: [ApplyStep], with subject: String) -> Document {
+    static func comparison(
+        _ steps: [ApplyStep],
+        with subject: String,
+        drift: [FileDrift] = []
+    ) -> Document {
         let text =
             steps.isEmpty
-            ? "no differences in \(subject)" : self.changes(steps, isVerbose: true).text
+            ? "\(self.nothing(besides: drift)) in \(subject)"
+            : self.changes(steps, isVerbose: true).text
         return Document(text: text) { json in
             json.beginObject()
             json.members("changes", steps) { step, json in
@@ -31,15 +36,25 @@ enum ApplyRendering {
                 json.member("differences", step.difference.entries)
                 json.endObject()
             }
+            if !drift.isEmpty { json.member("drift", drift) }
             json.endObject()
         }
+    }
+
+    private static func nothing(besides drift: [FileDrift]) -> String {
+        drift.isEmpty ? "no differences" : "drift, but nothing to change"
     }
 
     /// The comparison as a comment on a pull request.
     ///
     /// All text from files and from the cluster is in a code block, whose fence is longer than any in it.
-    static func markdown(_ steps: [ApplyStep], with subject: String, notes: [String]) -> String {
-        let summary = steps.isEmpty ? "no differences" : ApplySummary(steps: steps).text
+    static func markdown(
+        _ steps: [ApplyStep],
+        with subject: String,
+        notes: [String],
+        drift: [FileDrift] = []
+    ) -> String {
+        let summary = steps.isEmpty ? self.nothing(besides: drift) : ApplySummary(steps: steps).text
         let heading = "### Bandera: \(summary) in `\(subject)`"
         let all = notes.map { "! \($0)" } + steps.flatMap { self.lines($0, at: nil) }
         guard !all.isEmpty else { return heading }
@@ -100,6 +115,7 @@ enum ApplyRendering {
         in subject: String,
         effects: [UserEffect] = [],
         warnings: [String] = [],
+        drift: [FileDrift] = [],
         isVerbose: Bool = true
     ) -> Document {
         var lines: [String] = []
@@ -118,7 +134,8 @@ enum ApplyRendering {
             steps: steps,
             outcome: outcome,
             effects: effects,
-            warnings: warnings
+            warnings: warnings,
+            drift: drift
         )
         return Document(text: lines.joined(separator: "\n"), json: answer)
     }

@@ -39,12 +39,8 @@ enum DifferenceRendering {
     private static func lines(_ entry: DocumentDiff.Entry) -> [String] {
         // A new object is shown with all its fields.
         if entry.path.isEmpty, entry.before == .null, case .object(let fields) = entry.after {
-            return fields.map { "    \($0.name): \(self.json($0.value))" }
+            return fields.map { "    \($0.name): \(FileTexts.printable(json: $0.value))" }
         }
         return ["    \(entry.path): \(entry.transition)"]
-    }
-
-    private static func json(_ value: Value) -> String {
-        value == .null ? "nothing" : Table.printable(value.json)
     }
 }

@@ -21,6 +21,7 @@ package enum Check: String, CaseIterable, Sendable {
     case promotion
     case imported
     case repetition
+    case source
     case undo
     case schedule
     case inbox
@@ -36,7 +37,7 @@ package enum Check: String, CaseIterable, Sendable {
             1
         case .role, .approval, .lapsedApproval, .lock, .unexplained: 2
         case .rollback, .staysOff, .earlyLaunch: 3
-        case .widening, .promotion, .imported, .repetition, .undo: 4
+        case .widening, .promotion, .imported, .repetition, .source, .undo: 4
         case .schedule, .inbox: 5
         case .leaver, .erasure, .audit: 6
         }

@@ -26,8 +26,6 @@ extension Turn {
             )
         }
         for id in self.redefined {
-            let sent = self.journal.sent[id]
-            let isRepeated = sent != nil && self.done?.entries[id] == sent?.entry
             if let step = self.journal.takenBack[id] {
                 let causes = self.ran.filter {
                     self.before.changeSet($0.id)?.flags.contains(id.key) ?? true
@@ -37,21 +35,13 @@ extension Turn {
                     && self.before.flag(id)?.status == .rolledBack
                     && !causes.isEmpty && causes.allSatisfy { $0.request.step < step }
                 self.expect(
-                    !isRepeated && !isOlder,
+                    !isOlder,
                     .staysOff,
                     "\(id) was taken back at step \(step), and changed again by the way"
                 )
             }
-            let isScheduled =
-                sent?.id.flatMap(self.before.changeSet).map {
-                    $0.state == .scheduled && $0.flags.contains(id.key)
-                } == true
-            self.expect(
-                !isRepeated || !isScheduled,
-                .earlyLaunch,
-                "the scheduled change of \(id) was made now"
-            )
         }
+        self.checkFiles()
     }
 
     /// Promise 4: nobody changes side by the way.
@@ -90,7 +80,8 @@ extension Turn {
         }
         guard let last = self.journal.last, last.call.isImmediate else { return }
         if call.operation == .applyFile,
-            call.body == last.answer || call.body == last.call.body && call.path == last.call.path
+            call.body == last.answer
+                || call.body == last.call.body && call.address == last.call.address
         {
             self.expect(
                 self.edited.isEmpty,

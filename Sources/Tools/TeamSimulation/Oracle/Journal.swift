@@ -23,8 +23,7 @@ struct Journal {
     private(set) var versions: [Revision: Flag] = [:]
     /// The step that took a flag back, until somebody changes it knowingly.
     private(set) var takenBack: [FlagID: Int] = [:]
-    /// The last entry for each flag that git or an import has sent, and its change set.
-    private(set) var sent: [FlagID: (entry: Value, id: Revision?)] = [:]
+    private(set) var files = FileJournal()
     private(set) var exports: [Int] = []
     /// The last call that succeeded, if nothing has happened since.
     private(set) var last: (call: Call, answer: Value, before: Observation)?
@@ -32,6 +31,7 @@ struct Journal {
     private(set) var erased: Set<String> = []
 
     mutating func note(_ turn: Turn) {
+        self.files.note(turn)
         for id in turn.edited {
             if let flag = turn.after.flag(id) { self.versions[flag.revision] = flag }
             if turn.redefined.contains(id) {
@@ -54,7 +54,6 @@ struct Journal {
         self.last = (call, body, turn.before)
         self.erased = self.erased.filter { !call.description.lowercased().contains($0) }
         if call.operation == .erasePerson { self.erased.insert(call.body["name"].text) }
-        for (flag, entry) in call.entries { self.sent[flag] = (entry, id) }
         for flag in turn.edited { self.changes[flag, default: []].append(turn.step) }
         if !call.isImmediate, body["state"] != "unchanged", let id, self.waiting[id] == nil {
             self.waiting[id] = Request(step: turn.step, call: call)

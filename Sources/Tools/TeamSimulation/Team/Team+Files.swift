@@ -51,7 +51,9 @@ extension Team {
             "ignore": ["state", "overrides"],
             "flags": .array(self.repository.sorted { $0.key < $1.key }.map(\.value)),
         ]
-        return Call(.applyFile, "POST", "\(FlagID.all[0].environmentPath)/apply", file)
+        var call = Call(.applyFile, "POST", "\(FlagID.all[0].environmentPath)/apply", file)
+        if self.chance(60) { call.query.append("source_name=git") }
+        return self.chance(5) ? call.adding("overwrite") : call
     }
 
     /// Imports a share of one country from Unleash.

@@ -200,7 +200,10 @@ struct APIParameters {
             return .array(parameter.value.split(separator: ",").map { .string(String($0)) })
         }
         let isSwitch = APIRoute.switches.contains(parameter.name)
-        let others = ["dry_run", "proposal", "prune", "compare", "all", "compiled"]
+        let others = [
+            "dry_run", "proposal", "prune", "compare", "all", "compiled", "overwrite",
+            "inclusive_coverage",
+        ]
         guard isSwitch || others.contains(parameter.name) else {
             return .string(parameter.value)
         }

@@ -14,7 +14,7 @@ extension APIRoute {
         body: .none,
         names: [
             "environment", "prune", "compare", "from", "source", "flagd_hash", "inclusive_coverage",
-            "partial", "overwrite",
+            "partial", "overwrite", "source_name",
         ] + Self.terms
     ) { reader throws(FlagsError) in
         let environment = try reader.environment("environment")
@@ -31,7 +31,8 @@ extension APIRoute {
             source: try reader.text("source", default: ""),
             flagdHash: UInt32(try reader.text("flagd_hash", default: "")) ?? 0,
             partial: try reader.bool("partial", default: false),
-            inclusiveCoverage: try reader.bool("inclusive_coverage", default: false)
+            inclusiveCoverage: try reader.bool("inclusive_coverage", default: false),
+            sourceName: try reader.text("source_name", default: "")
         )
         if request.comparesOnly { request.terms.isDryRun = true }
         return .read(request, MethodCall.apply)

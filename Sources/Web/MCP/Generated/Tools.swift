@@ -176,7 +176,7 @@ extension Tool {
             switches: [],
             place: "",
             listing:
-                #"{"name":"apply_file","description":"Make flags match a file, all or none. In production this only proposes it.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"file":{"type":"string","description":"YAML or JSON text"},"prune":{"type":"boolean"},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"at":{"type":"string","description":"Schedule it, such as 2027-03-01 09:00"}},"required":["environment","file","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
+                #"{"name":"apply_file","description":"Make flags match a file, all or none. In production this only proposes it.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"file":{"type":"string","description":"YAML or JSON text"},"prune":{"type":"boolean"},"overwrite":{"type":"boolean"},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"at":{"type":"string","description":"Schedule it, such as 2027-03-01 09:00"}},"required":["environment","file","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
         ),
     ]
 }

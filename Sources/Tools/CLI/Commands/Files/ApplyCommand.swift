@@ -13,7 +13,7 @@ struct ApplyCommand: AsyncParsableCommand {
 
               bandera diff -f flags.yaml
               bandera apply -f flags.yaml --reason "release 42"
-              bandera apply -f flags/ --propose
+              bandera apply -f flags/ --source git --propose
 
             The changes in an organization are one change set: they take effect entirely or not at \
             all. Fields that the file lists under 'ignore' keep their values in existing flags; \
@@ -21,6 +21,11 @@ struct ApplyCommand: AsyncParsableCommand {
 
             The command does not overwrite changes that somebody else makes at the same time or \
             made after the file was exported, or fields that a running release controls.
+
+            A difference that would reverse a rollback or an undo, or make a scheduled change early, \
+            is drift: the command reports it, and writes it only with --overwrite. With --source, \
+            every field that the files have not changed since their last apply is treated that way, \
+            and a new proposal replaces the open one.
 
             With table output, the command prints the changes, or their counts if there are many. \
             With --dry-run, the cluster also checks permissions, quotas, \
@@ -32,7 +37,8 @@ struct ApplyCommand: AsyncParsableCommand {
 
             JSON fields: state (planned, unchanged, applied, proposed or scheduled), change_set, at, \
             applied (action, kind, environment, subject, revision, change_set, differences), effects \
-            (kind, flag, message), warnings. revision is null until a change is applied.
+            (kind, flag, message), warnings, and drift (kind, environment, subject, fields, cause, \
+            revision) if there is any. In applied, revision is null until a change is applied.
             """
     )
 

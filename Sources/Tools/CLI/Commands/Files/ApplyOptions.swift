@@ -35,9 +35,18 @@ struct ApplyOptions: ParsableArguments {
         request.terms.isDryRun = terms.isDryRun || asks
         var run = try await self.start(request, of: names, on: terms, in: session)
         var confirm: ((ApplyRun) throws -> Void)?
-        if asks { confirm = { try self.confirm($0) } }
+        if !self.yes { confirm = asks ? self.confirm : self.warn }
+        if asks, !terms.isDryRun, run.steps.isEmpty, !request.sourceName.isEmpty {
+            // The source records these files too. No plan has this digest, so that nothing is changed unseen.
+            request.terms.isDryRun = false
+            request.terms.digest = ChangeResponse.unchanged
+            _ = try await session.client.call(request)
+        }
         try await run.carryOut(in: session, isVerbose: self.verbose, confirm: confirm)
-        guard !self.yes, !request.terms.isDryRun else { return }
+    }
+
+    /// Warns that users lose a feature, or that --prune removes objects.
+    private func warn(_ run: ApplyRun) {
         run.effects.losses.forEach(StandardStreams.warn)
         let removals = run.steps.filter(\.isRemoval)
         if !removals.isEmpty {
@@ -65,7 +74,7 @@ struct ApplyOptions: ParsableArguments {
             comparison.terms.isDryRun = true
             guard [.refused, .unauthorized, .notFound, .alreadyExists].contains(error.code),
                 let answer = try? await session.client.call(comparison)
-            else { throw error.status?.fileConflict ?? error }
+            else { throw request.failure(error) }
             if error.reason != .fileConflict {
                 session.announce(answer.warnings, about: answer.subject)
             }
@@ -73,7 +82,7 @@ struct ApplyOptions: ParsableArguments {
             run.refusal = run.failure(error, ofSet: 0)
             return run
         }
-        let plan = try await session.plan(request)
+        let (plan, searches) = try await session.plan(request)
         var run = ApplyRun(
             plan.steps,
             in: plan.files.merged.subject,
@@ -81,7 +90,9 @@ struct ApplyOptions: ParsableArguments {
             source: FilePlan.source,
             on: terms
         )
-        do { try await session.check(plan) } catch { run.refusal = error }
+        run.drift = plan.drift
+        run.warnings = plan.warnings
+        do { try await session.check(plan, searches) } catch { run.refusal = error }
         return run
     }
 

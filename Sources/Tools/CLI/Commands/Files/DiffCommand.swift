@@ -13,7 +13,8 @@ struct DiffCommand: AsyncParsableCommand {
             Exit status: 0 if there are no changes, 1 if there are changes, 3 if the comparison \
             failed. For 2, 4 and 5 see 'bandera help'.
 
-            JSON fields: changes (action, kind, environment, subject, differences (path, before, after)).
+            JSON fields: changes (action, kind, environment, subject, differences (path, before, after)), \
+            and drift as for 'bandera apply'. Drift does not count as a change.
             """
     )
 
@@ -31,22 +32,28 @@ struct DiffCommand: AsyncParsableCommand {
             var request = try self.source.request(session, self.connection)
             request.comparesOnly = true
             request.terms.isDryRun = true
-            if let answer = try await session.served(request) {
+            let answer: ChangeResponse?
+            do throws(BanderaError) { answer = try await session.served(request) } catch {
+                throw request.failure(error)
+            }
+            if let answer {
                 session.announce(answer.warnings, about: answer.subject)
                 return self.result(
                     answer.steps,
                     in: answer.subject,
-                    notes: answer.warnings + answer.effects.losses
+                    notes: answer.warnings + answer.effects.losses,
+                    drift: answer.drift
                 )
             }
-            let plan = try await session.plan(request)
+            let plan = try await session.plan(request).plan
             plan.forecast.forEach(StandardStreams.warnOnce)
             let effects =
                 self.markdown ? plan.current.effects(of: plan.steps, now: SystemClock.now) : []
             return self.result(
                 plan.steps,
                 in: plan.files.merged.subject,
-                notes: plan.forecast + plan.warnings + effects.losses
+                notes: plan.forecast + plan.warnings + effects.losses,
+                drift: plan.drift
             )
         }
     }
@@ -54,12 +61,13 @@ struct DiffCommand: AsyncParsableCommand {
     private func result(
         _ steps: [ApplyStep],
         in subject: String,
-        notes: [String]
+        notes: [String],
+        drift: [FileDrift]
     ) -> (document: Document, isDifferent: Bool) {
         guard self.markdown else {
-            return (ApplyRendering.comparison(steps, with: subject), !steps.isEmpty)
+            return (ApplyRendering.comparison(steps, with: subject, drift: drift), !steps.isEmpty)
         }
-        let text = ApplyRendering.markdown(steps, with: subject, notes: notes)
+        let text = ApplyRendering.markdown(steps, with: subject, notes: notes, drift: drift)
         return (Document(text: text, jsonText: "null"), !steps.isEmpty)
     }
 }

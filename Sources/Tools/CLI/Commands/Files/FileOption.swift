@@ -28,6 +28,25 @@ struct FileOption: ParsableArguments {
     )
     var prune = false
 
+    @Option(
+        help: ArgumentHelp(
+            "Name the source of the files, such as their repository. Only its changes since its last apply are written.",
+            valueName: "name"
+        )
+    )
+    var source: String?
+
+    @ArgumentParser.Flag(
+        help:
+            "Also write the drift, even if that reverses a rollback or makes a scheduled change early."
+    )
+    var overwrite = false
+
+    func validate() throws {
+        // An unset variable in a script must not turn the comparison off.
+        if self.source == "" { throw ValidationError("--source needs a name") }
+    }
+
     /// The files in a message.
     var names: String { self.file.joined(separator: ", ") }
 
@@ -44,7 +63,9 @@ struct FileOption: ParsableArguments {
             environment: session.settings.environment?.description ?? "",
             checksEnvironment: connection.place.environment != nil,
             prune: self.prune,
-            terms: ChangeTerms(listed: .max)
+            terms: ChangeTerms(listed: .max),
+            overwrites: self.overwrite,
+            sourceName: self.source ?? ""
         )
     }
 }

@@ -277,6 +277,51 @@ void   bandera__v1__apply_request__free_unpacked
   assert(message->base.descriptor == &bandera__v1__apply_request__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__file_drift__init
+                     (Bandera__V1__FileDrift         *message)
+{
+  static const Bandera__V1__FileDrift init_value = BANDERA__V1__FILE_DRIFT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__file_drift__get_packed_size
+                     (const Bandera__V1__FileDrift *message)
+{
+  assert(message->base.descriptor == &bandera__v1__file_drift__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__file_drift__pack
+                     (const Bandera__V1__FileDrift *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__file_drift__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__file_drift__pack_to_buffer
+                     (const Bandera__V1__FileDrift *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__file_drift__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__FileDrift *
+       bandera__v1__file_drift__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__FileDrift *)
+     protobuf_c_message_unpack (&bandera__v1__file_drift__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__file_drift__free_unpacked
+                     (Bandera__V1__FileDrift *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__file_drift__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__file_text__init
                      (Bandera__V1__FileText         *message)
 {
@@ -1389,7 +1434,7 @@ const ProtobufCMessageDescriptor bandera__v1__retry_release_request__descriptor 
   (ProtobufCMessageInit) bandera__v1__retry_release_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__apply_request__field_descriptors[15] =
+static const ProtobufCFieldDescriptor bandera__v1__apply_request__field_descriptors[17] =
 {
   {
     "organization",
@@ -1571,10 +1616,35 @@ static const ProtobufCFieldDescriptor bandera__v1__apply_request__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "source_name",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, source_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "differences",
+    21,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ApplyRequest, n_differences),
+    offsetof(Bandera__V1__ApplyRequest, differences),
+    &bandera__v1__object_change__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__apply_request__field_indices_by_name[] = {
   3,   /* field[3] = checks_environment */
   5,   /* field[5] = compares_only */
+  16,   /* field[16] = differences */
   14,   /* field[14] = disabled */
   2,   /* field[2] = environment */
   1,   /* field[1] = files */
@@ -1586,13 +1656,15 @@ static const unsigned bandera__v1__apply_request__field_indices_by_name[] = {
   12,   /* field[12] = partial */
   4,   /* field[4] = prune */
   10,   /* field[10] = source */
+  15,   /* field[15] = source_name */
   9,   /* field[9] = system */
   6,   /* field[6] = terms */
 };
-static const ProtobufCIntRange bandera__v1__apply_request__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__apply_request__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 15 }
+  { 20, 15 },
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor bandera__v1__apply_request__descriptor =
 {
@@ -1602,11 +1674,114 @@ const ProtobufCMessageDescriptor bandera__v1__apply_request__descriptor =
   "Bandera__V1__ApplyRequest",
   "bandera.v1",
   sizeof(Bandera__V1__ApplyRequest),
-  15,
+  17,
   bandera__v1__apply_request__field_descriptors,
   bandera__v1__apply_request__field_indices_by_name,
-  1,  bandera__v1__apply_request__number_ranges,
+  2,  bandera__v1__apply_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__apply_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__file_drift__field_descriptors[6] =
+{
+  {
+    "kind",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FileDrift, kind),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FileDrift, environment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "subject",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FileDrift, subject),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "fields",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__FileDrift, n_fields),
+    offsetof(Bandera__V1__FileDrift, fields),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cause",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FileDrift, cause),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "revision",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FileDrift, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__file_drift__field_indices_by_name[] = {
+  4,   /* field[4] = cause */
+  1,   /* field[1] = environment */
+  3,   /* field[3] = fields */
+  0,   /* field[0] = kind */
+  5,   /* field[5] = revision */
+  2,   /* field[2] = subject */
+};
+static const ProtobufCIntRange bandera__v1__file_drift__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor bandera__v1__file_drift__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.FileDrift",
+  "FileDrift",
+  "Bandera__V1__FileDrift",
+  "bandera.v1",
+  sizeof(Bandera__V1__FileDrift),
+  6,
+  bandera__v1__file_drift__field_descriptors,
+  bandera__v1__file_drift__field_indices_by_name,
+  1,  bandera__v1__file_drift__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__file_drift__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__file_text__field_descriptors[2] =
@@ -2701,7 +2876,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descriptors[13] =
+static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descriptors[14] =
 {
   {
     "revision",
@@ -2859,6 +3034,18 @@ static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "drift",
+    20,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ChangeResponse, n_drift),
+    offsetof(Bandera__V1__ChangeResponse, drift),
+    &bandera__v1__file_drift__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__change_response__field_indices_by_name[] = {
   10,   /* field[10] = approvals */
@@ -2866,6 +3053,7 @@ static const unsigned bandera__v1__change_response__field_indices_by_name[] = {
   6,   /* field[6] = changes */
   5,   /* field[5] = counts */
   11,   /* field[11] = digest */
+  13,   /* field[13] = drift */
   8,   /* field[8] = effects */
   2,   /* field[2] = id */
   3,   /* field[3] = repeated */
@@ -2875,10 +3063,11 @@ static const unsigned bandera__v1__change_response__field_indices_by_name[] = {
   12,   /* field[12] = subject */
   7,   /* field[7] = warnings */
 };
-static const ProtobufCIntRange bandera__v1__change_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__change_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 13 }
+  { 20, 13 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor bandera__v1__change_response__descriptor =
 {
@@ -2888,10 +3077,10 @@ const ProtobufCMessageDescriptor bandera__v1__change_response__descriptor =
   "Bandera__V1__ChangeResponse",
   "bandera.v1",
   sizeof(Bandera__V1__ChangeResponse),
-  13,
+  14,
   bandera__v1__change_response__field_descriptors,
   bandera__v1__change_response__field_indices_by_name,
-  1,  bandera__v1__change_response__number_ranges,
+  2,  bandera__v1__change_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__change_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

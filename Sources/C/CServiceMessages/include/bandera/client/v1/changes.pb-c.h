@@ -25,6 +25,7 @@ typedef struct Bandera__V1__UndoRequest Bandera__V1__UndoRequest;
 typedef struct Bandera__V1__ResubmitRequest Bandera__V1__ResubmitRequest;
 typedef struct Bandera__V1__RetryReleaseRequest Bandera__V1__RetryReleaseRequest;
 typedef struct Bandera__V1__ApplyRequest Bandera__V1__ApplyRequest;
+typedef struct Bandera__V1__FileDrift Bandera__V1__FileDrift;
 typedef struct Bandera__V1__FileText Bandera__V1__FileText;
 typedef struct Bandera__V1__ExportRequest Bandera__V1__ExportRequest;
 typedef struct Bandera__V1__ExportResponse Bandera__V1__ExportResponse;
@@ -247,7 +248,7 @@ struct  Bandera__V1__ApplyRequest
    */
   protobuf_c_boolean is_import;
   /*
-   * An import also replaces what was edited.
+   * Also write the drift: see `FileDrift`. An import also replaces what was edited.
    */
   protobuf_c_boolean overwrites;
   /*
@@ -275,10 +276,58 @@ struct  Bandera__V1__ApplyRequest
    */
   size_t n_disabled;
   ProtobufCBinaryData *disabled;
+  /*
+   * Names the source of the files, such as their repository. Only its changes since its last files are written, and they
+   * replace its open proposal. Empty = all differences are written. Requires format level 4.
+   */
+  ProtobufCBinaryData source_name;
+  /*
+   * With `compares_only`, in place of `files`: differences that the caller has found, each with the revision of its
+   * export, if any. The response has only their drift.
+   */
+  size_t n_differences;
+  Bandera__V1__ObjectChange **differences;
 };
 #define BANDERA__V1__APPLY_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__apply_request__descriptor) \
-    , {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, NULL, 0, 0, {0,NULL}, {0,NULL}, 0, 0, 0, 0,NULL }
+    , {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, NULL, 0, 0, {0,NULL}, {0,NULL}, 0, 0, 0, 0,NULL, {0,NULL}, 0,NULL }
+
+
+/*
+ * Differences between a file and the cluster that are not written.
+ */
+struct  Bandera__V1__FileDrift
+{
+  ProtobufCMessage base;
+  /*
+   * Such as `flag`, `segment` or `company`.
+   */
+  ProtobufCBinaryData kind;
+  /*
+   * Such as `acme/production`; empty if the object belongs to no environment.
+   */
+  ProtobufCBinaryData environment;
+  /*
+   * The object's key or ID.
+   */
+  ProtobufCBinaryData subject;
+  /*
+   * Such as `rules` or `overrides/company/globex`. Empty = the object is not created, restored or removed.
+   */
+  size_t n_fields;
+  ProtobufCBinaryData *fields;
+  /*
+   * `rollback` (or an undo), `scheduled`, `unchanged` (in the named source), or `ignored` (changed there, but under `ignore`).
+   */
+  ProtobufCBinaryData cause;
+  /*
+   * The revision of the rollback, or the ID of the scheduled change set; otherwise 0.
+   */
+  uint64_t revision;
+};
+#define BANDERA__V1__FILE_DRIFT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__file_drift__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, 0 }
 
 
 /*
@@ -746,6 +795,11 @@ struct  Bandera__V1__ChangeResponse
    * For `Apply`: the environments in the files, or their organization.
    */
   ProtobufCBinaryData subject;
+  /*
+   * For `Apply`: the first differences that are not written.
+   */
+  size_t n_drift;
+  Bandera__V1__FileDrift **drift;
   Bandera__V1__ChangeResponse__ScheduledCase scheduled_case;
   union {
     /*
@@ -757,7 +811,7 @@ struct  Bandera__V1__ChangeResponse
 };
 #define BANDERA__V1__CHANGE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_response__descriptor) \
-    , 0, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, BANDERA__V1__CHANGE_RESPONSE__SCHEDULED__NOT_SET, {0} }
+    , 0, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, BANDERA__V1__CHANGE_RESPONSE__SCHEDULED__NOT_SET, {0} }
 
 
 /*
@@ -913,6 +967,25 @@ Bandera__V1__ApplyRequest *
                       const uint8_t       *data);
 void   bandera__v1__apply_request__free_unpacked
                      (Bandera__V1__ApplyRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__FileDrift methods */
+void   bandera__v1__file_drift__init
+                     (Bandera__V1__FileDrift         *message);
+size_t bandera__v1__file_drift__get_packed_size
+                     (const Bandera__V1__FileDrift   *message);
+size_t bandera__v1__file_drift__pack
+                     (const Bandera__V1__FileDrift   *message,
+                      uint8_t             *out);
+size_t bandera__v1__file_drift__pack_to_buffer
+                     (const Bandera__V1__FileDrift   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__FileDrift *
+       bandera__v1__file_drift__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__file_drift__free_unpacked
+                     (Bandera__V1__FileDrift *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__V1__FileText methods */
 void   bandera__v1__file_text__init
@@ -1219,6 +1292,9 @@ typedef void (*Bandera__V1__RetryReleaseRequest_Closure)
 typedef void (*Bandera__V1__ApplyRequest_Closure)
                  (const Bandera__V1__ApplyRequest *message,
                   void *closure_data);
+typedef void (*Bandera__V1__FileDrift_Closure)
+                 (const Bandera__V1__FileDrift *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__FileText_Closure)
                  (const Bandera__V1__FileText *message,
                   void *closure_data);
@@ -1396,6 +1472,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__resubmit_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__retry_release_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__apply_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__file_drift__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__file_text__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__export_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__export_response__descriptor;

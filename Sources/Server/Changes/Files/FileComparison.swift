@@ -1,0 +1,244 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Declarative
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import Service
+internal import TimeZones
+
+/// All differences between files and the state.
+struct FileDifferences: Sendable {
+    let plan: FilePlan
+    let owner: String
+    /// The report of an import.
+    let report: [String]
+    let protected: ProtectedChanges
+}
+
+/// The differences between files and the state, divided into changes and drift.
+struct FileComparison: Sendable {
+    let plan: FilePlan
+    let source: NamedSource?
+    private let owner: String
+    /// The searches for changes that others made after an export.
+    private let searches: [HistorySearch]
+    /// The answer that follows from the files alone.
+    private var answer: ChangeResponse
+
+    init(_ all: FileDifferences, protected: DriftCauses, in context: PlanningContext) throws(Status)
+    {
+        let source = try NamedSource(
+            of: all.plan,
+            owner: all.owner,
+            protected: protected,
+            in: context
+        )
+        let drift = FileDrift.list(source?.merge.causes ?? protected, of: all.owner)
+        self.plan = try Status.declaring { () throws(FileFailure) in
+            let plan = try all.plan.keeping([all.owner: drift])
+            if !plan.request.comparesOnly {
+                try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
+            }
+            return plan
+        }
+        self.source = source
+        self.owner = all.owner
+        self.searches = all.plan.searches(
+            by: context.caller.actor,
+            in: context.readableCluster,
+            except: source?.merge.known ?? []
+        )
+        self.answer = ChangeResponse(
+            revision: context.store.applied,
+            state: self.plan.steps.isEmpty ? ChangeResponse.unchanged : ChangeResponse.planned
+        )
+        self.describe(after: all.report, in: context)
+    }
+
+    /// The changes.
+    var draft: ChangeDraft {
+        var draft = ChangeDraft(self.plan.steps.flatMap(\.writes), source: FilePlan.source)
+        draft.sourceName = self.source?.name ?? ""
+        draft.replaces = self.source?.replaced ?? .zero
+        return draft
+    }
+
+    /// Searches the history if the files are exports, and then plans a change set.
+    func prepare(in context: ServiceContext) async throws(Status) -> Preparation {
+        let planning = PlanningContext(context)
+        guard !self.plan.request.comparesOnly else {
+            guard !self.searches.isEmpty else { return .answered(self.answer) }
+            return try await context.records(of: self.owner) { ledger in
+                .answered(Self.foretelling(self.searches, in: self.answer, ledger, planning))
+            }
+        }
+        if !self.searches.isEmpty {
+            try await context.records(of: self.owner) { ledger throws(Status) in
+                try Self.run(self.searches, on: ledger, in: planning)
+            }
+        }
+        guard !self.plan.steps.isEmpty else { return .answered(self.answer) }
+        return try await context.compute(for: self.owner, isPlan: true) { () throws(Status) in
+            .planned(try self.changeSet(in: planning))
+        }
+    }
+
+    private mutating func describe(after report: [String], in context: PlanningContext) {
+        let plan = self.plan
+        var warnings = report
+        // The plan of the change set has exact warnings and effects of its own.
+        if plan.request.comparesOnly {
+            warnings += plan.forecast + plan.overlaps(of: self.owner, in: context)
+            if self.source == nil { warnings += plan.removedOverrides(in: context) }
+            self.answer.effects = plan.current.effects(of: plan.steps, now: context.now)
+        }
+        warnings += plan.supersededSets(of: self.owner, except: self.source?.replaced, in: context)
+        warnings += plan.warnings + (self.source?.merge.warnings ?? []).map(\.english)
+        let shown = warnings.prefix(ChangeLimits.fileWarningsMax)
+        let rest = warnings.count - shown.count
+        self.answer.counts = Dictionary(grouping: plan.steps) {
+            [$0.action.rawValue, $0.difference.kind]
+        }
+        .sorted { $0.key.lexicographicallyPrecedes($1.key) }
+        .map { ChangeTally(action: $0.key[0], kind: $0.key[1], count: .init($0.value.count)) }
+        self.answer.changes = plan.steps.prefix(plan.request.terms.listedCount).map(\.change)
+        self.answer.warnings = Array(shown) + (rest > 0 ? ["there are \(rest) more warnings"] : [])
+        self.answer.drift = Array(
+            plan.drift.prefix(min(plan.request.terms.listedCount, ChangeSetLimits.partsMax))
+        )
+        self.answer.subject = plan.files.merged.subject
+    }
+
+    /// A comparison with a warning if applying would undo the changes of others, as far as the caller can read them.
+    private static func foretelling(
+        _ searches: [HistorySearch],
+        in comparison: ChangeResponse,
+        _ ledger: Ledger,
+        _ context: PlanningContext
+    ) -> ChangeResponse {
+        var answer = comparison
+        do throws(Status) {
+            try Self.run(searches, on: ledger, in: context)
+        } catch {
+            guard error.code == .failedPrecondition else { return answer }
+            let cause = error.message.prefix { $0 != "\n" }
+            answer.warnings.insert(FilePlan.warning(ofRefusal: String(cause)), at: 0)
+        }
+        return answer
+    }
+
+    /// Refuses to undo the changes that others made after an export.
+    private static func run(
+        _ searches: [HistorySearch],
+        on ledger: Ledger,
+        in context: PlanningContext
+    ) throws(Status) {
+        var room = ChangeLimits.fileHistoryRowsMax
+        for var search in searches {
+            while let request = search.next {
+                let environment = EnvironmentID(
+                    organization: request.organization,
+                    environment: request.environment
+                )
+                try context.demand(.readHistory, in: environment)
+                let selection = request.selection(for: context.caller)
+                let page = try Status.reading { () throws(LedgerError) in
+                    try ledger.audit(selection)
+                }
+                search.take(page.rows.map { AuditRow($0, changeSet: .zero) })
+                room -= max(1, page.rows.count)
+                guard room < 0 else { continue }
+                throw Status(
+                    code: .failedPrecondition,
+                    message: "the history after the export is too long to check: export again",
+                    detail: ErrorDetail(
+                        reason: .unspecified,
+                        metadata: [RefusalCause.longHistory.field]
+                    )
+                )
+            }
+            try Status.declaring { () throws(FileFailure) in try search.check() }
+        }
+    }
+
+    /// Plans the steps; the answer lists the objects of the files.
+    private func changeSet(in context: PlanningContext) throws(Status) -> PreparedChangeSet {
+        let draft = self.draft
+        var terms = self.plan.request.terms
+        terms.listed = 1
+        let plan = try ChangePlan(draft, of: self.owner, terms, in: context)
+        var prepared = try PreparedChangeSet(plan, terms)
+        // If the plan has left out parts that change nothing, all steps get its last revision.
+        let isWhole = plan.writes.count == draft.writes.count
+        var end = -1
+        let parts = self.plan.steps.prefix(self.answer.changes.count).map { step in
+            end += step.commands.count
+            return isWhole ? end : plan.writes.count - 1
+        }
+        prepared.list(self.answer.changes, endingAt: parts)
+        prepared.answer.warnings = self.answer.warnings + prepared.answer.warnings
+        prepared.answer.subject = self.answer.subject
+        prepared.answer.drift = self.answer.drift
+        return prepared
+    }
+}
+
+extension FilePlan {
+    /// Warnings about overrides that the files lack, and that the caller may not remove.
+    fileprivate func removedOverrides(in context: PlanningContext) -> [String] {
+        self.steps.compactMap { step in
+            guard case .removeOverride(let place, _, _, _)? = step.commands.first,
+                !context.caller.authority.permits(.overrideBelow, in: place)
+            else { return nil }
+            return Phrase.filesRemoveOverrides(step.change.object.phrase).english
+        }
+    }
+
+    /// Warnings about scheduled sets that change the same objects as the files.
+    fileprivate func overlaps(of owner: String, in context: PlanningContext) -> [String] {
+        let store = context.store
+        let changed = self.changedObjects
+        return store.schedules(of: owner)
+            .compactMap { stored in
+                guard let at = stored.set.at,
+                    let object = stored.parts.lazy.map(\.object).first(where: changed.contains)
+                else { return nil }
+                return
+                    "change set \(stored.set.id) is scheduled to change \(object.phrase.english) "
+                    + "at \(context.scheduledTime(at, of: owner)); a change of the same fields stops it"
+            }
+    }
+
+    /// Warnings about sets from earlier files that still wait to change what these files leave as it is.
+    ///
+    /// A commit that is reverted before its approval, for example, must not be applied unnoticed.
+    fileprivate func supersededSets(
+        of owner: String,
+        except replaced: Revision?,
+        in context: PlanningContext
+    ) -> [String] {
+        let waiting = context.store.changeSets(of: owner).filter {
+            $0.isWaiting && $0.conflict == nil && $0.source == Self.source && $0.id != replaced
+        }
+        guard !waiting.isEmpty else { return [] }
+        let unchanged = self.unchangedObjects
+        let changed = self.changedObjects.union(self.drift.map(\.object))
+        let places = Set(self.files.merged.places)
+        return waiting.reversed().compactMap { set in
+            let part = context.store.changeSet(set.id, of: owner)?.parts.first { part in
+                guard case .createFlag = part.command else {
+                    return unchanged.contains(part.object)
+                }
+                // A new flag that the same author's files no longer have.
+                return set.author == context.caller.actor && !changed.contains(part.object)
+                    && part.place.map(places.contains) == true
+            }
+            guard let object = part?.object else { return nil }
+            let command = set.state == .proposed ? "proposal reject" : "schedule cancel"
+            return "change set \(set.id), from other files, still waits to change "
+                + "\(object.kind.rawValue) \(object.subject), which these files leave as it is; "
+                + "to withdraw it: bandera \(command) \(set.id)"
+        }
+    }
+}

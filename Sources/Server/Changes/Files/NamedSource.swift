@@ -1,0 +1,120 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Declarative
+internal import FlagStore
+internal import Flags
+internal import Service
+
+/// The source that a request names: the merge with its last files, and its open proposal.
+struct NamedSource: Sendable {
+    let name: String
+    let merge: SourceMerge
+    /// The proposal that the files replace; `nil` if there is none.
+    let replaced: Revision?
+    private let owner: String
+
+    /// `nil` if the request names no source.
+    init?(
+        of plan: FilePlan,
+        owner: String,
+        protected: DriftCauses,
+        in context: PlanningContext
+    ) throws(Status) {
+        let request = plan.request
+        guard !request.sourceName.isEmpty, !owner.isEmpty else { return nil }
+        let files = plan.files.merged
+        // The records decide what the source's next files overwrite, even if these change nothing.
+        if !request.comparesOnly {
+            for place in files.places { try context.demand(.release, in: place) }
+            if !files.tenants.isEmpty {
+                try context.demand(
+                    .manageTenancy,
+                    in: EnvironmentID(organization: owner, environment: "")
+                )
+            }
+        }
+        let store = context.store
+        let time = try ScheduledTime(request.terms.at, of: owner, in: context)
+        let hasSameTime = { (set: ChangeSet) in
+            time?.mayRepeat(set, by: context.caller) ?? (set.at == nil)
+        }
+        self.name = request.sourceName
+        self.owner = owner
+        self.merge = SourceMerge(
+            plan,
+            records: store.resources(Resource.sourceKind, of: owner),
+            protected: protected
+        ) { id, object, field in
+            guard let set = store.changeSet(id, of: owner)?.set else { return false }
+            // A rejected proposal is reviewed again, but a cancelled schedule must not return.
+            return (set.at == nil ? set.state != .applied : set.isWaiting) && hasSameTime(set)
+                && set.conflict?.overrules(field, of: object) != true
+        }
+        // The jobs of several environments can share a name.
+        let environments = Set((files.places + files.environments.map(\.id)).map(\.environment))
+        self.replaced =
+            store.changeSets(of: owner).first { set in
+                set.state == .proposed && set.sourceName == request.sourceName && hasSameTime(set)
+                    && environments.isSuperset(of: set.environments)
+                    && !(set.environments.isEmpty && files.tenants.isEmpty)
+            }?.id
+        guard self.merge.recordCount <= FlagStoreLimits.resourcesPerKindMax else {
+            let message = Phrase.tooManySourceObjects(FlagStoreLimits.resourcesPerKindMax)
+            throw Status(Refusal(code: .limitExceeded, message: message))
+        }
+    }
+
+    /// Cancels the replaced proposal, for files that need no change set.
+    func withdraw(reason: String, in context: ServiceContext) async throws(Status) {
+        guard let replaced else { return }
+        let command = Command.tenancy(TenancyCommand(kind: .cancelChangeSet(self.owner, replaced)))
+        _ = try await context.commit(WriteRequest(command: command, reason: reason), answer: nil)
+    }
+
+    /// Records the files after their change set was accepted.
+    ///
+    /// In this order, a failure in between loses no change: the next files have it again.
+    func record(_ answer: ChangeResponse, in context: ServiceContext) async throws(Status) {
+        let isWaiting = [.proposed, .scheduled].contains(ChangeSet.State(rawValue: answer.state))
+        let entries = try await context.host.compute(.plan(of: self.owner)) { () throws(Status) in
+            var entries: [[ResourceEdit]] = []
+            var room = 0
+            for edit in self.merge.edits(waiting: isWaiting ? answer.id : nil) {
+                if room <= 0 || entries.last?.count == ChangeSetLimits.portionPartsMax {
+                    entries.append([])
+                    room = ChangeSetLimits.portionBytes
+                }
+                entries[entries.count - 1].append(edit)
+                room -= edit.resource.document.json.utf8.count
+            }
+            return entries
+        }
+        for edits in entries {
+            let change = ResourceChange(organization: self.owner, edits: edits)
+            try await context.host.commit(WriteRequest(change, reason: "")).get()
+        }
+    }
+}
+
+extension ApplyRequest {
+    /// Refuses a source's name that is invalid, or that the cluster cannot keep yet.
+    func checkSourceName(at format: UInt32) throws(Status) {
+        guard !self.sourceName.isEmpty else { return }
+        guard self.format <= format else { throw .formatTooLow }
+        guard !self.isImport, self.system.isEmpty else { throw .invalid(.importHasNoSource) }
+        guard self.sourceName.utf8.count <= ChangeLimits.sourceNameBytesMax,
+            self.sourceName.allSatisfy({
+                $0.isASCII && ($0.isLetter || $0.isNumber || "._-/".contains($0))
+            })
+        else { throw .invalid(.invalidSourceName(ChangeLimits.sourceNameBytesMax)) }
+    }
+}
+
+extension ChangeConflict {
+    /// Whether somebody has rolled a flag back, or set this field of it, after the set was submitted.
+    fileprivate func overrules(_ field: Flag.Field?, of object: ChangedObject) -> Bool {
+        object == ChangedObject(.flag, self.subject, in: self.environment)
+            && self.kind == object.kind.rawValue
+            && (self.isRollback || self.fields.contains { $0 == field?.rawValue })
+    }
+}

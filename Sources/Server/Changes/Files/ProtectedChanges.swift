@@ -1,0 +1,173 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Declarative
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import Service
+
+/// Finds the differences of files that would reverse a rollback or an undo, or make a scheduled change early.
+struct ProtectedChanges: Sendable {
+    private let owner: String
+    private let context: PlanningContext
+    private var searches: [ChangedObject: Search] = [:]
+
+    /// Compares differences with the schedules that run later than `terms` say.
+    ///
+    /// The `revision` of a difference is that of its export: the file's author knows the rollbacks up to it.
+    init(
+        among differences: [ObjectChange],
+        of owner: String,
+        _ terms: ChangeTerms,
+        in context: PlanningContext
+    ) throws(Status) {
+        self.owner = owner
+        self.context = context
+        for change in differences {
+            let object = change.object
+            // Every caller who can write can also read the history.
+            guard
+                context.caller.authority.permits(
+                    .readHistory,
+                    organization: owner,
+                    environment: object.environment
+                )
+            else { continue }
+            let wanted = ObjectFields(change.after)
+            self.searches[object] = Search(
+                wanted: wanted,
+                exported: change.revision,
+                isArchived: change.before[Flag.Field.archived.rawValue] == true,
+                open: wanted.differing(from: ObjectFields(change.before))
+            )
+        }
+        guard !self.searches.isEmpty else { return }
+        let time = try ScheduledTime(terms.at, of: owner, in: context)?.time
+        for stored in context.store.schedules(of: owner) {
+            if let time, let at = stored.set.at, at <= time { continue }
+            for part in stored.parts { self.searches[part.object]?.take(part, of: stored.set.id) }
+        }
+    }
+
+    /// The objects whose history can have a rollback or an undo, each with its last revision.
+    private var searched: [(object: ChangedObject, revision: Revision)] {
+        let store = self.context.store
+        return self.searches.filter { !$1.open.isEmpty }.keys.compactMap { object in
+            let place = EnvironmentID(organization: self.owner, environment: object.environment)
+            return switch object.kind {
+            case .organization, .environment: nil
+            case .flag:
+                store.flag(place, FlagKey(object.subject)).map { (object, $0.flag.revision) }
+            case .segment, .plan, .company: (object, store.applied)
+            }
+        }
+    }
+
+    /// The protected differences; without a ledger, only those of schedules.
+    func causes(reading ledger: Ledger?) throws(Status) -> DriftCauses {
+        var searches = self.searches
+        try Status.reading { () throws(LedgerError) in
+            try ledger?.visitRows(
+                of: self.searched,
+                in: self.owner,
+                limit: ChangeLimits.objectHistoryRowsMax
+            ) { object, row in
+                searches[object]?.take(row)
+                return searches[object]?.open.isEmpty == false
+            }
+        }
+        return searches.compactMapValues { search in
+            if search.isArchived, !search.open.isEmpty {
+                return [ObjectFields.existence: .archived]
+            }
+            return search.causes.isEmpty ? nil : search.causes
+        }
+    }
+
+    /// The same, read on another thread.
+    func causes(in service: ServiceContext) async throws(Status) -> DriftCauses {
+        guard !self.searches.isEmpty else { return [:] }
+        return try await service.records(of: self.owner) { ledger throws(Status) in
+            try self.causes(reading: ledger)
+        }
+    }
+}
+
+/// The search for one object.
+private struct Search {
+    let wanted: ObjectFields
+    let exported: Revision
+    let isArchived: Bool
+    /// The fields that differ, and that are not decided yet.
+    var open: Set<String>
+    /// The fields whose last change was a rollback or an undo, with its revision.
+    var takenBack: [String: Revision] = [:]
+    var causes: [String: DriftCause] = [:]
+
+    /// Protects the fields that a scheduled part gives the file's value.
+    mutating func take(_ part: ChangePart, of set: Revision) {
+        for command in part.command.singleChanges {
+            guard let (names, document) = command.statedFields else { continue }
+            let later = ObjectFields(document)
+            // A removal says nothing about fields.
+            let stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
+            for name in stated where self.open.contains(name) && later[name] == self.wanted[name] {
+                self.decide(name, .scheduled(set))
+            }
+        }
+    }
+
+    /// Protects the fields that were taken back last, if the file has one of their earlier values.
+    ///
+    /// Any earlier value counts, because people often try a fix before they roll back.
+    mutating func take(_ row: ObjectRow) {
+        let before = ObjectFields(row.before)
+        for name in before.differing(from: ObjectFields(row.after)).intersection(self.open) {
+            // Leaving the archive is recorded as a rollback too.
+            let takesBack =
+                row.source == UndoRequest.source
+                || row.action == .rollback && name != ObjectFields.existence
+            if self.takenBack[name] == nil, takesBack, row.revision > self.exported {
+                self.takenBack[name] = row.revision
+            }
+            if let revision = self.takenBack[name] {
+                if before[name] == self.wanted[name] { self.decide(name, .rollback(revision)) }
+            } else {
+                self.decide(
+                    name,
+                    self.isArchived && row.source != FilePlan.source ? .archived : nil
+                )
+            }
+        }
+    }
+
+    private mutating func decide(_ name: String, _ cause: DriftCause?) {
+        self.open.remove(name)
+        self.causes[name] = cause
+    }
+}
+
+extension Command {
+    /// The fields that it sets, or `nil` for all, and a document with their values.
+    fileprivate var statedFields: (names: [String]?, document: Value)? {
+        switch self {
+        case .updateFlag(_, _, let patch):
+            (patch.fields.inOrder.map(\.rawValue), patch.values.document)
+        case .setOverride(_, _, let override):
+            (
+                [ObjectFields.name(override.level, override.subject)],
+                ["overrides": [override.document]]
+            )
+        case .removeOverride(_, _, let level, let subject):
+            ([ObjectFields.name(level, subject)], [:])
+        case .createFlag(_, let flag), .restoreFlag(_, _, let flag, _): (nil, flag.document)
+        case .putSegment(_, let segment): (nil, segment.document)
+        case .putCompany(let company): (nil, company.document)
+        case .putPlan(let plan): (nil, plan.document)
+        case .putEnvironment(let environment): (nil, environment.document)
+        case .putOrganization(let organization): (nil, organization.document)
+        case .archiveFlag, .removeSegment: (nil, .null)
+        default: nil
+        }
+    }
+}

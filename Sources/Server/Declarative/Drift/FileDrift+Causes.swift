@@ -1,0 +1,95 @@
+package import BanderaClientProtocol
+internal import FlagStore
+package import Flags
+
+/// The reason why a difference between a file and the cluster is not written.
+package enum DriftCause: Hashable, Sendable {
+    /// The source has not changed the field.
+    case unchanged
+    /// The source has changed a field that it lists under `ignore`.
+    case ignored
+    /// The rollback or the undo with this revision took the value back.
+    case rollback(Revision)
+    /// The change set with this ID sets the value later.
+    case scheduled(Revision)
+    /// The flag was archived, and not by a file.
+    case archived
+
+    /// Whether it is a rollback or a schedule that somebody made after a revision.
+    func isLater(than revision: Revision) -> Bool {
+        switch self {
+        case .rollback(let own), .scheduled(let own): own > revision
+        case .unchanged, .ignored, .archived: false
+        }
+    }
+}
+
+/// The causes of drift, by object and by the names of `ObjectFields`.
+package typealias DriftCauses = [ChangedObject: [String: DriftCause]]
+
+extension FileDrift {
+    /// One entry for each object and cause, sorted.
+    package static func list(_ causes: DriftCauses, of organization: String) -> [FileDrift] {
+        causes.flatMap { object, fields in
+            Dictionary(grouping: fields, by: \.value).map { cause, fields in
+                FileDrift(object, of: organization, fields.map(\.key), cause)
+            }
+        }.sorted {
+            ($0.environment, $0.kind, $0.subject, $0.cause, $0.revision)
+                < ($1.environment, $1.kind, $1.subject, $1.cause, $1.revision)
+        }
+    }
+
+    private init(_ object: ChangedObject, of owner: String, _ names: [String], _ cause: DriftCause)
+    {
+        self.init(
+            kind: object.kind.rawValue,
+            environment: object.environment.isEmpty ? "" : "\(owner)/\(object.environment)",
+            subject: object.kind == .environment ? "\(owner)/\(object.subject)" : object.subject,
+            fields: names.filter { $0 != ObjectFields.existence }.sorted(),
+            cause: ""
+        )
+        switch cause {
+        case .unchanged: self.cause = "unchanged"
+        case .ignored: self.cause = "ignored"
+        case .archived: self.cause = Self.archived
+        case .rollback(let revision):
+            self.cause = "rollback"
+            self.revision = revision
+        case .scheduled(let id):
+            self.cause = "scheduled"
+            self.revision = id
+        }
+    }
+
+    /// The `cause` that refuses the files.
+    static let archived = "archived"
+
+    /// The object that differs.
+    package var object: ChangedObject {
+        ChangedObject(kind: self.kind, environment: self.environment, subject: self.subject)
+    }
+
+    /// The warning about it.
+    var warning: Phrase {
+        let subject = self.object.phrase(naming: self.fields)
+        return switch self.cause {
+        case "ignored": .editIgnored(subject)
+        case "rollback": .driftOfRollback(subject, self.revision)
+        case "scheduled": .driftOfSchedule(subject, self.revision)
+        default: .driftOfSource(subject)
+        }
+    }
+}
+
+extension ChangedObject {
+    /// Such as `rules of flag pay in production`.
+    func phrase(naming fields: [String]) -> Phrase {
+        let object: Phrase =
+            self.environment.isEmpty ? self.phrase : .objectIn(self.phrase, self.environment)
+        guard !fields.isEmpty else { return object }
+        let shown = fields.prefix(FileLimits.fieldsNamedMax)
+        let list = shown.joined(separator: ", ") + (shown.count < fields.count ? ", …" : "")
+        return .fieldsOfObject(FileTexts.printable(list), object)
+    }
+}

@@ -1,0 +1,64 @@
+package import BanderaClientProtocol
+package import Flags
+
+/// An object as the units that a file can write or leave alone: its existence, each field, and each override.
+package struct ObjectFields: Sendable {
+    /// The name of the unit that an object has while it exists and is not archived.
+    package static let existence = ""
+    private static let overridePrefix = "\(Flag.Field.overrides.rawValue)/"
+
+    /// The JSON of the units that are not empty, by name.
+    var values: [String: String] = [:]
+
+    /// Reads a document, which is null if the object does not exist.
+    package init(_ document: Value) {
+        guard case .object(let fields) = document else { return }
+        if document[Flag.Field.archived.rawValue] != true { self.values[Self.existence] = "true" }
+        for field in fields where ![.null, "", []].contains(field.value) {
+            if field.name == Flag.Field.overrides.rawValue {
+                for item in field.value.arrayItems ?? [] {
+                    guard let override = try? Override(document: item) else { continue }
+                    self.values[Self.name(override.level, override.subject)] =
+                        override.document.json
+                }
+            } else if field.name != "revision" {
+                self.values[field.name] = field.value.json
+            }
+        }
+    }
+
+    /// The JSON of a unit; `nil` if it is empty.
+    package subscript(name: String) -> String? { self.values[name] }
+
+    /// The units that differ; only the existence, if that does.
+    package func differing(from other: ObjectFields) -> Set<String> {
+        guard self[Self.existence] == other[Self.existence] else { return [Self.existence] }
+        return Set(self.values.keys).union(other.values.keys).filter { self[$0] != other[$0] }
+    }
+
+    /// The name of an override, such as `overrides/company/globex`.
+    package static func name(_ level: OverrideLevel, _ subject: String) -> String {
+        Self.overridePrefix + level.rawValue + (subject.isEmpty ? "" : "/\(subject)")
+    }
+
+    /// The field of a flag that has a unit.
+    static func field(of name: String) -> Flag.Field? {
+        name.hasPrefix(Self.overridePrefix) ? .overrides : Flag.Field(rawValue: name)
+    }
+}
+
+extension ChangedObject {
+    /// Reads the names in a response, where environments have their organization.
+    init(kind: String, environment: String, subject: String) {
+        let short = { (name: String) in String(name.split(separator: "/").last ?? "") }
+        let kind = Kind(rawValue: kind) ?? .organization
+        self.init(kind, kind == .environment ? short(subject) : subject, in: short(environment))
+    }
+}
+
+extension ObjectChange {
+    /// The object of a file that it changes.
+    package var object: ChangedObject {
+        ChangedObject(kind: self.kind, environment: self.environment, subject: self.subject)
+    }
+}

@@ -1,0 +1,155 @@
+internal import BanderaClientProtocol
+internal import FlagStore
+package import Flags
+
+/// Compares the files of a named source three ways: with the cluster, and with the files that it sent last.
+package struct SourceMerge: Sendable {
+    /// Whether a field that the source sent in a change set must be sent again.
+    package typealias IsOwed = (_ set: Revision, ChangedObject, Flag.Field?) -> Bool
+
+    /// The differences that are not written.
+    package private(set) var causes: DriftCauses = [:]
+    /// The warnings about values and objects that the files take over.
+    package private(set) var warnings: [Phrase] = []
+    /// The objects that the source has sent before.
+    package private(set) var known: Set<ChangedObject> = []
+    private let request: ApplyRequest
+    /// The records of all sources, by name.
+    private let stored: [String: SourceRecord]
+    /// The new records, each with the keys of the fields that are written.
+    private var sent: [String: (record: SourceRecord, written: [String])] = [:]
+    /// The records of objects that are gone from both the files and the cluster.
+    private var obsolete: [String] = []
+
+    /// - Parameter protected: the differences that rollbacks and schedules explain.
+    package init(
+        _ plan: FilePlan,
+        records: [Resource],
+        protected: DriftCauses,
+        isOwed: IsOwed
+    ) {
+        self.request = plan.request
+        self.stored = records.reduce(into: [:]) { $0[$1.name] = SourceRecord($1) }
+        let changes = Dictionary(plan.steps.map(\.change).map { ($0.object, $0) }) { $1 }
+        let objects =
+            plan.desired.objects
+            + plan.steps.filter(\.isRemoval).map { ($0.change.object, ObjectFields(.null)) }
+        for (object, fields) in objects {
+            self.merge(object, fields, changes[object], protected[object] ?? [:], isOwed)
+        }
+        for item in plan.desired.flags { self.noteIgnoredEdits(of: item, in: plan.current) }
+        guard self.request.prune else { return }
+        let present = Set(objects.map { SourceRecord.name(of: $0.0) })
+        let folders =
+            plan.desired.flagPlaces.map { SourceRecord.folder(.flag, in: $0.environment) }
+            + plan.desired.segmentPlaces.map { SourceRecord.folder(.segment, in: $0.environment) }
+        self.obsolete = self.stored.keys.filter { name in
+            !present.contains(name) && self.own(name) != nil
+                && folders.contains { name.hasPrefix($0) }
+        }
+    }
+
+    /// The number of the organization's records afterwards.
+    package var recordCount: Int {
+        Set(self.stored.keys).union(self.sent.keys).count - self.obsolete.count
+    }
+
+    /// The edits that record the files; `waiting` is their change set, unless it was applied at once.
+    package func edits(waiting: Revision?) -> [ResourceEdit] {
+        let edit = { (name: String, record: SourceRecord?) in
+            ResourceEdit(
+                resource: Resource(
+                    kind: Resource.sourceKind,
+                    name: name,
+                    unrecorded: record?.document ?? .null
+                ),
+                isRemoval: record == nil,
+                isUnconditional: true
+            )
+        }
+        return self.obsolete.sorted().map { edit($0, nil) }
+            + self.sent.sorted { $0.key < $1.key }.compactMap { name, sent in
+                var record = sent.record
+                for key in sent.written { record.sets[key] = waiting }
+                return record == self.stored[name] ? nil : edit(name, record)
+            }
+    }
+
+    private func own(_ name: String) -> SourceRecord? {
+        self.stored[name].flatMap { $0.source == self.request.sourceName ? $0 : nil }
+    }
+
+    private mutating func merge(
+        _ object: ChangedObject,
+        _ file: ObjectFields,
+        _ change: ObjectChange?,
+        _ protected: [String: DriftCause],
+        _ isOwed: IsOwed
+    ) {
+        let id = SourceRecord.name(of: object)
+        let base = self.own(id)
+        var record = SourceRecord(source: self.request.sourceName, file)
+        // If its pruning is rejected and the object returns to the files, its fields have not changed.
+        if file.values.isEmpty, let base {
+            record.hashes = base.hashes.filter { $0.key != ObjectFields.existence }
+        }
+        if base != nil { self.known.insert(object) }
+        let live = ObjectFields(change?.before ?? .null)
+        var written: [String] = []
+        var contested: [String] = []
+        for name in live.differing(from: ObjectFields(change?.after ?? .null)).sorted() {
+            let key = SourceRecord.key(name)
+            let isWhole = name == ObjectFields.existence
+            let field = ObjectFields.field(of: name)
+            var cause = protected[name]
+            if let base {
+                if isWhole ? base.hashes == record.hashes : base.matches(name, in: file) {
+                    if let set = base.sets[key], isOwed(set, object, field) {
+                        if cause?.isLater(than: set) != true { cause = nil }
+                    } else if cause == nil || cause == .archived {
+                        cause = .unchanged
+                    }
+                    record.sets[key] = base.sets[key]
+                } else if !isWhole {
+                    cause = nil
+                    if base.sets[key] == nil, !base.matches(name, in: live) {
+                        contested.append(name)
+                    }
+                }
+            } else if file[name] == nil, isWhole || field == .overrides {
+                // A source removes only the objects and overrides that it has sent.
+                cause = cause ?? .unchanged
+            }
+            guard let cause, !self.request.overwrites else {
+                written.append(key)
+                continue
+            }
+            self.causes[object, default: [:]][name] = cause
+            // The edits of an object that is left out remain to be written.
+            if isWhole { return }
+        }
+        if !contested.isEmpty {
+            self.warnings.append(.changedOnBothSides(object.phrase(naming: contested)))
+        }
+        if base == nil, let other = self.stored[id] {
+            self.warnings.append(.takenFromSource(other.source, object.phrase(naming: [])))
+        }
+        self.sent[id] = (record, written)
+    }
+
+    private mutating func noteIgnoredEdits(
+        of item: DesiredState.PlacedFlag,
+        in current: CurrentState
+    ) {
+        guard !item.ignored.isEmpty, let base = self.own(SourceRecord.name(of: item.object)),
+            let flag = current.flags[item.environment]?[item.definition.key]
+        else { return }
+        let file = item.fields
+        for name in file.differing(from: ObjectFields(flag.definition.document))
+        where ObjectFields.field(of: name).map(item.ignored.contains) == true
+            && !base.matches(name, in: file)
+        {
+            self.causes[item.object, default: [:]][name] = .ignored
+        }
+    }
+}

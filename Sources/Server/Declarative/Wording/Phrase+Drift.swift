@@ -1,0 +1,88 @@
+package import Flags
+
+/// Messages about drift and named sources.
+extension Phrase {
+    static let fieldsOfObject = Phrase(en: "{0} of {1}", es: "{0} de {1}")
+    static let driftOfSource = Phrase(
+        en:
+            "drift in {0}: not applied, because the files have not changed it; to apply it, use overwrite",
+        es:
+            "drift en {0}: no se aplica, porque los archivos no lo cambiaron; para aplicarlo, usa overwrite"
+    )
+    static let driftOfRollback = Phrase(
+        en:
+            "drift in {0}: not applied, because it would reverse the rollback or undo of revision {1}; correct the file, or use overwrite",
+        es:
+            "drift en {0}: no se aplica, porque revertiría el rollback o undo de la revisión {1}; corrige el archivo o usa overwrite"
+    )
+    static let driftOfSchedule = Phrase(
+        en:
+            "drift in {0}: not applied, because change set {1} is scheduled to make this change; to make it earlier, use overwrite",
+        es:
+            "drift en {0}: no se aplica, porque el conjunto de cambios {1} tiene programado este cambio; para adelantarlo, usa overwrite"
+    )
+    static let editIgnored = Phrase(
+        en:
+            "the edit of {0} is not applied, because the file lists it under 'ignore'; change the flag directly",
+        es:
+            "la edición de {0} no se aplica, porque el archivo la incluye en 'ignore'; cambia el flag directamente"
+    )
+    static let changedOnBothSides = Phrase(
+        en:
+            "both the files and the cluster have changed {0}: the value in the files replaces the other",
+        es:
+            "tanto los archivos como el clúster cambiaron {0}: el valor de los archivos reemplaza al otro"
+    )
+    static let takenFromSource = Phrase(
+        en: "the source {0} last applied {1}; keep each object in one source",
+        es: "la fuente {0} fue la última en aplicar {1}; mantén cada objeto en una sola fuente"
+    )
+    static let driftDoesNotFit = Phrase(
+        en:
+            "nothing was changed: the changes in the files do not fit the drift in the cluster: {0}",
+        es:
+            "no se cambió nada: los cambios de los archivos no son compatibles con el drift del clúster: {0}"
+    )
+    static let resolveDrift = Phrase(
+        en: "copy the cluster's values into the files, or use overwrite",
+        es: "copia los valores del clúster a los archivos o usa overwrite"
+    )
+    /// The refusal of a source's name.
+    package static let invalidSourceName = Phrase(
+        en: "the name of a source has at most {0} ASCII letters, digits and characters of . _ - /",
+        es:
+            "el nombre de una fuente tiene como máximo {0} letras ASCII, dígitos y caracteres de . _ - /"
+    )
+    /// The refusal of an import with a source's name.
+    package static let importHasNoSource = Phrase(
+        en: "an import cannot have a source name: it keeps later edits without one",
+        es:
+            "una importación no admite un nombre de fuente: conserva las ediciones posteriores sin él"
+    )
+    /// The refusal of too many records.
+    package static let tooManySourceObjects = Phrase(
+        en:
+            "the sources of an organization can have at most {0} objects; apply these files without a source name",
+        es:
+            "las fuentes de una organización admiten como máximo {0} objetos; aplica estos archivos sin nombre de fuente"
+    )
+    /// The warning that the records were not written after a change set.
+    package static let sourceNotRecorded = Phrase(
+        en:
+            "the changes were accepted, but the source {0} was not updated ({1}); apply the same files again",
+        es:
+            "se aceptaron los cambios, pero no se actualizó la fuente {0} ({1}); vuelve a aplicar los mismos archivos"
+    )
+    /// The warning about a source's open proposal.
+    package static let replacesProposal = Phrase(
+        en: "these files replace proposal {0} of the same source",
+        es: "estos archivos reemplazan la propuesta {0} de la misma fuente"
+    )
+    /// The advice for a pipeline that may not remove overrides.
+    package static let filesRemoveOverrides = Phrase(
+        en:
+            "the files remove overrides of {0}; to keep them, name a source or add 'ignore: [overrides]'",
+        es:
+            "los archivos eliminan overrides de {0}; para conservarlos, indica una fuente o agrega 'ignore: [overrides]'"
+    )
+}

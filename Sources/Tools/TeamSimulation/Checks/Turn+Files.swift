@@ -1,0 +1,81 @@
+internal import FlagStore
+internal import Flags
+
+extension Turn {
+    /// Promises 3 and 4 for files and imports.
+    func checkFiles() {
+        guard let call = self.call, self.answer?.isSuccess == true else { return }
+        if call.hasSource {
+            let open = self.after.store.changeSets(of: "acme").filter {
+                $0.state == .proposed && $0.at == nil
+                    && self.journal.waiting[$0.id]?.call.hasSource == true
+                    && $0.id.description != self.answer?.body["id"].text
+            }
+            self.expect(
+                call.isScheduled || open.isEmpty,
+                .source,
+                "the source's older proposal is still open"
+            )
+        }
+        guard call.isImmediate, !call.query.contains("overwrite") else { return }
+        for (id, entry) in call.entries {
+            guard let new = self.after.flag(id) else { continue }
+            let old = self.before.flag(id)
+            if call.hasSource, let old, let base = self.journal.files.bases[id] {
+                self.checkSource(of: id, from: old, to: new, entry, base)
+            } else if let sent = self.journal.files.sent[id], sent.entry == entry,
+                self.redefined.contains(id)
+            {
+                self.checkRepeated(id, from: old, to: new, sentIn: sent.id)
+            }
+        }
+    }
+
+    /// A named source writes what git changed, and nothing else.
+    private func checkSource(
+        of id: FlagID,
+        from old: Flag,
+        to new: Flag,
+        _ entry: Value,
+        _ base: FileJournal.Base
+    ) {
+        let edited = entry.flagFields(differingFrom: base.entry)
+        let proposed = base.proposed.filter { !self.before.hasRun($0.value) }.keys
+        let others = Set(new.definition.changes(since: old.definition).inOrder).subtracting(edited)
+            .subtracting(proposed)
+        self.expect(
+            others.isEmpty,
+            .source,
+            "git did not change \(others.map(\.rawValue)) of \(id)"
+        )
+        guard edited.contains(.plans), !old.isArchived, old.release == nil else { return }
+        self.expect(
+            Set(new.audience.plans) == Set(entry["target_plans"].items.map(\.text)),
+            .source,
+            "git changed the plans of \(id), and they were not written"
+        )
+    }
+
+    /// Without a base, a file overwrites edits, but neither a rollback nor its own schedule.
+    private func checkRepeated(_ id: FlagID, from old: Flag?, to new: Flag, sentIn set: Revision?) {
+        let written = (old.map { new.changedFields(since: $0) } ?? [.archived]).filter(
+            Flag.evaluatedFields.contains
+        )
+        for field in written {
+            self.expect(
+                self.journal.files.takenBack[id]?[field]?.contains(new.value(of: field)) != true,
+                .staysOff,
+                "a repeated file brought back \(field.rawValue) of \(id)"
+            )
+        }
+        guard let stored = set.flatMap({ self.before.store.changeSet($0, of: "acme") }),
+            stored.set.state == .scheduled,
+            let claim = Claims(of: stored.parts).objects[ChangedObject(.flag, id.key, in: id.name)]
+        else { return }
+        self.expect(
+            !written.contains(where: claim.fields.contains),
+            .earlyLaunch,
+            "the scheduled change of \(id) was made now"
+        )
+    }
+}
