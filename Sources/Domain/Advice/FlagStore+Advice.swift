@@ -28,9 +28,24 @@ extension FlagStore {
             self.organization(question.organization) != nil
         else { return .requiresRole(refusal, needed.rawValue) }
         let names = self.members(who: question).joined(separator: ", ")
-        return names.isEmpty
-            ? .requiresVacantRole(refusal, needed.rawValue)
-            : .requiresRoleAsk(refusal, needed.rawValue, names)
+        guard !names.isEmpty else { return .requiresVacantRole(refusal, needed.rawValue) }
+        let advice = Phrase.requiresRoleAsk(refusal, needed.rawValue, names)
+        let place = EnvironmentID(
+            organization: question.organization,
+            environment: question.environment
+        )
+        return question.action != .rollBack
+            && self.invitesProposal(question.action, by: authority, in: place)
+            ? .developersPropose(advice) : advice
+    }
+
+    /// Whether an environment requires approvals, and the caller may propose changes there that need a permission.
+    package func invitesProposal(
+        _ action: AccessAction,
+        by authority: Authority,
+        in place: EnvironmentID
+    ) -> Bool {
+        self.approvals(of: place) > 0 && self.proposing(as: authority).permits(action, in: place)
     }
 
     /// The names of a few members who have a right, sorted.
@@ -46,4 +61,11 @@ extension FlagStore {
         }
         return names.sorted()
     }
+}
+
+extension Phrase {
+    fileprivate static let developersPropose = Phrase(
+        en: "{0}; a developer can propose changes (--propose)",
+        es: "{0}; un developer puede proponer cambios (--propose)"
+    )
 }

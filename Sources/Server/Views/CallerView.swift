@@ -106,8 +106,7 @@ extension CallerView {
 
     /// Whether a change that needs a permission would become the caller's proposal.
     package func mayPropose(_ action: AccessAction, in environment: EnvironmentID) -> Bool {
-        self.store.approvals(of: environment) > 0
-            && self.store.proposing(as: self.caller.authority).permits(action, in: environment)
+        self.store.invitesProposal(action, by: self.caller.authority, in: environment)
     }
 
     /// Plans a change that the caller may not make as a proposal, if it needs approvals anyway.

@@ -36,7 +36,7 @@ struct ChangeFlow: PanelView {
     private func step(_ form: PanelForm) async throws -> ChangeStep {
         guard let action = PanelActions.all.first(where: { [$0.name] == self.context.address.rest })
         else { throw Status(code: .notFound) }
-        if let advice = self.whoMay(action.right) {
+        if let advice = self.whoMay(self.right(for: action)) {
             return ChangeOutcome(context: self.context).forbidden(advice)
         }
         let change: PanelChange

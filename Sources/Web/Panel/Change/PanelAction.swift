@@ -10,6 +10,8 @@ protocol PanelAction: PanelView {
     static var name: String { get }
     /// The least right that it needs; the service layer checks each write again.
     static var right: AccessAction { get }
+    /// Whether a developer can propose it where approvals are required.
+    static var isProposable: Bool { get }
 
     init(context: PanelContext)
 
@@ -18,6 +20,8 @@ protocol PanelAction: PanelView {
     /// Runs for the review and again for the commit, and must not change anything itself.
     func change(_ form: PanelForm) async throws -> PanelChange
 }
+
+extension PanelAction { static var isProposable: Bool { false } }
 
 /// Writes that a person asks for, and the words of their review.
 struct PanelChange {

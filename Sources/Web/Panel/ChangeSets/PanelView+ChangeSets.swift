@@ -25,6 +25,11 @@ extension PanelView {
         self.store.mayPropose(right, in: self.environment) ? .prepare : right
     }
 
+    /// The permission that the reader needs to start an action.
+    func right(for action: any PanelAction.Type) -> AccessAction {
+        action.isProposable ? self.proposable(action.right) : action.right
+    }
+
     /// The mark of a waiting change that would not run; empty without a problem.
     func notice(ofProblem problem: Phrase?) -> HTML {
         problem.map {

@@ -52,8 +52,12 @@ struct FlagEditorPage: PanelPage {
     }
 
     private var rights: HTML {
-        guard self.context.may(.prepare) else { return self.readOnlyNotice(self.flag.rightToEdit) }
-        guard self.flag.status != .draft, let advice = self.whoMay(.release) else { return "" }
+        guard self.context.may(.prepare) else {
+            return self.readOnlyNotice(self.proposable(self.flag.rightToEdit))
+        }
+        guard self.flag.status != .draft, let advice = self.whoMay(self.proposable(.release)) else {
+            return ""
+        }
         let text = self.say(
             "You can change the name, owner and tags, but not who gets the flag.",
             "Puedes cambiar el nombre, el responsable y las etiquetas, pero no quién recibe el flag."
@@ -63,7 +67,7 @@ struct FlagEditorPage: PanelPage {
 
     /// Inputs that are disabled without a right; by default that to change the flag's targeting.
     private func guarded(_ fields: HTML, by right: AccessAction? = nil) -> HTML {
-        self.context.may(right ?? self.flag.rightToEdit)
+        self.context.may(self.proposable(right ?? self.flag.rightToEdit))
             ? fields : "<fieldset class=\"locked\" disabled>\(fields)</fieldset>"
     }
 

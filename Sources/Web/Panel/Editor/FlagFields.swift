@@ -53,7 +53,7 @@ struct FlagFields: PanelView {
         guard !self.flag.isArchived, ![.completed, .rolledBack].contains(self.flag.status) else {
             return ""
         }
-        let advice = self.whoMay(.release)
+        let advice = self.whoMay(self.proposable(.release))
         return .notice(
             .info,
             """
@@ -87,7 +87,7 @@ struct FlagFields: PanelView {
         let (value, label) = (self.flag.rollout.description, self.label("rollout_percentage"))
         let isFixed =
             self.flag.release != nil || self.flag.experiment != nil || self.flag.isArchived
-            || !self.context.may(self.flag.rightToEdit)
+            || !self.context.may(self.proposable(self.flag.rightToEdit))
         return """
             <div class="slide"><label for="rollout">\(label)</label>\
             <input class="scripted" type="range" min="0" max="100" value="\(value)" aria-label="\(label)"\(if: isFixed, " disabled")>\

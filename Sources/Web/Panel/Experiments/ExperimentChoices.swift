@@ -77,7 +77,7 @@ struct ExperimentChoices: PanelView {
         let quoted = self.wording.quoted(variation: name)
         let query = [("experiment", self.experiment.id.description), ("variation", name)]
         return """
-            <li><a class="button" href="\(self.link(.releases, "new", query: query))"\(self.needs(.release))>\
+            <li><a class="button" href="\(self.link(.releases, "new", query: query))"\(self.needs(self.proposable(.release)))>\
             \(icon: .steps)\(self.say("Release \(quoted)…", "Lanzar \(quoted)…"))</a>\
             <small>\(self.say("step by step, with guardrails", "paso a paso, con guardrails"))</small></li>
             """
@@ -98,6 +98,7 @@ struct ExperimentChoices: PanelView {
 struct ExperimentStopAction: PanelAction {
     static let name = "experiment-stop"
     static let right = AccessAction.release
+    static let isProposable = true
     let context: PanelContext
 
     func change(_ form: PanelForm) async throws -> PanelChange {

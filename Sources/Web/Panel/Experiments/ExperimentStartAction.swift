@@ -7,6 +7,7 @@ internal import Views
 struct ExperimentStartAction: PanelAction {
     static let name = "experiment-start"
     static let right = AccessAction.release
+    static let isProposable = true
     let context: PanelContext
 
     func change(_ form: PanelForm) throws -> PanelChange {

@@ -14,7 +14,7 @@ struct ExperimentStartPage: PanelPage {
 
     /// A button that leads here.
     static func link(_ context: PanelContext) -> HTML {
-        "<a class=\"button\" href=\"\(context.link(.experiments, "new"))\"\(context.needs(.release))>\(icon: .split)\(Self(context).title)…</a>"
+        "<a class=\"button\" href=\"\(context.link(.experiments, "new"))\"\(context.needs(context.proposable(.release)))>\(icon: .split)\(Self(context).title)…</a>"
     }
 
     var contents: HTML {
@@ -39,13 +39,13 @@ struct ExperimentStartPage: PanelPage {
     private func form(_ flag: Flag) -> HTML {
         """
         \(self.flagCrumbs(flag.key))<div class="head"><h1>\(self.title)</h1></div>
-        \(self.readOnlyNotice(.release))\(self.question.notices(flag))\(FlagNotices(context: self.context, flag: flag).html)
+        \(self.readOnlyNotice(self.proposable(.release)))\(self.question.notices(flag))\(FlagNotices(context: self.context, flag: flag).html)
         <div class="flagcols"><form class="design" method="post" action="\(self.link(to: ExperimentStartAction.self))" data-edit data-preview="effect">
         \(HTML.hidden([("key", flag.key.rawValue)]))
         \(HTML.field(self.say("What do you expect?", "¿Qué esperas?"), "hypothesis", "", "maxlength=\"500\"", hint: self.say("Optional, such as: more people pay if the checkout is one page.", "Opcional, por ejemplo: más personas pagan si el pago ocupa una sola página.")))
         \(GoalChoices(context: self.context, flag: flag).html)
         \(self.groups(flag))\(self.length)\(GuardrailFields(context: self.context).html())\(self.options(flag))
-        <div class="acts"><button class="button go"\(self.needs(.release))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>
+        <div class="acts"><button class="button go"\(self.needs(self.proposable(.release)))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>
         <a class="button" href="\(self.link(.experiments))">\(self.say("Cancel", "Cancelar"))</a></div></form>
         <section class="why effect" aria-labelledby="effect-title"><h2 id="effect-title">\(self.say("How long it will take", "Cuánto tardará"))</h2>
         <div id="effect" role="status">\(SizingView(context: self.context).unknown)</div></section></div>

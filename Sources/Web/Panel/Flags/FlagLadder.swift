@@ -82,7 +82,8 @@ struct FlagLadder: PanelView {
     private func editLink(_ step: FlagSteps.Step, _ label: HTML) -> HTML {
         let query = [("step", String(step.rawValue))]
         let link = self.link(.flags, self.flag.key.rawValue, "edit", query: query)
-        return "<a class=\"link\" href=\"\(link)\"\(self.needs(self.flag.rightToEdit))>\(label)</a>"
+        return
+            "<a class=\"link\" href=\"\(link)\"\(self.needs(self.proposable(self.flag.rightToEdit)))>\(label)</a>"
     }
 
     private var slider: HTML {
@@ -94,9 +95,9 @@ struct FlagLadder: PanelView {
             <form method="post" action="\(self.link(to: FlagEditAction.self))" data-edit data-preview="touch">
             \(HTML.hidden([("key", self.flag.key.rawValue)]))\(PanelForm.base(self.flag.definition))
             \(FlagFields(context: self.context, flag: self.flag).slider)<div id="touch" role="status"></div>
-            \(self.saveBar(needs: self.flag.rightToEdit))</form>
+            \(self.saveBar(needs: self.proposable(self.flag.rightToEdit)))</form>
             \(if: !self.flag.isOn, "<p class=\"any\">\(idle)</p>")\
-            \(self.whoMay(self.flag.rightToEdit).map { "<p class=\"any\">\($0)</p>" } ?? HTML(""))
+            \(self.whoMay(self.proposable(self.flag.rightToEdit)).map { "<p class=\"any\">\($0)</p>" } ?? HTML(""))
             """
     }
 }

@@ -41,7 +41,7 @@ struct FlagLifecycleAction: PanelAction {
                 move == .delete
                 ? .manageTenancy : move == .archive && flag.status == .draft ? .prepare : .release
             return """
-                <button name="do" value="\(move.rawValue)"\(self.needs(right))>\(self.say(move.verb.english, move.verb.spanish))…</button>
+                <button name="do" value="\(move.rawValue)"\(self.needs(self.proposable(right)))>\(self.say(move.verb.english, move.verb.spanish))…</button>
                 """
         }
         let experiment: HTML =

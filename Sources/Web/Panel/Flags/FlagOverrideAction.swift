@@ -7,6 +7,7 @@ internal import Markup
 struct FlagOverrideAction: PanelAction {
     static let name = "flag-override"
     static let right = AccessAction.overrideBelow
+    static let isProposable = true
     let context: PanelContext
 
     func change(_ form: PanelForm) throws -> PanelChange {
@@ -60,7 +61,7 @@ struct FlagOverrideAction: PanelAction {
                 Self.self,
                 fields,
                 class: "link",
-                needs: override.accessAction
+                needs: self.proposable(override.accessAction)
             )
             return "<li><span>\(self.flagWords.override(override))</span>\(remove)</li>"
         }
@@ -70,13 +71,13 @@ struct FlagOverrideAction: PanelAction {
                 "The most specific level wins, unless a level above it is locked.",
                 "Gana el nivel más específico, salvo que un nivel superior esté bloqueado."
             ))</p>
-            \(self.opener("\(icon: .plus)\(self.say("Add an override", "Agregar un override"))", dialog: "override", needs: Self.right, class: "link"))
+            \(self.opener("\(icon: .plus)\(self.say("Add an override", "Agregar un override"))", dialog: "override", needs: self.right(for: Self.self), class: "link"))
             """
     }
 
     func dialog(for flag: Flag) -> HTML {
         let levels = OverrideLevel.allCases.filter {
-            self.context.may(Override(level: $0, variation: "").accessAction)
+            self.context.may(self.proposable(Override(level: $0, variation: "").accessAction))
         }
         let lock: HTML = """
             <label><input type="checkbox" name="locked"> \(self.say("Lock: lower levels cannot override it", "Bloquear: los niveles inferiores no pueden cambiarlo"))</label>

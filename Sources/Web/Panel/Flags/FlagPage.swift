@@ -120,7 +120,7 @@ struct FlagPage: PanelPage {
             <div><div class="keyed"><h1 id="key">\(self.title)</h1>\(self.copyButton)</div><p>\(sentence)</p><small>\(notes.joined(separator: " · "))</small></div>
             <div class="acts">\(if: !flag.isArchived, links)\(FlagLifecycleAction(context: self.context).menu(for: flag))
             <span class="lit">\(flag.isOn ? self.say("On", "Encendido") : self.say("Off", "Apagado")) \
-            \(self.flagSwitch(flag, self.needs(.release)))</span></div></section>
+            \(self.flagSwitch(flag, self.needs(self.proposable(.release))))</span></div></section>
             """
     }
 

@@ -7,6 +7,7 @@ internal import Views
 struct FlagRestoreAction: PanelAction {
     static let name = "flag-restore"
     static let right = AccessAction.release
+    static let isProposable = true
     let context: PanelContext
 
     func change(_ form: PanelForm) async throws -> PanelChange {

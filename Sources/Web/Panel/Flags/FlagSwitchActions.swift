@@ -9,6 +9,7 @@ internal import Views
 struct FlagSwitchAction: PanelAction {
     static let name = "flag-switch"
     static let right = AccessAction.release
+    static let isProposable = true
     let context: PanelContext
 
     func change(_ form: PanelForm) throws -> PanelChange {
@@ -55,12 +56,12 @@ struct FlagBulkAction: PanelAction {
             <input name="rollout" size="9" inputmode="decimal" aria-label="\(percentage)" placeholder="\(percentage)">
             <input name="tag" size="13" aria-label="\(tag)" placeholder="\(tag)">
             <button class="button"\(self.needs(.prepare))>\(self.say("Apply…", "Aplicar…"))</button>
-            <button class="button" name="do" value="on"\(self.needs(.release))>\(self.say("Turn on…", "Encender…"))</button>
-            <button class="button" name="do" value="off"\(self.needs(.release))>\(self.say("Turn off…", "Apagar…"))</button>
+            <button class="button" name="do" value="on"\(self.needs(self.proposable(.release)))>\(self.say("Turn on…", "Encender…"))</button>
+            <button class="button" name="do" value="off"\(self.needs(self.proposable(.release)))>\(self.say("Turn off…", "Apagar…"))</button>
             <button class="button" name="do" value="archive"\(self.needs(.prepare))>\(self.say("Archive…", "Archivar…"))</button>
             """
         let unarchive: HTML = """
-            <button class="button" name="do" value="unarchive"\(self.needs(.release))>\(self.say("Unarchive…", "Desarchivar…"))</button>
+            <button class="button" name="do" value="unarchive"\(self.needs(self.proposable(.release)))>\(self.say("Unarchive…", "Desarchivar…"))</button>
             """
         return """
             <div class="bulk" data-picked><b>\(self.say("Selected:", "Selección:")) <span data-n></span></b>\(self.selectAll(found))

@@ -116,7 +116,7 @@ struct FlagsPage: PanelPage {
         let flags = self.found.keys[self.pagination.range].compactMap {
             self.store.flag(self.environment, $0)
         }
-        let needs = self.needs(.release)
+        let needs = self.needs(self.proposable(.release))
         let serving =
             self.stale.isShown
             ? [:] : self.store.serving(of: flags.map(\.key), in: self.environment)

@@ -58,9 +58,15 @@ struct ServingCells: PanelView {
                 "<a href=\"\(self.link(.releases))\">\(self.say("in a release", "en lanzamiento"))</a>"
         }
         let sets = self.store.changeSets(changing: flag.key, in: self.environment)
-        if let time = sets.filter({ $0.state == .scheduled }).compactMap(\.at).min() {
-            return
-                "<a href=\"\(self.link(.releases))#coming\">\(self.say("changes", "cambia")) \(self.upcoming(time))</a>"
+            .filter { $0.state == .scheduled }
+        if !sets.isEmpty {
+            let object = ChangedObject(.flag, flag.key.rawValue, in: self.environment.environment)
+            let problems = self.store.problems(in: self.environment, about: [object])
+            let time = sets.filter { problems[$0.id] == nil }.compactMap(\.at).min()
+            let text =
+                time.map { "\(self.say("changes", "cambia")) \(self.upcoming($0))" }
+                ?? self.say("a scheduled change is blocked", "un cambio programado está bloqueado")
+            return "<a href=\"\(self.link(.releases))#coming\">\(text)</a>"
         }
         guard flag.isOn, let end = flag.end else { return "" }
         return "\(self.say("until", "hasta")) \(self.upcoming(end))"

@@ -43,7 +43,7 @@ extension PanelView {
     ) -> HTML {
         """
         <form class="inline" method="post" action="\(self.link(to: action))">\(HTML.hidden(fields))\
-        <button class="\(style)"\(self.needs(right ?? action.right))>\(label)</button></form>
+        <button class="\(style)"\(self.needs(right ?? self.right(for: action)))>\(label)</button></form>
         """
     }
 

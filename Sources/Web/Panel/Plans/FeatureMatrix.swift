@@ -110,7 +110,7 @@ struct FeatureMatrix: PanelView {
     }
 
     private func choice(_ grant: GrantFeaturesAction.Grant, _ label: String) -> HTML {
-        "<button class=\"button\" name=\"grant\" value=\"\(grant.rawValue)\"\(self.needs(GrantFeaturesAction.right))>\(label)…</button>"
+        "<button class=\"button\" name=\"grant\" value=\"\(grant.rawValue)\"\(self.needs(self.proposable(GrantFeaturesAction.right)))>\(label)…</button>"
     }
 
     private func heading(_ column: Column) -> HTML {

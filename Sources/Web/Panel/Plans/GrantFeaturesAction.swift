@@ -13,6 +13,7 @@ struct GrantFeaturesAction: PanelAction {
 
     static let name = "grant-features"
     static let right = AccessAction.overrideBelow
+    static let isProposable = true
 
     let context: PanelContext
 

@@ -7,7 +7,8 @@ internal import Views
 /// Starts a release that was rolled back again.
 struct ReleaseRetryAction: PanelAction {
     static let name = "release-retry"
-    static let right = AccessAction.prepare
+    static let right = AccessAction.release
+    static let isProposable = true
     let context: PanelContext
 
     /// The button; empty if the flag has no such release.
@@ -18,8 +19,7 @@ struct ReleaseRetryAction: PanelAction {
         return self.button(
             self.tell("Try the release again…", "Reintentar el lanzamiento…"),
             Self.self,
-            [("key", flag.key.rawValue)],
-            needs: self.proposable(.release)
+            [("key", flag.key.rawValue)]
         )
     }
 

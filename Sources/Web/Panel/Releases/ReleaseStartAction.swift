@@ -8,6 +8,7 @@ internal import Views
 struct ReleaseStartAction: PanelAction {
     static let name = "release-start"
     static let right = AccessAction.release
+    static let isProposable = true
     let context: PanelContext
 
     func change(_ form: PanelForm) throws -> PanelChange {

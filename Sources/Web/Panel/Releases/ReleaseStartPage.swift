@@ -15,7 +15,7 @@ struct ReleaseStartPage: PanelPage {
     /// A button that leads here.
     static func link(_ context: PanelContext, flag: String) -> HTML {
         """
-        <a class="button" href="\(context.link(.releases, "new", query: [("flag", flag)]))"\(context.needs(.release))>\
+        <a class="button" href="\(context.link(.releases, "new", query: [("flag", flag)]))"\(context.needs(context.proposable(.release)))>\
         \(icon: .steps)\(Self(context).title)…</a>
         """
     }
@@ -85,11 +85,11 @@ struct ReleaseStartPage: PanelPage {
         )
         return """
             <form class="fast" method="post" action="\(self.link(to: ReleaseStartAction.self))" data-edit>
-            \(self.flagCrumbs(flag.key))<h1>\(self.title)</h1>\(self.readOnlyNotice(.release))
+            \(self.flagCrumbs(flag.key))<h1>\(self.title)</h1>\(self.readOnlyNotice(self.proposable(.release)))
             \(HTML.hidden(self.subject))\(self.notices(flag))\(cards.html)\(ReleasePlanFields(context: self.context).html(for: flag))
             \(guardrails.html(self.experiment?.plan.guardrails ?? []))
             \(if: self.hasChangeSets, ScheduleField(context: self.context).html())
-            <div class="acts"><button class="button go"\(self.needs(.release))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>
+            <div class="acts"><button class="button go"\(self.needs(self.proposable(.release)))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>
             <a class="button" href="\(self.link(.releases))">\(self.say("Cancel", "Cancelar"))</a></div>
             \(ReleasePlanSaveAction(context: self.context).fields)</form>\(cards.dialogs)
             """
