@@ -44,7 +44,7 @@ package struct AnonymousView: Sendable {
     ) -> Caller? {
         let member =
             self.store.member(name, of: organization)
-            ?? (isAddress ? self.store.member(named: name.lowercased(), of: organization) : nil)
+            ?? (isAddress ? self.store.member(named: name, of: organization) : nil)
         return member.flatMap {
             Caller(providerMember: $0.actor, in: self.store)
         }

@@ -95,7 +95,7 @@ def visit_changes(call):
     scheduled = call("updateFlag", {"owner": "bob"}, at="2h")["id"]
     call("getChangeSet", id=scheduled)
     call("changeSets", include_finished=True)
-    call("cancelChangeSet", id=scheduled)
+    call("cancelChangeSet", id=call("resubmit", id=scheduled, at="3h")["id"])
     call("exportFile", all=True, compiled=True)
     call("applyFile", call("exportFile"))
     # Another operator creates the token, because nobody can approve what their own tokens propose.
@@ -119,6 +119,7 @@ def visit_releases(call):
     call("waitForRelease", **{"for": "paused"})
     call.read("releases", "getFlag", "emergencyRollback", "alertsPlatform")
     call("acknowledgeAlert", id=call("alerts")["alerts"][0]["id"])
+    call("retryRelease", dry_run=True)
     call("removeReleasePlan", name="halves")
 
 

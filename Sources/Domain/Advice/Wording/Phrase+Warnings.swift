@@ -109,11 +109,6 @@ extension Phrase {
         en: "{1} is also changed by {0}: the later of the two replaces the earlier one's values",
         es: "{0}, también cambia {1}: el último de los dos reemplaza los valores del primero"
     )
-    static let needsApprovalThen = Phrase(
-        en: "{0} has no approval, and fails once {1} is active: propose it again after this one",
-        es:
-            "{0} no tiene aprobación y fallará cuando {1} esté activo: proponlo de nuevo después de este"
-    )
     static let plannedOnIt = Phrase(
         en: "{0} was planned with this change of {1}: check it",
         es: "{0} se planeó con este cambio de {1}: revísalo"

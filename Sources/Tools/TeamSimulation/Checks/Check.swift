@@ -25,6 +25,7 @@ package enum Check: String, CaseIterable, Sendable {
     case undo
     case schedule
     case inbox
+    case blocked
     case leaver
     case erasure
     case audit
@@ -38,7 +39,7 @@ package enum Check: String, CaseIterable, Sendable {
         case .role, .approval, .lapsedApproval, .lock, .unexplained: 2
         case .rollback, .staysOff, .earlyLaunch: 3
         case .widening, .promotion, .imported, .repetition, .source, .undo: 4
-        case .schedule, .inbox: 5
+        case .schedule, .inbox, .blocked: 5
         case .leaver, .erasure, .audit: 6
         }
     }

@@ -56,7 +56,7 @@ extension Turn {
     private func checkRights(of request: Journal.Request, over id: FlagID) {
         let author = request.call.token
         self.expect(
-            self.roster.may(author, .release, in: id.name),
+            self.roster.mayRelease(by: request.call, in: id.name),
             .role,
             "step \(request.step) changed \(id), which \(author) may not do now"
         )
@@ -83,12 +83,21 @@ extension Turn {
     }
 
     private func checkApprovals(of release: Release) {
+        if let start = self.journal.releaseAuthors[release.id], self.done?.name != "skip",
+            self.done?.name != "resume"
+        {
+            self.expect(
+                self.roster.mayRelease(by: start, in: release.environment.environment),
+                .role,
+                "the release of \(release.flag) went on, which \(start.token) may not do now"
+            )
+        }
         var approvers = self.journal.stepApprovers[release.id]?[release.step] ?? []
         if self.approvedRelease?.id == release.id, let call = self.call {
             approvers.append(call.token)
         }
         let given = self.roster.approvals(approvers, of: "", in: release.environment.environment)
-        let needed = release.currentStep?.approvals ?? 0
+        let needed = release.currentStep?.approvalsNeeded ?? 0
         self.expect(
             given >= needed,
             .lapsedApproval,

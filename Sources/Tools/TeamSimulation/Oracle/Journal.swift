@@ -17,6 +17,8 @@ struct Journal {
     private(set) var waiting: [Revision: Request] = [:]
     /// The tokens of those who approved, by release and step.
     private(set) var stepApprovers: [Revision: [UInt32: [String]]] = [:]
+    /// The calls that started or took over releases.
+    private(set) var releaseAuthors: [Revision: Call] = [:]
     /// The steps that changed each flag at once.
     private(set) var changes: [FlagID: [Int]] = [:]
     /// The states of flags, by their revisions.
@@ -30,7 +32,25 @@ struct Journal {
     /// The names that were erased, and that nobody has used since.
     private(set) var erased: Set<String> = []
 
+    private mutating func noteReleases(_ turn: Turn) {
+        for id in FlagID.all {
+            guard let release = turn.after.flag(id)?.release else { continue }
+            if release != turn.before.flag(id)?.release {
+                // Of several changes in one step, any can have started it.
+                let ran = turn.ran
+                self.releaseAuthors[release] =
+                    ran.count > 1 ? nil : ran.first?.request.call ?? turn.call
+            } else if let call = turn.done, call.name == "resume", call.flag == id,
+                let old = self.releaseAuthors[release],
+                !turn.roster.mayRelease(by: old, in: id.name)
+            {
+                self.releaseAuthors[release]?.token = call.token
+            }
+        }
+    }
+
     mutating func note(_ turn: Turn) {
+        self.noteReleases(turn)
         self.files.note(turn)
         for id in turn.edited {
             if let flag = turn.after.flag(id) { self.versions[flag.revision] = flag }

@@ -43,11 +43,14 @@ enum Population {
 struct Observation {
     let store: FlagStore
     let now: Timestamp
+    /// The marks that lists show on waiting changes.
+    let obstacles: [Revision: Obstacle]
     private var served: [FlagID: [Value]] = [:]
 
     init(_ store: FlagStore, at now: Timestamp) {
         self.store = store
         self.now = now
+        self.obstacles = store.obstacles(in: FlagID.organization, at: now)
         for id in FlagID.all {
             self.served[id] = self.values(
                 of: store.flag(id.environment, FlagKey(id.key))?.compiled,

@@ -55,6 +55,12 @@ struct Roster {
         return role.rank <= least.rank
     }
 
+    /// Whether the author of a call may change served values; a developer may through a proposal.
+    func mayRelease(by call: Call, in environment: String) -> Bool {
+        let proposes = call.isProposal && self.tokens[call.token]?.scope == ""
+        return self.may(call.token, proposes ? .prepare : .release, in: environment)
+    }
+
     /// The number of other people among the holders of tokens who may approve now.
     func approvals(_ ids: [String], of author: String, in environment: String) -> Int {
         Set(ids.filter { self.may($0, .release, in: environment) }.map(self.person)).subtracting([

@@ -7,7 +7,7 @@ package enum Operation: String, CaseIterable, Sendable {
     case makeChanges, promoteFlags, applyFile, exportFile, undo
     case decideProposal, commentOnProposal, cancelChangeSet, acknowledgeAlert
     case putMember, removeMember, erasePerson, createToken, revokeToken, invite, withdrawInvitation
-    case signOutMember
+    case signOutMember, resubmit, retryRelease
     case putOrganization, putEnvironment, updateEnvironment, removeEnvironment
     case putPlan, removePlan, putCompany, removeCompany
     case putChannel, removeChannel, testChannel, saveReleasePlan, removeReleasePlan
@@ -18,14 +18,14 @@ package enum Operation: String, CaseIterable, Sendable {
         switch self {
         case .updateFlag, .decideProposal: 80
         case .applyFile, .controlRelease: 40
-        case .createFlag, .startRelease, .setOverride: 20
+        case .createFlag, .startRelease, .retryRelease, .setOverride: 20
         case .restoreFlag, .promoteFlags, .undo, .makeChanges, .putSegment, .createToken,
             .putMember, .stopExperiment:
             12
         case .emergencyRollback, .archiveFlag, .deleteFlag, .removeOverride, .exportFile,
             .removeMember, .erasePerson, .updateEnvironment:
             6
-        case .startExperiment, .cancelChangeSet, .revokeToken, .putFlag,
+        case .startExperiment, .cancelChangeSet, .resubmit, .revokeToken, .putFlag,
             .cloneFlag:
             4
         default: 1
@@ -39,7 +39,7 @@ package enum Operation: String, CaseIterable, Sendable {
             .restoreFlag, .setOverride, .removeOverride,
             .putSegment, .removeSegment, .startRelease, .startExperiment, .stopExperiment,
             .makeChanges, .promoteFlags,
-            .applyFile, .undo, .updateEnvironment:
+            .applyFile, .undo, .updateEnvironment, .retryRelease:
             true
         default: false
         }
@@ -52,7 +52,7 @@ package enum Operation: String, CaseIterable, Sendable {
         switch self {
         case .deleteFlag, .updateEnvironment: true
         case .emergencyRollback, .controlRelease, .exportFile, .decideProposal, .commentOnProposal,
-            .cancelChangeSet, .acknowledgeAlert:
+            .cancelChangeSet, .acknowledgeAlert, .resubmit:
             false
         default: !self.canWait
         }

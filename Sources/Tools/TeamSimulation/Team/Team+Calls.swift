@@ -60,6 +60,11 @@ extension Team {
         case .removeSegment: return Call(operation, "DELETE", "\(environment)/segments/beta")
         case .startRelease:
             return flag?.isServing == true ? onFlag("POST", "/release", self.releasePlan()) : nil
+        case .retryRelease:
+            let last = self.world.present.store.releases(in: id.environment, flag: FlagKey(id.key))?
+                .first
+            return last?.state == .rolledBack ? onFlag("POST", "/retry-release") : nil
+        case .resubmit: return self.resubmission()
         case .controlRelease:
             guard let release = self.world.present.release(flag?.release) else { return nil }
             let action =
@@ -180,6 +185,26 @@ extension Team {
             return Call(operation, "PUT", "\(environment)/code-scans/shop", ["commit": "abc1234"])
         case .removeCodeScan: return Call(operation, "DELETE", "\(environment)/code-scans/shop")
         }
+    }
+
+    /// Takes over or moves a waiting change; the query states what the change would inherit.
+    private func resubmission() -> Call? {
+        let present = self.world.present
+        let waiting = self.world.journal.waiting.sorted { $0.key < $1.key }.filter { id, request in
+            request.call.operation != .stopExperiment
+                && present.changeSet(id)?.isWaiting ?? (present.proposal(id)?.state == .open)
+        }
+        guard let request = self.any(of: waiting.suffix(6))?.value else { return nil }
+        var call = Call(
+            .resubmit,
+            "POST",
+            "\(Self.organizationPath)/change-sets/$\(request.step).id/resubmit"
+        )
+        if request.call.isProposal || self.chance(30) { call.query.append("proposal") }
+        if request.call.isScheduled || self.chance(30) {
+            call.query.append("at=\(self.pick([1, 3, 48]))h")
+        }
+        return call
     }
 
     /// One of the last steps that changed a flag.

@@ -82,7 +82,7 @@ extension Team {
         let shares: [[Value]] = [[20, 100], [50, 100], [5, 50, 100]]
         let gates: [Value] = [
             [:], ["hold": "1h"], ["hold": "24h"], ["approvals": 1], ["approvals": 2],
-            ["approvals": 1, "hold": "24h"],
+            ["approvals": 1, "hold": "24h"], ["manual": true],
         ]
         return [
             "steps": .array(

@@ -11,7 +11,8 @@ enum PanelActions {
             ReleasePlanSaveAction.self, ReleasePlanRemoveAction.self,
             ExperimentStartAction.self, ExperimentStopAction.self,
             FlagPromoteAction.self, FlagCloneAction.self, ProposalCommentAction.self,
-            ChangeSetCancelAction.self, ChangeUndoAction.self, FlagImportAction.self,
+            ChangeSetCancelAction.self, ChangeUndoAction.self, ChangeResubmitAction.self,
+            ReleaseRetryAction.self, FlagImportAction.self,
 
             // Monitoring.
             TransferAction.self,

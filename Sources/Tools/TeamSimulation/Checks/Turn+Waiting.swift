@@ -1,0 +1,50 @@
+internal import FlagStore
+internal import Flags
+
+extension Turn {
+    /// Promise 5: what is shown as coming will come.
+    func checkWaiting() {
+        self.checkBlocking()
+        if self.wasInInbox, let answer = self.answer {
+            self.expect(
+                answer.isSuccess,
+                .inbox,
+                "a proposal in the inbox cannot be approved: \(answer.body["detail"].text)"
+            )
+        }
+        let due = self.journal.waiting.keys.compactMap(self.before.changeSet).filter { set in
+            set.isWaiting && set.at.map { $0 <= self.after.now } == true
+        }
+        // An earlier event of the same step may rightly stop a later one.
+        guard
+            let first = due.min(by: {
+                ($0.at ?? $0.createdAt, $0.id) < ($1.at ?? $1.createdAt, $1.id)
+            }),
+            first.state == .scheduled, first.conflict == nil,
+            self.before.obstacles[first.id] == nil,
+            self.after.changeSet(first.id)?.conflict == nil, self.advanced.isEmpty
+        else { return }
+        self.expect(
+            self.after.hasRun(first.id),
+            .schedule,
+            "a change that was shown as coming did not run: \(self.after.changeSet(first.id)?.problem ?? "")"
+        )
+    }
+
+    /// A call warns of each waiting change that it blocks.
+    private func checkBlocking() {
+        guard let call = self.call, let answer = self.answer, answer.isSuccess,
+            call.operation != .removeEnvironment
+        else { return }
+        for (id, obstacle) in self.after.obstacles
+        where self.before.obstacles[id] == nil && id <= self.before.store.applied {
+            var name = " \(id)"
+            if case .release(let key) = obstacle.subject { name = "release of \(key)" }
+            self.expect(
+                answer.mentions(name),
+                .blocked,
+                "no warning names \(id), which is now blocked: \(obstacle.cause(for: .platform).english)"
+            )
+        }
+    }
+}
