@@ -46,12 +46,17 @@ struct ReviewTests {
         let shown = try luis.output("proposal show \(id) -o table")
         let page = try luis.visitor().page("releases").text
         let parts = [
-            "rule qa of flag wallet goes live and serves on", "android", "to: named users (1)",
+            "qa of flag wallet goes live and serves on", "android", "to: named users (1)",
             "serves off, regardless of the rollout, to: company bank", "includes: named users (2)",
             "at step 2 of the release (rollout: 100 %), after 1h at the earliest, without a further approval",
         ]
         #expect(parts.filter { !shown.contains($0) || !page.contains($0) } == [])
         #expect(!shown.contains("% of users"))
+        let dialog = try luis.visitor().visit(
+            "\(Visitor.home)/do/proposal-decide",
+            ["proposal": "\(id)", "approve": "1"]
+        ).text
+        #expect((parts + ["No estimate"]).filter { !dialog.contains($0) } == [])
     }
 
     @Test func thePanelGivesNoFigureThatARuleMakesFalse() throws {
@@ -79,7 +84,11 @@ struct ReviewTests {
         let luis = try admin.addMember("luis")
         try admin.requireApproval()
         let id = try dan.run("release start pay --steps 5%,100% --propose")["proposal"]
-        #expect(self.messages(try luis.run("proposal show \(id)")) == ["once approved, all users get flag pay"])
+        #expect(
+            self.messages(try luis.run("proposal show \(id)")) == [
+                "once approved, all users get flag pay"
+            ]
+        )
     }
 
     @Test func anApprovalNamesTheStepsThatItAllows() throws {

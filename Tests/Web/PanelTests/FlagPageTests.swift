@@ -27,6 +27,18 @@ struct FlagPageTests {
         #expect(page.headers("content-security-policy").joined().contains("default-src 'none'"))
     }
 
+    @Test func theStartOfAReleaseRefusesOnlyWhatNoApprovalAllows() throws {
+        let admin = try Acme.start()
+        try admin.send("POST", Acme.flags, ["key": "draft"])
+        try admin.createFlag("busy")
+        try admin.run("release start busy --steps 100%:1h")
+        let ana = try admin.addMember("ana").visitor()
+        _ = try admin.addMember("luis")
+        try admin.requireApproval()
+        #expect(try ana.page("releases/new?flag=draft").text.contains("The start turns it on"))
+        #expect(try ana.page("releases/new?flag=busy").text.contains("cannot start now"))
+    }
+
     @Test func flagsAreFiltered() throws {
         let viewer = try self.viewer()
         #expect(try viewer.page("flags?q=CHECKOUT").text.contains("theme</a>"))
