@@ -1275,7 +1275,7 @@ static const cgrpc_file files[] = {
         "\024USAGE_DIMENSION_ROLE\020\003\022\032\012"
         "\026USAGE_DIMENSION_REGION\020\004Bc\012"
         "\020bandera.flags.v1B\012"
-        "FlagsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\217\302\002\012"
+        "FlagsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\342\302\002\012"
         "\215\002\012"
         "\001\014\022\003\000\000\000\032\202\002 Flags, segments, releases, tenants and evaluations: the types that all services share.\012"
         "\012"
@@ -1379,12 +1379,12 @@ static const cgrpc_file files[] = {
         "o\012"
         "\004\004\007\002\011\022\003\000\000\000\032b The values that the flag can serve, with unique names; by default `on` = true and `off` = false.\012"
         "\012"
-        "W\012"
+        "\177\012"
         "\004\004\007\002\012"
-        "\022\003\000\000\000\032J The name of the variation that the rollout serves; by default the first.\012"
+        "\022\003\000\000\000\032r The name of the variation that the rollout serves; by default the first, but a cluster skips `off` or `control`.\012"
         "\012"
-        "Z\012"
-        "\004\004\007\002\013\022\003\000\000\000\032M The name of the variation that all other contexts get; by default the last.\012"
+        "\204\001\012"
+        "\004\004\007\002\013\022\003\000\000\000\032w The name of the variation that all other contexts get; by default the last, but a cluster prefers `off` or `control`.\012"
         "\012"
         "\232\001\012"
         "\004\004\007\002\014\022\003\000\000\000\032\214\001 The salt of the rollout's hash; by default the key.\012"
@@ -2995,7 +2995,7 @@ static const cgrpc_file files[] = {
         "$\012"
         "\004\004P\002\003\022\003\000\000\000\032\027 Where the key occurs.\012"
         "b\006proto3",
-        63942,
+        64025,
     },
     {
         "bandera/client/v1/sdk.proto",
@@ -5359,7 +5359,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "CommandsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\227`\012"
+        "Bandera.V1J\260`\012"
         "Y\012"
         "\001\014\022\003\000\000\000\032O The messages of `Flags/Write`: the commands that change the replicated state.\012"
         "\012"
@@ -5861,8 +5861,8 @@ static const cgrpc_file files[] = {
         "C\012"
         "\002\004*\022\003\000\000\000\0328 An effect of a write on the values that users receive.\012"
         "\012"
-        "b\012"
-        "\004\004*\002\000\022\003\000\000\000\032U `loss`, `gain`, `change` (another value), `pending` (no effect yet) or `unchanged`.\012"
+        "{\012"
+        "\004\004*\002\000\022\003\000\000\000\032n `loss`, `gain`, `change` (another value), `pending` (no effect yet), `targeting` (goes live) or `unchanged`.\012"
         "\012"
         "N\012"
         "\004\004*\002\001\022\003\000\000\000\032A The key of the flag; empty if the effect is not about one flag.\012"
@@ -5900,7 +5900,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004-\002\002\022\003\000\000\000\032\035 The least role that has it.\012"
         "b\006proto3",
-        22229,
+        22254,
     },
     {
         "bandera/client/v1/drills.proto",

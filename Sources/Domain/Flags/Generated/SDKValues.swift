@@ -384,7 +384,8 @@ public struct FlagDefinition: Hashable, Sendable {
         }
     }
 
-    /// The name of the variation that the rollout serves; by default the first.
+    /// The name of the variation that the rollout serves; by default the first, but a cluster
+    /// skips `off` or `control`.
     public var onVariation: String {
         get { self.parts.onVariation }
         set {
@@ -393,7 +394,8 @@ public struct FlagDefinition: Hashable, Sendable {
         }
     }
 
-    /// The name of the variation that all other contexts get; by default the last.
+    /// The name of the variation that all other contexts get; by default the last, but a
+    /// cluster prefers `off` or `control`.
     public var offVariation: String {
         get { self.parts.offVariation }
         set {

@@ -928,7 +928,8 @@ extension WriteResponse: WireMessage {
 
 /// An effect of a write on the values that users receive.
 package struct UserEffect: Hashable, Sendable {
-    /// `loss`, `gain`, `change` (another value), `pending` (no effect yet) or `unchanged`.
+    /// `loss`, `gain`, `change` (another value), `pending` (no effect yet), `targeting` (goes
+    /// live) or `unchanged`.
     package var kind: String
     /// The key of the flag; empty if the effect is not about one flag.
     package var flag: String

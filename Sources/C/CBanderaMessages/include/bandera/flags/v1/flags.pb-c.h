@@ -557,11 +557,11 @@ struct  Bandera__Flags__V1__FlagDefinition
   size_t n_variations;
   Bandera__Flags__V1__Variation **variations;
   /*
-   * The name of the variation that the rollout serves; by default the first.
+   * The name of the variation that the rollout serves; by default the first, but a cluster skips `off` or `control`.
    */
   ProtobufCBinaryData on_variation;
   /*
-   * The name of the variation that all other contexts get; by default the last.
+   * The name of the variation that all other contexts get; by default the last, but a cluster prefers `off` or `control`.
    */
   ProtobufCBinaryData off_variation;
   /*

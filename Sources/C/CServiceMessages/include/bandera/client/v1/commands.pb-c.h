@@ -1222,7 +1222,7 @@ struct  Bandera__V1__UserEffect
 {
   ProtobufCMessage base;
   /*
-   * `loss`, `gain`, `change` (another value), `pending` (no effect yet) or `unchanged`.
+   * `loss`, `gain`, `change` (another value), `pending` (no effect yet), `targeting` (goes live) or `unchanged`.
    */
   ProtobufCBinaryData kind;
   /*
