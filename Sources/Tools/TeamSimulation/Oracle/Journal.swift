@@ -73,7 +73,13 @@ struct Journal {
         self.answers[turn.step] = body
         self.last = (call, body, turn.before)
         self.erased = self.erased.filter { !call.description.lowercased().contains($0) }
-        if call.operation == .erasePerson { self.erased.insert(call.body["name"].text) }
+        if call.operation == .erasePerson {
+            let name = call.body["name"].text
+            self.erased.insert(name)
+            for (revision, flag) in self.versions where flag.labels.owner == name {
+                self.versions[revision]?.labels.owner = "erased-\(body["revision"].text)"
+            }
+        }
         for flag in turn.edited { self.changes[flag, default: []].append(turn.step) }
         if !call.isImmediate, body["state"] != "unchanged", let id, self.waiting[id] == nil {
             self.waiting[id] = Request(step: turn.step, call: call)
