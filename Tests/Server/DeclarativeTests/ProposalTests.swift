@@ -40,9 +40,10 @@ struct ProposalTests {
         let admin = try Acme.start()
         try admin.run("flag create pay")
         try admin.requireApproval()
-        try admin.run("flag rollout pay 50 --at 3d")
+        let later = try admin.run("flag rollout pay 50 --at 3d")["id"]
         let warning = try admin.command("flag activate pay --at 2d --propose").error
-        #expect(warning.contains("has no approval"))
+        #expect(warning.contains("this stops change set \(later)"))
+        #expect(warning.contains("asks for an approval"))
     }
 
     @Test func anApprovedProposalIsUndoneByItsID() throws {

@@ -39,7 +39,7 @@ struct EventCluster {
     mutating func apply(_ command: Command) -> Outcome {
         #expect(command.format <= self.store.cluster.format)
         let revision = Revision(self.store.applied.rawValue + 1)
-        let stamp = CommandStamp(revision: revision, time: self.now, actor: "ana")
+        let stamp = CommandStamp(revision: revision, time: self.now, actor: "operator/ana")
         return self.store.apply(command, stamp: stamp).outcome
     }
 

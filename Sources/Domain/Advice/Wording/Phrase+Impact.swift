@@ -60,9 +60,9 @@ extension Phrase {
     )
     static let flagInverted = Phrase(
         en:
-            "flag {0} is inverted: its off variation '{1}' is {3}, so users get {3} outside its rollout, while it is disabled, and after an emergency rollback; unless you mean that, {2}",
+            "flag {0} is inverted: its off variation '{1}' is {3}, so users get that value outside its rollout, while it is disabled, and after an emergency rollback; unless you mean that, {2}",
         es:
-            "el flag {0} está invertido: su variación de apagado '{1}' es {3}, así que los usuarios reciben {3} fuera de su rollout, mientras está apagado y tras un rollback de emergencia; si no es tu intención, {2}"
+            "el flag {0} está invertido: su variación de apagado '{1}' es {3}, así que los usuarios reciben ese valor fuera de su rollout, mientras está apagado y tras un rollback de emergencia; si no es tu intención, {2}"
     )
     static let swapVariations = Phrase(
         en:

@@ -48,11 +48,19 @@ extension FlagStore {
         since before: FlagStore
     ) -> [Revision: Obstacle] {
         guard self.hasWaitingChanges(in: organization) else { return [:] }
-        let objects = effects.objectsConcerned
-        let found = self.obstacles(in: organization, at: now, about: objects)
-        guard !found.isEmpty else { return found }
-        let known = before.obstacles(in: organization, at: now, about: objects)
-        return found.filter { known[$0.key] == nil && $0.key <= before.applied }
+        func added(about objects: Set<ChangedObject>?) -> [Revision: Obstacle] {
+            let found = self.obstacles(in: organization, at: now, about: objects)
+            guard !found.isEmpty else { return found }
+            let known = before.obstacles(in: organization, at: now, about: objects)
+            return found.filter { known[$0.key] == nil && $0.key <= before.applied }
+        }
+        guard let objects = effects.objectsConcerned else { return added(about: nil) }
+        let found = added(about: objects)
+        // Schedules of other objects can build on one that no longer runs.
+        let stopsSchedule = before.schedules(of: organization).contains {
+            found[$0.set.id] != nil || self.changeSets.claims[organization]?[$0.set.id] == nil
+        }
+        return stopsSchedule ? added(about: nil) : found
     }
 
     /// The stamp of a trial run, with room for the parts of any set.
@@ -165,7 +173,7 @@ extension [Effect] {
         for effect in self {
             switch effect {
             case .member, .memberRemoved, .token, .environment, .organization: return nil
-            case .changeSet(let set) where set.state == .cancelled: return nil
+
             case .flag(let row):
                 objects.formUnion(
                     ChangePart(.createFlag(row.environment, row.after.definition)).objectsRead

@@ -65,9 +65,8 @@ extension ChangeSetsRequest: ServedRequest {
         guard set.isWaiting, authority.mayRead(stored) else { return answer }
         let plan = ChangePlan(waiting: stored, in: context)
         let obstacle = context.store.obstacles(in: set.organization, at: context.now)[set.id]
-        if let problem = obstacle?.cause(for: authority) ?? plan.problem {
-            answer.problem = problem.english
-        } else {
+        answer.problem = (obstacle?.cause(for: authority) ?? plan.problem)?.english ?? ""
+        if plan.problem == nil {
             var shown = ChangeResponse(
                 plan,
                 ChangeTerms(isProposal: set.state == .proposed, listed: self.listed)

@@ -38,6 +38,12 @@ struct NamedSource: Sendable {
         let hasSameTime = { (set: ChangeSet) in
             time?.mayRepeat(set, by: context.caller) ?? (set.at == nil)
         }
+        let sets = store.changeSets(of: owner).filter { $0.sourceName == request.sourceName }
+        // A proposal that somebody took over was applied under another ID.
+        let lastApplied = Dictionary(
+            sets.filter { $0.state == .applied && $0.at == nil }.map { ($0.environments, $0.id) },
+            uniquingKeysWith: max
+        )
         self.name = request.sourceName
         self.owner = owner
         self.merge = SourceMerge(
@@ -47,14 +53,15 @@ struct NamedSource: Sendable {
         ) { id, object, field in
             guard let set = store.changeSet(id, of: owner)?.set else { return false }
             // A rejected proposal is reviewed again, but a cancelled schedule must not return.
-            return (set.at == nil ? set.state != .applied : set.isWaiting) && hasSameTime(set)
+            return (set.at == nil ? id > lastApplied[set.environments] ?? .zero : set.isWaiting)
+                && hasSameTime(set)
                 && set.conflict?.overrules(field, of: object) != true
         }
         // The jobs of several environments can share a name.
         let environments = Set((files.places + files.environments.map(\.id)).map(\.environment))
         self.replaced =
-            store.changeSets(of: owner).first { set in
-                set.state == .proposed && set.sourceName == request.sourceName && hasSameTime(set)
+            sets.first { set in
+                set.state == .proposed && hasSameTime(set)
                     && environments.isSuperset(of: set.environments)
                     && !(set.environments.isEmpty && files.tenants.isEmpty)
             }?.id
