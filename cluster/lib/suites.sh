@@ -117,10 +117,8 @@ simulate() {
 
 # Skips the checks that the manual lists as failing.
 simulate_teams() {
-    local -a failing
-    mapfile -t failing < <(awk -F '`' '/\| no \|$/ { print $2 }' Sources/Documentation/Internals/Promises.md)
     echo "TESTS: $1"
-    .build/release/bandera-sim teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1" "${failing[@]/#/--skip=}"
+    .build/release/bandera-sim teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1"
 }
 
 # Sets BANDERA_PORT_BASE to ports that no other suite takes until the calling subshell ends.

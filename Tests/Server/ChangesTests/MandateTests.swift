@@ -71,6 +71,17 @@ struct MandateTests {
         #expect(try team.rollout(afterHours: 3) == 90)
     }
 
+    @Test func aStoppedScheduleTakesThoseThatBuildOnIt() throws {
+        let admin = try Team().admin
+        _ = try admin.schedule([
+            .part("updateFlag", ["key": "pay", "rollout_percentage": 50]),
+            .part("createFlag", ["key": "cart"]),
+        ])
+        let later = try admin.schedule([.enabling("cart")])
+        let answer = try admin.updateFlag("pay", ["rollout_percentage": 20])
+        #expect(answer["warnings"].description.contains("this stops change set \(later)"))
+    }
+
     @Test func aLockBlocksAProposal() throws {
         let team = try Team()
         let id = try team.ana.run("flag update pay --off-variation on --propose")["proposal"]

@@ -69,6 +69,15 @@ struct NamedSourceTests {
         #expect(try git.run().json["drift"].each("cause") == ["ignored"])
     }
 
+    @Test func aProposalThatWasTakenOverIsNotSentAgain() throws {
+        var git = Repository(user: try self.admin.addMember("luis"), options: "--source git")
+        let old = try git.merge("other", ["description": "git"], "--propose")["change_set"]
+        let new = try self.admin.addMember("ana").run("proposal take-over \(old)")["id"]
+        try self.admin.addMember("ben").run("proposal approve \(new)")
+        try self.admin.updateFlag("other", ["description": "panel"])
+        #expect(try git.run().json["state"] == "unchanged")
+    }
+
     @Test func aProposalReplacesTheOpenOne() throws {
         var git = Repository(user: try self.admin.addMember("luis"), options: "--source git")
         let reviewer = try self.admin.addMember("ana")
