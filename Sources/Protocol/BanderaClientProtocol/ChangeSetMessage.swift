@@ -15,7 +15,11 @@ extension ChangeSetMessage {
             return AccessQuestion(.openSession, organization: self.organization)
         }
         // The refusal names the least permission that a change needs.
-        return AccessQuestion(.prepare, organization: self.organization, environment: isForeign ? "" : own.environment)
+        return AccessQuestion(
+            .prepare,
+            organization: self.organization,
+            environment: isForeign ? "" : own.environment
+        )
     }
 
     /// A plan from an old state could leave out a change, or undo one.
@@ -44,7 +48,9 @@ extension ApplyRequest: ChangeSetMessage {
             .question(own: own)
     }
 
-    package var freshness: Freshness { Freshness(isLinearizable: !self.comparesOnly || !self.differences.isEmpty) }
+    package var freshness: Freshness {
+        Freshness(isLinearizable: !self.comparesOnly || !self.differences.isEmpty)
+    }
 
     /// The format level that a node must know: an earlier one would ignore the source, and overwrite the drift.
     package var format: UInt32 { self.sourceName.isEmpty ? FormatLevel.first : FormatLevel.fourth }

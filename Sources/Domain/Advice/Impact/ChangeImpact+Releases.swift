@@ -80,7 +80,12 @@ extension Release {
     /// Begins the steps that the leader would begin a moment later; returns whether there are any.
     mutating func takeDueSteps(on flag: inout Flag, at time: Timestamp) -> Bool {
         guard !self.isGuarded,
-            let effect = try? self.advance(from: self.step, at: time, evaluations: self.evaluationsBefore, revision: self.revision)
+            let effect = try? self.advance(
+                from: self.step,
+                at: time,
+                evaluations: self.evaluationsBefore,
+                revision: self.revision
+            )
         else { return false }
         effect.apply(to: &flag)
         return effect != .none

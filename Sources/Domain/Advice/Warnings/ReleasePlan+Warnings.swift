@@ -21,7 +21,8 @@ extension ReleasePlan {
         guard self.guardrails.isEmpty else { return [] }
         return self.steps.indices.dropLast().filter {
             let step = self.steps[$0]
-            return step.holdMilliseconds == 0 && step.evaluationsMin == 0 && step.approvalsNeeded == 0
+            return step.holdMilliseconds == 0 && step.evaluationsMin == 0
+                && step.approvalsNeeded == 0
         }
     }
 
@@ -83,7 +84,8 @@ extension ReleasePlan {
 extension ReleasePreview {
     /// Whether the step waits for nothing but its guardrails.
     fileprivate var isBrief: Bool {
-        self.earliestEnd == self.earliestStart && self.approvals == 0 && !self.isManual && self.evaluationsMin == 0
+        self.earliestEnd == self.earliestStart && self.approvals == 0 && !self.isManual
+            && self.evaluationsMin == 0
     }
 }
 
