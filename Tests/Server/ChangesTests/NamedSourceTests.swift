@@ -73,9 +73,21 @@ struct NamedSourceTests {
         var git = Repository(user: try self.admin.addMember("luis"), options: "--source git")
         let old = try git.merge("other", ["description": "git"], "--propose")["change_set"]
         let new = try self.admin.addMember("ana").run("proposal take-over \(old)")["id"]
+        #expect(try git.merge("other", ["description": "git"], "--propose")["change_set"] == new)
         try self.admin.addMember("ben").run("proposal approve \(new)")
         try self.admin.updateFlag("other", ["description": "panel"])
         #expect(try git.run().json["state"] == "unchanged")
+    }
+
+    @Test func anEditDoesNotLaunchAColleaguesSchedule() throws {
+        var git = self.first
+        try self.admin.send("PATCH", "\(Acme.flags)/sale?at=2d", ["target_plans": ["FREE"]])
+        #expect(
+            try git.merge("sale", ["target_plans": ["FREE"]])["drift"].each("cause") == [
+                "scheduled"
+            ]
+        )
+        #expect(try self.admin.flag("sale")["target_plans"] == ["STAFF"])
     }
 
     @Test func aProposalReplacesTheOpenOne() throws {

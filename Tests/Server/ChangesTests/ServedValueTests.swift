@@ -63,6 +63,17 @@ struct ServedValueTests {
         )
     }
 
+    @Test func aRollbackOfAFlagFromFlagdServesItsVariantOff() throws {
+        let admin = try Acme.start()
+        let flag: JSON = [
+            "state": "ENABLED", "variants": ["off": "old", "on": "new"], "defaultVariant": "on",
+        ]
+        try admin.send("POST", "\(Acme.production)/apply?from=flagd", ["flags": ["text": flag]])
+        #expect(try admin.run("evaluate text --user ana")["value"] == "new")
+        try admin.run("flag emergency-rollback text --reason errors")
+        #expect(try admin.run("evaluate text --user ana")["value"] == "old")
+    }
+
     @Test func aRestoreNamesWhatItLeavesOut() throws {
         let admin = try Acme.start()
         let revision = try admin.createFlag("pay")["revision"]

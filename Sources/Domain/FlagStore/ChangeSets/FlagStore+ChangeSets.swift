@@ -270,11 +270,12 @@ extension FlagStore {
         }
     }
 
-    /// The ID of a set by the same author, with the same changes for the same time, that can still run.
+    /// The ID of a set by the same author or source, with the same changes for the same time, that can still run.
     private func waitingSet(equalTo new: StoredChangeSet) -> Revision? {
         self.changeSets.unfinished(of: new.set.organization).filter { old in
             old.set.state == new.set.state && old.set.conflict == nil
-                && old.set.author == new.set.author && old.set.at == new.set.at
+                && (old.set.author == new.set.author || !new.set.sourceName.isEmpty)
+                && old.set.at == new.set.at
                 && old.set.sourceName == new.set.sourceName
                 && old.set.counts == new.set.counts && self.canStandIn(Mandate(of: old.set))
                 && old.parts.elementsEqual(new.parts) { $0.command == $1.command }

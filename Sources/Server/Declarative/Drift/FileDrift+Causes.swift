@@ -15,6 +15,8 @@ package enum DriftCause: Hashable, Sendable {
     /// The flag was archived, and not by a file.
     case archived
 
+    var isSchedule: Bool { if case .scheduled = self { true } else { false } }
+
     /// Whether it is a rollback or a schedule that somebody made after a revision.
     func isLater(than revision: Revision) -> Bool {
         switch self {

@@ -111,8 +111,9 @@ package struct SourceMerge: Sendable {
                     }
                     record.sets[key] = base.sets[key]
                 } else if !isWhole {
-                    cause = nil
-                    if base.sets[key] == nil, !base.matches(name, in: live) {
+                    // A new value is a decision after a rollback; one that is scheduled only anticipates the schedule.
+                    if cause?.isSchedule != true { cause = nil }
+                    if cause == nil, base.sets[key] == nil, !base.matches(name, in: live) {
                         contested.append(name)
                     }
                 }

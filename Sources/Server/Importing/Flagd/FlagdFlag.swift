@@ -38,8 +38,9 @@ struct FlagdFlag {
         let all = self.flag.definition.variations
         let negative = all.filter { $0.value == .bool(false) }.map(\.name)
         let own = self.variations[self.fallback]
+        let named = self.flag.definition.variationNamedOff?.name ?? own
         self.flag.definition.offVariation =
-            negative.first { $0 == own } ?? negative.first ?? own ?? all.last?.name ?? ""
+            negative.first { $0 == own } ?? negative.first ?? named ?? all.last?.name ?? ""
         try self.choose(targeting, if: [], at: part, depth: 0)
     }
 

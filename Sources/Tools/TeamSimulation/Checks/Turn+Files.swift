@@ -48,7 +48,18 @@ extension Turn {
             .source,
             "git did not change \(others.map(\.rawValue)) of \(id)"
         )
-        guard edited.contains(.plans), !old.isArchived, old.release == nil else { return }
+        let isScheduled = self.before.store.schedules(of: "acme").flatMap(\.parts).contains {
+            let plans: [String]? =
+                switch $0.command {
+                case .updateFlag(id.environment, old.key, let patch): patch.plans
+                case .restoreFlag(id.environment, old.key, let flag, _): flag.audience.plans
+                default: nil
+                }
+            return plans.map(Set.init) == Set(entry["target_plans"].items.map(\.text))
+        }
+        guard edited.contains(.plans), !isScheduled, !old.isArchived, old.release == nil else {
+            return
+        }
         self.expect(
             Set(new.audience.plans) == Set(entry["target_plans"].items.map(\.text)),
             .source,
