@@ -48,9 +48,10 @@ extension Release {
         self.currentStep.map { $0.isManual && $0.approvals == 0 } ?? false
     }
 
-    /// Whether it was rolled back, and was a release of this flag, not of a deleted one with its key.
+    /// Whether it or its flag was rolled back, and was a release of this flag, not of a deleted one with its key.
     package func canBeRetried(on flag: Flag) -> Bool {
-        self.state == .rolledBack && self.id > flag.createdRevision && !flag.isArchived
+        (self.state == .rolledBack || flag.status == .rolledBack) && self.id > flag.createdRevision
+            && !flag.isArchived
     }
 
     /// Whether each step also waits for guardrails.

@@ -137,6 +137,40 @@ struct MandateTests {
         #expect(try team.ana.run("schedule list")["change_sets"] == [])
     }
 
+    @Test(arguments: [true, false]) func aLaterScheduleFollowsOneThatMoved(isApproved: Bool) throws
+    {
+        let team = try Team()
+        let old = try team.approvedSchedule()
+        let later = try team.ana.run("flag update pay --target-plans PRO --propose --at 5h")["id"]
+        try team.ben.run("proposal approve \(later)")
+        try team.ana.command("schedule move \(old)", status: 2)
+        let moved = try team.ana.command("schedule move \(old) --at 3h")
+        #expect(moved.error.contains("new approvals") && !moved.error.contains("this stops"))
+        try team.ben.run("proposal \(isApproved ? "approve" : "reject") \(moved.json["id"])")
+        #expect(try team.rollout(afterHours: 6) == (isApproved ? 90 : 10))
+        #expect(
+            try team.admin.changeSet(later)["change_set"]["state"]
+                == (isApproved ? "applied" : "failed")
+        )
+    }
+
+    @Test func theApprovalOfABlockedStepPromisesNothing() throws {
+        let team = try Team()
+        try team.ana.run("release start pay --steps 20%:manual,100%")
+        try team.admin.run("member remove ana")
+        let answer = try team.ben.command("release approve pay")
+        #expect(answer.error.contains("take it over") && !answer.output.contains("gain"))
+    }
+
+    @Test func aCompletedReleaseIsRetriedAfterARollback() throws {
+        let team = try Team()
+        try team.ana.run("release start pay --steps 20%:1h,100%")
+        #expect(try team.rollout(afterHours: 2) == 100)
+        try team.ana.run("flag emergency-rollback pay --reason errors")
+        try team.ana.run("release retry pay")
+        #expect(try team.rollout() == 20)
+    }
+
     @Test func anOutdatedProposalCannotBeTakenOver() throws {
         let team = try Team()
         let id = try team.ana.run("flag rollout pay 90 --propose")["proposal"]

@@ -96,7 +96,8 @@ extension FlagStore {
             else { return nil }
             // A release that the change starts has its approvals by the time that it runs.
             let isHeld = old.flag(flag.key)?.release == id && self.obstacle(to: release) != nil
-            if !isHeld, release.takeDueSteps(on: &flag, at: self.time) { advanced[flag.key] = flag }
+            guard !isHeld else { return nil }
+            if release.takeDueSteps(on: &flag, at: self.time) { advanced[flag.key] = flag }
             return release
         }
         var new = written

@@ -96,6 +96,12 @@ extension FlagStore {
             submission.replaces,
             of: stored.set.organization,
             for: answer,
+            keepsDependents: self.keepsDependents(
+                of: submission.replaces,
+                in: stored.set.organization,
+                with: stored.parts,
+                at: submission.at
+            ),
             stamp
         )
         let effects = try store.accept(stored, endingWith: submission.portion, as: answer, stamp)

@@ -109,6 +109,19 @@ extension FlagStore {
         }
     }
 
+    /// Whether a replacement makes the same changes as a schedule, and before all that were planned on it.
+    package func keepsDependents(
+        of id: Revision,
+        in organization: String,
+        with parts: some Sequence<ChangePart>,
+        at time: Timestamp?
+    ) -> Bool {
+        guard let time, let old = self.changeSets[organization, id],
+            old.parts.elementsEqual(parts, by: { $0.command == $1.command })
+        else { return false }
+        return self.dependents(of: old).allSatisfy { time < $0.set.at ?? time }
+    }
+
     /// Stops the reviewed schedules whose results depend on a set that ends without running.
     mutating func stopDependents(of set: ChangeSet, _ stamp: CommandStamp) -> [Effect] {
         guard let earlier = self.changeSets[set.organization, set.id] else { return [] }

@@ -114,6 +114,7 @@ extension FlagStore {
     mutating func cancelChangeSet(
         _ id: Revision,
         of organization: String,
+        keepsDependents: Bool = false,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         let own = stamp.authority.organization
@@ -131,7 +132,7 @@ extension FlagStore {
             let message: Phrase = set.state == .applied ? .changeSetApplied : .changeSetEnded
             throw Refusal(code: .illegalTransition, message: message(id))
         }
-        return self.end(set, as: .cancelled, stamp)
+        return self.end(set, as: .cancelled, keepsDependents: keepsDependents, stamp)
     }
 
     /// Cancels a proposal or a schedule for the set that replaces it.
@@ -139,12 +140,18 @@ extension FlagStore {
         _ id: Revision,
         of organization: String,
         for successor: Revision,
+        keepsDependents: Bool,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         var stamp = stamp.withoutBase
         stamp.reason = Phrase.replacedBy(successor).english
         if self.changeSets[organization, id]?.set.isWaiting == true {
-            return try self.cancelChangeSet(id, of: organization, stamp)
+            return try self.cancelChangeSet(
+                id,
+                of: organization,
+                keepsDependents: keepsDependents,
+                stamp
+            )
         }
         guard let proposal = self.tenants[organization]?.proposals[id], proposal.state == .open
         else {
@@ -157,12 +164,15 @@ extension FlagStore {
     mutating func end(
         _ set: ChangeSet,
         as state: ChangeSet.State,
+        keepsDependents: Bool = false,
         _ stamp: CommandStamp
     ) -> [Effect] {
         var ended = set
         ended.problem = stamp.reason
         ended.finish(state, by: stamp.actor, at: self.time, stamp.revision)
-        let effects = self.stopDependents(of: set, stamp) + self.keep(StoredChangeSet(ended))
+        let effects =
+            (keepsDependents ? [] : self.stopDependents(of: set, stamp))
+            + self.keep(StoredChangeSet(ended))
         guard set.state == .proposed, let before = self.tenants[set.organization]?.proposals[set.id]
         else { return effects + [self.history(of: ended, .revoke, stamp)] }
         var after = before

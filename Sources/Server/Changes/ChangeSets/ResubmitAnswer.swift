@@ -37,6 +37,7 @@ extension ResubmitRequest: ChangeSetRequest {
             draft.source = stored.set.source
             draft.sourceName = stored.set.sourceName
             draft.undoes = stored.set.undoes
+            if stored.set.isApproved { draft.warnings = [.approvalEnds(self.id)] }
         } else if let proposal = store.storedProposal(self.id, of: self.organization),
             proposal.state == .open, authority.mayRead(proposal, in: store)
         {

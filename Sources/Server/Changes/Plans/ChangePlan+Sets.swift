@@ -19,8 +19,13 @@ extension ChangePlan {
             reason: terms.reason,
             isProposal: terms.isProposal
         ).stamp(after: context.store, by: context.caller, at: context.now)
-        let (context, stopped) = try context.replacing(draft.replaces, of: organization, asking)
         let schedule = try ScheduledTime(terms.at, of: organization, in: context)
+        let (context, stopped) = try context.replacing(
+            with: draft,
+            at: schedule?.time,
+            of: organization,
+            asking
+        )
         try Status.refusing { () throws(Refusal) in
             try FlagStore.checkSize(parts: draft.writes.count, bytes: 0)
         }
@@ -139,16 +144,31 @@ extension ChangeTerms {
 extension PlanningContext {
     /// The context after a proposal or a schedule was withdrawn, and warnings about those that were planned on it.
     fileprivate func replacing(
-        _ id: Revision,
+        with draft: ChangeDraft,
+        at time: Timestamp?,
         of organization: String,
         _ stamp: CommandStamp
     ) throws(Status) -> (PlanningContext, [Phrase]) {
+        let id = draft.replaces
         guard id != .zero else { return (self, []) }
         guard self.store.cluster.format >= FormatLevel.fourth else { throw .formatTooLow }
         var store = self.store
+        let keeps = store.keepsDependents(
+            of: id,
+            in: organization,
+            with: draft.writes.lazy.map(\.part),
+            at: time
+        )
         _ = try self.advising { () throws(Refusal) in
-            try store.withdraw(id, of: organization, for: stamp.revision, stamp)
+            try store.withdraw(
+                id,
+                of: organization,
+                for: stamp.revision,
+                keepsDependents: keeps,
+                stamp
+            )
         }
+        guard !keeps else { return (self.with(store), []) }
         let warnings = self.store.dependentWarnings(
             about: .tenancy(TenancyCommand(kind: .cancelChangeSet(organization, id))),
             to: self.caller.authority

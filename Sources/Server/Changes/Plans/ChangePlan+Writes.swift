@@ -1,5 +1,6 @@
 internal import Advice
 package import BanderaClientProtocol
+internal import BanderaReleases
 package import BanderaWire
 internal import FlagStore
 internal import Flags
@@ -24,6 +25,11 @@ extension ChangePlan {
                 try store.dryRun(command, stamp)
             }
             guard !effects.isEmpty else { continue }
+            for case .release(let release) in effects where release.id <= context.store.applied {
+                if let cause = store.obstacle(to: release) {
+                    self.warn([.releaseStaysBlocked(cause)])
+                }
+            }
             if let proposal = context.store.proposal(approvedBy: command),
                 context.caller.authority.mayRead(proposal, in: context.store),
                 write.isDryRun || effects.contains(where: \.isServed)

@@ -24,6 +24,16 @@ extension Phrase {
         es:
             "el conjunto de cambios {0} cambia {1} antes, el {2}: las diferencias y los efectos mostrados suponen que se ejecuta"
     )
+    static let approvalEnds = Phrase(
+        en:
+            "this cancels the approved change set {0}: its replacement runs only after new approvals",
+        es:
+            "esto cancela el conjunto de cambios aprobado {0}: su reemplazo solo se ejecuta con nuevas aprobaciones"
+    )
+    static let releaseStaysBlocked = Phrase(
+        en: "the next step does not start: {0}; resume the release to take it over",
+        es: "el siguiente paso no comienza: {0}; reanuda el lanzamiento para asumirlo"
+    )
     static let outdatedStays = Phrase(
         en: "change {0} is outdated, and would overwrite a later change: make a new one",
         es: "el cambio {0} está desactualizado y sobrescribiría uno posterior: crea uno nuevo"

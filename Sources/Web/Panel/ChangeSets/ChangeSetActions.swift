@@ -39,13 +39,14 @@ struct ChangeResubmitAction: PanelAction {
     let context: PanelContext
 
     /// The button, whose review starts with the change's own time.
-    func button(_ id: Revision, at time: Timestamp?, isBlocked: Bool) -> HTML {
+    func button(_ id: Revision, by author: String, at time: Timestamp?, isBlocked: Bool) -> HTML {
         guard self.store.format >= FormatLevel.fourth else { return "" }
         let local = time.map { String(self.context.organizationFormat.zone.rfc3339($0).prefix(16)) }
         return self.button(
             isBlocked ? self.tell("Take over…", "Asumir…") : self.tell("Move…", "Mover…"),
             Self.self,
-            [("id", id.description)] + (local.map { [("_when", "later"), ("_at", $0)] } ?? [])
+            [("id", id.description)] + (local.map { [("_when", "later"), ("_at", $0)] } ?? []),
+            needs: author == self.context.caller.actor ? .prepare : .release
         )
     }
 

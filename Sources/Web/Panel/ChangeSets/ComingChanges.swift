@@ -50,6 +50,7 @@ struct ComingChanges: PanelView {
             let view = ChangeSetView(context: self.context, set: set)
             let resubmit = ChangeResubmitAction(context: self.context).button(
                 set.id,
+                by: set.author,
                 at: set.at,
                 isBlocked: self.problems[set.id] != nil
             )

@@ -175,10 +175,12 @@ struct ProposalsView: PanelView {
             "Desactualizada: su objeto cambió después de esta propuesta. Recházala y proponla de nuevo."
         )
         let problem = proposal.state == .open ? self.problems[proposal.id] : nil
+        let time = self.changeSet(of: proposal)?.set.at
         let takeOver = ChangeResubmitAction(context: self.context).button(
             proposal.id,
-            at: self.changeSet(of: proposal)?.set.at,
-            isBlocked: true
+            by: proposal.proposedBy,
+            at: time,
+            isBlocked: problem != nil
         )
         let isOwn = proposal.proposedBy == self.context.caller.actor
         let approvers = ApproversView(context: self.context)
@@ -193,7 +195,7 @@ struct ProposalsView: PanelView {
             \(self.format.time(proposal.proposedAt))\(if: !proposal.reason.isEmpty, ": “\(proposal.reason)”"). \
             \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(UInt32(needed))).</p>\(self.details(proposal, isDetailed: isDetailed))\
             \(if: proposal.state == .outdated, .notice(.warn, conflict ?? outdated))\
-            \(self.notice(ofProblem: problem))\(if: problem != nil, takeOver)\(if: isDetailed && problem == nil, approvers.html(proposal))\(if: reason != nil, "<p class=\"any\">\(reason ?? "")</p>")\
+            \(self.notice(ofProblem: problem))\(if: problem != nil || proposal.state == .open && time != nil, takeOver)\(if: isDetailed && problem == nil, approvers.html(proposal))\(if: reason != nil, "<p class=\"any\">\(reason ?? "")</p>")\
             \(ProposalCommentAction(context: self.context).html(proposal))</div>
             <form class="acts" method="post" action="\(self.link(to: ProposalDecideAction.self))">\(HTML.hidden([("proposal", proposal.id.description)]))\
             \(if: proposal.state == .open && problem == nil, approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\

@@ -20,7 +20,7 @@ struct ScheduleCommand: AsyncParsableCommand {
             The cluster makes the change once, in your name. If the same fields changed meanwhile, \
             the flag was rolled back or you lost the permission, it raises an alert instead.
             """,
-        subcommands: [List.self, Show.self, TakeOverCommand.self, Cancel.self]
+        subcommands: [List.self, Show.self, Move.self, TakeOverCommand.self, Cancel.self]
     )
 
     /// The change set that a command is about.
@@ -86,6 +86,24 @@ struct ScheduleCommand: AsyncParsableCommand {
                 session.answer(ScheduleRendering(zone: zone).details(response))
             }
         }
+    }
+
+    /// The command `bandera schedule move`.
+    struct Move: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Move a scheduled change to the time of --at, which can be 'now'.",
+            discussion:
+                "A change set in your name replaces it. A change that was approved needs new approvals."
+        )
+
+        @OptionGroup var replacement: TakeOverCommand
+
+        func validate() throws {
+            guard self.replacement.change.waiting.at == nil else { return }
+            throw ValidationError("--at needs the new time, such as '2027-03-01 09:00'")
+        }
+
+        func run() async throws { try await self.replacement.run() }
     }
 
     /// The command `bandera schedule cancel`.

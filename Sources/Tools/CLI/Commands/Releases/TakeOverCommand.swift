@@ -6,17 +6,13 @@ internal import Flags
 struct TakeOverCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "take-over",
-        abstract: "Take over a proposal or a scheduled change, or move it with --at.",
+        abstract: "Take over a proposal or a scheduled change.",
         discussion: """
             A change set in your name replaces it, with the same changes. The time and the reason stay \
             unless you give them; '--at now' removes the time. A change that was proposed needs new approvals.
 
-              bandera proposal take-over 120
-              bandera schedule move 121 --at '2027-03-08 09:00'
-
-            JSON fields: as in 'bandera undo'.
-            """,
-        aliases: ["move"]
+              JSON fields: as in 'bandera undo'.
+            """
     )
 
     @Argument(help: "The ID of the proposal or the change set.")
