@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import Changes
 internal import Flags
 internal import Markup
+internal import Service
 internal import TimeZones
 internal import Views
 

@@ -75,7 +75,12 @@ struct FlagLadder: PanelView {
             }
         let label: HTML = "\(icon: .plus)\(text)"
         return step == .overrides
-            ? self.opener(label, dialog: "override", needs: FlagOverrideAction.right, class: "link")
+            ? self.opener(
+                label,
+                dialog: "override",
+                needs: self.right(for: FlagOverrideAction.self),
+                class: "link"
+            )
             : self.editLink(step, label)
     }
 
