@@ -96,7 +96,7 @@ struct ScheduleCommand: AsyncParsableCommand {
                 "A change set in your name replaces it. A change that was approved needs new approvals."
         )
 
-        @OptionGroup var replacement: TakeOverCommand
+        @OptionGroup var replacement: Resubmission
 
         func validate() throws {
             guard self.replacement.change.waiting.at == nil else { return }

@@ -15,6 +15,13 @@ struct TakeOverCommand: AsyncParsableCommand {
             """
     )
 
+    @OptionGroup var replacement: Resubmission
+
+    func run() async throws { try await self.replacement.run() }
+}
+
+/// The arguments and the request of the commands that replace a waiting change.
+struct Resubmission: ParsableArguments {
     @Argument(help: "The ID of the proposal or the change set.")
     var id: UInt64
 
