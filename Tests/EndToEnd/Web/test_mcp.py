@@ -183,7 +183,7 @@ def test_credentials_limit_the_tools(team, transport):
             assert all(tool.annotations.read_only_hint for tool in assistant.tools())
             assert "read-only" in assistant.error("create_flag", environment=team.staging, key="a", reason="r")
     with connect(transport, team.client("developer").token) as assistant:
-        assert json.loads(assistant.text("archive_flag", **team.flag, reason="r"))["data"]["outcome"] == "proposed"
+        assert assistant.data("archive_flag", **team.flag, reason="r")["outcome"] == "proposed"
         others = (team.staging, f"{team.name}/none", "acme/production", "nobody/production")
         errors = [assistant.error("list_flags", environment=other) for other in others]
         assert errors[0] == errors[1] and errors[2] == errors[3]

@@ -60,9 +60,11 @@ struct FlagChange {
         do throws(ToolFailure) {
             return (try await self.backend.call(trial), false)
         } catch {
-            guard error.isConflict else { throw error }
+            guard error.isConflict || WritePolicy.isProduction(self.environment) else {
+                throw error
+            }
         }
-        // An environment that requires approvals previews only the proposal. Other conflicts occur again.
+        // With required approvals, or for a developer, only the proposal has a preview. Other refusals occur again.
         trial.isProposal = true
         var response = try await self.backend.call(trial)
         response.previews = response.previews.map { Self.effect(ofProposal: $0.after, on: flag) }
