@@ -98,12 +98,12 @@ struct ScheduleCommand: AsyncParsableCommand {
 
         @OptionGroup var replacement: Resubmission
 
-        func validate() throws {
-            guard self.replacement.change.waiting.at == nil else { return }
-            throw ValidationError("--at needs the new time, such as '2027-03-01 09:00'")
+        func run() async throws {
+            guard self.replacement.change.waiting.at != nil else {
+                throw CommandFailure.usage("--at needs the new time, such as '2027-03-01 09:00'")
+            }
+            try await self.replacement.run()
         }
-
-        func run() async throws { try await self.replacement.run() }
     }
 
     /// The command `bandera schedule cancel`.
