@@ -76,14 +76,14 @@ extension MutantTable {
             )
         ).found(by: .role),
         Mutant(
-            "approvalsNeverLapse",
-            "Schedules and steps run with approvals that are no longer valid.",
+            "mandatesNeverLapse",
+            "Releases outlive their authors, and approvals their reviewers.",
             .init(
                 "FlagStore/FormatRules.swift",
                 "var checksMandates: Bool {",
-                "var checksMandates: Bool { !Mutation.is(.approvalsNeverLapse) &&"
+                "var checksMandates: Bool { !Mutation.is(.mandatesNeverLapse) &&"
             )
-        ).found(by: .lapsedApproval),
+        ).found(by: .role),
         Mutant(
             "silentSchedules",
             "A schedule that would fail is not marked.",
