@@ -82,6 +82,16 @@ struct MandateTests {
         #expect(answer["warnings"].description.contains("this stops change set \(later)"))
     }
 
+    @Test func aSegmentNamesTheProposedReleaseThatItOutdates() throws {
+        let team = try Team()
+        let segment = "\(Acme.production)/segments/beta"
+        try team.admin.send("PUT", segment, ["included": ["u1"]])
+        try team.admin.updateFlag("pay", ["rules": .rules(forSegment: "beta")])
+        let id = try team.ana.run("release start pay --steps 20%:1h,100% --propose")["proposal"]
+        let answer = try team.admin.send("PUT", segment, ["included": ["u2"]])
+        #expect(answer["warnings"].description.contains("this stops proposal \(id)"))
+    }
+
     @Test func aLockBlocksAProposal() throws {
         let team = try Team()
         let id = try team.ana.run("flag update pay --off-variation on --propose")["proposal"]

@@ -87,7 +87,9 @@ extension FlagStore {
         {
             let set = self.changeSet(of: proposal)?.set
             guard set?.at == nil, set?.conflict == nil else { continue }
-            if let objects {
+            // A proposal also depends on segments that it does not name.
+            let change = self.change(since: proposal)
+            if let objects, change == nil {
                 let claims = self.changeSets.claims[organization]?[proposal.id]
                 guard
                     claims?.usesAny(of: objects) ?? !objects.isDisjoint(
@@ -97,7 +99,7 @@ extension FlagStore {
             }
             let mandate = set.map(Mandate.init) ?? Mandate(of: proposal)
             do throws(Refusal) {
-                if let change = self.change(since: proposal) {
+                if let change {
                     throw Refusal(code: .stale, message: change)
                 }
                 _ = try self.stamp(under: mandate, self.nextStamp)

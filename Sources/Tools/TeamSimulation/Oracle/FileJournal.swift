@@ -49,6 +49,12 @@ struct FileJournal {
                     call.query.contains("overwrite")
                     ? nil : old.map { entry.flagFields(differingFrom: $0.entry) }
                 for field in (edited ?? Flag.Field.inOrder) + base.proposed.keys {
+                    // A proposed value that a schedule holds back is still to be written.
+                    let isHeldBack = answer.body["drift"].items.contains {
+                        $0["subject"].text == id.key && $0["cause"] == "scheduled"
+                            && $0["fields"].items.contains(.string(field.rawValue))
+                    }
+                    guard !isHeldBack else { continue }
                     base.proposed[field] = answer.body["state"] == "proposed" ? set : nil
                 }
             }
