@@ -98,14 +98,16 @@ package struct Import: Sendable {
             throw ImportFailure(wording: error)
         }
         guard !self.entries.isEmpty else { throw ImportFailure(.noFlagsInFiles) }
-        let ruled = self.objects.flatMap(\.flags).filter {
-            $0.targeting.rules.contains(where: \.hasOwnHashing)
-        }
-        let keys = Set(ruled.map(\.key.rawValue)).sorted()
+        self.warn(.percentagesInRules, about: \.hasPercentageInRules)
+        self.warn(.percentagesInWeights) { $0.importedOffWeight != nil }
+    }
+
+    private mutating func warn(_ entry: Phrase, about isMeant: (FlagDefinition) -> Bool) {
+        let keys = Set(self.objects.flatMap(\.flags).filter(isMeant).map(\.key.rawValue)).sorted()
         guard !keys.isEmpty else { return }
         let shown = keys.prefix(ChangeSetLimits.flagsNamedMax)
         let rest = shown.count < keys.count ? ", … (\(keys.count))" : ""
-        self.warnings.append(.percentagesInRules(shown.joined(separator: ", ") + rest))
+        self.warnings.append(entry(shown.joined(separator: ", ") + rest))
     }
 
     /// How the application's contexts become Bandera's.

@@ -40,6 +40,7 @@ struct OffVariationTests {
         try admin.send("PUT", "\(Acme.flags)/k", ["variations": Self.variations])
         #expect(try admin.flag("k")["revision"] == revision)
         #expect(try admin.visitor().page("flags/k").text.contains("k is inverted"))
+        #expect(try admin.command("flag get k -o table").output.contains("k is inverted"))
     }
 
     @Test func aRollbackNamesItsValue() throws {

@@ -25,7 +25,7 @@ extension FlagStore {
             + self.gateWarnings(about: command) + self.typeWarnings(about: command)
             + self.inversionWarnings(about: command) + self.protectionWarnings(about: command)
             + self.pauseWarnings(about: command) + command.patternWarnings.prefix(Self.warningsMax)
-        return others + ofRules
+        return others + self.percentageWarnings(about: command) + ofRules
     }
 
     /// What a change names that its organization does not have, so that it reaches nobody.

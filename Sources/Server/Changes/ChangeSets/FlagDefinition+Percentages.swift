@@ -27,8 +27,7 @@ extension FlagDefinition {
     private func rulesKeepPercentages(of target: FlagDefinition) -> Bool {
         let new = self.targeting.rules.filter { !$0.isRolloutFallback }
         let old = target.targeting.rules.filter { !$0.isRolloutFallback }
-        // Within rules, an import writes 100 % as a plain rule, and 0 % as no rule.
-        if new.count != old.count, target.isImported, self.behavesAsImported { return false }
+        if self.mayDifferByWholeRule(from: target) { return false }
         return new.filter(\.hasOwnHashing) == old.filter(\.hasOwnHashing)
             && new.filter(\.isRolloutCondition).elementsEqual(old.filter(\.isRolloutCondition)) {
                 $0.id == $1.id || $0.clauses == $1.clauses

@@ -48,7 +48,9 @@ extension PreviewReleaseResponse {
             key: flag.key,
             steps: steps,
             guardrails: plan.guardrails,
-            warnings: plan.guardrailWarnings(for: flag).map(\.english)
+            warnings: (plan.guardrailWarnings(for: flag) + flag.definition.percentageWarnings).map(
+                \.english
+            )
         )
     }
 }

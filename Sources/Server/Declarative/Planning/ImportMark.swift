@@ -48,7 +48,7 @@ extension Importable {
     package var isImported: Bool { self.mark != nil }
 
     /// Whether it has the rules and values of its last import.
-    package var behavesAsImported: Bool {
+    var behavesAsImported: Bool {
         let part = ImportedPart.behavior.rawValue
         return self.mark?.fingerprints[part] == self.fingerprints[part]
     }
@@ -118,6 +118,24 @@ extension FlagDefinition: Importable {
         var only = FlagDefinition(key: self.key)
         only.take(part, from: self)
         return only.document
+    }
+
+    /// Whether its import and that of `other` can have written one percentage as a plain rule (100 %) and as no rule (0 %).
+    package func mayDifferByWholeRule(from other: FlagDefinition) -> Bool {
+        guard let mark = other.mark else { return false }
+        func differs(among isCounted: (Rule) -> Bool) -> Bool {
+            let counts = [self, other].map {
+                $0.targeting.rules.count { !$0.isRolloutFallback && isCounted($0) }
+            }
+            return counts[0] != counts[1]
+        }
+        if self.behavesAsImported, differs(among: { _ in true }) { return true }
+        // After an edit, only its ID shows that a rule was imported. Other systems keep 0 % as a split.
+        let prefixes =
+            ["Unleash": ["strategy-"], "GrowthBook": ["fr_", "rule-"]][mark.system] ?? []
+        let part = ImportedPart.behavior.rawValue
+        return self.mark?.fingerprints[part] != mark.fingerprints[part]
+            && differs { rule in prefixes.contains { rule.id.hasPrefix($0) } }
     }
 
     /// `nil` for the fields that an import leaves as they are once the flag exists.

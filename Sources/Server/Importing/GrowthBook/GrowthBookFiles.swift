@@ -4,7 +4,9 @@ internal import Flags
 /// The answers of GrowthBook's REST API, and the payload of its SDKs.
 struct GrowthBookFiles: SourceFiles {
     static var mapping: [Phrase] { [.mapsGrowthBookContext, .mapsGrowthBookGates] }
-    static var assumptions: [Phrase] { [.assumesListsAsRules, .assumesGrowthBookUnits] }
+    static var assumptions: [Phrase] {
+        [.assumesListsAsRules, .assumesNoConversion, .assumesGrowthBookUnits]
+    }
 
     private var features = Catalog()
     private var groups = Catalog()

@@ -68,6 +68,12 @@ extension Phrase {
         es:
             "Un atributo es una lista donde una regla usa $elemMatch o $all, puede serlo con $in y grupos guardados, y no lo es en los demás casos. Con grupos de la API REST, es siempre un número o siempre una cadena."
     )
+    static let assumesNoConversion = Phrase(
+        en:
+            "An attribute has the type of the value that a rule tests it for equality with. The JavaScript SDK converts other types, and reads a missing attribute as 0.",
+        es:
+            "Un atributo tiene el tipo del valor con el que una regla comprueba su igualdad. El SDK de JavaScript convierte los demás tipos, y lee un atributo ausente como 0."
+    )
     static let assumesGrowthBookUnits = Phrase(
         en:
             "Percentages go by strings, or by whole numbers other than 0, without sticky bucketing or forced variations.",

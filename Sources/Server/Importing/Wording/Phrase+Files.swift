@@ -119,6 +119,12 @@ extension Phrase {
         es:
             "el flag es exacto: cambió entre la respuesta y la exportación, o el contexto incumple un supuesto del informe"
     )
+    static let percentagesInWeights = Phrase(
+        en:
+            "these flags have their percentages as weights, so widen them by their weights, not by a rollout or a release: {0}",
+        es:
+            "estos flags tienen sus porcentajes como pesos, así que amplíalos con sus pesos, no con un rollout ni un lanzamiento: {0}"
+    )
     static let percentagesInRules = Phrase(
         en:
             "these flags have percentages in their rules, which a rollout or a release does not change: {0}",

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import Flags
 internal import TimeZones
@@ -27,6 +28,10 @@ enum FlagRendering {
             ("OFF VARIATION", flag.offVariation),
         ]
         rows += TargetingRendering.rows(flag)
+        let notes =
+            [flag.definition.inversionWarning].compactMap(\.self)
+            + flag.definition.percentageWarnings
+        if !flag.isArchived { rows += notes.map { ("WARNING", $0.english) } }
         rows += [
             ("CREATED", "\(flag.createdAt.rfc3339) \(flag.createdBy)"),
             ("UPDATED", "\(flag.updatedAt.rfc3339) \(flag.updatedBy)"),
@@ -51,7 +56,7 @@ enum FlagRendering {
             rows: response.flags.map { flag in
                 [
                     flag.key.rawValue, self.status(flag), self.yesNo(flag.enabled),
-                    "\(flag.rollout) %", self.audience(flag.audience),
+                    self.rollout(flag), self.audience(flag.audience),
                     flag.updatedAt.rfc3339, flag.revision.description,
                 ]
             }
@@ -91,6 +96,12 @@ enum FlagRendering {
         case .ended: "active, ended"
         case let state: state.rawValue
         }
+    }
+
+    /// The rollout in a list; no figure if other percentages decide who gets the flag.
+    static func rollout(_ flag: Flag) -> String {
+        if flag.definition.hasPercentageInRules { return "see rules" }
+        return flag.definition.importedOffWeight == nil ? "\(flag.rollout) %" : "see weights"
     }
 
     static func yesNo(_ value: Bool) -> String { value ? "yes" : "no" }

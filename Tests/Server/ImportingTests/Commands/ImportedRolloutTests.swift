@@ -171,4 +171,56 @@ struct ImportedRolloutTests {
             #expect(!changed.contains("f"))
         }
     }
+
+    @Test(
+        arguments: [[100, 0], [0, 100]],
+        ["flag rollout f 30", "flag update f --description new"]
+    )
+    func anEditedReleasedImportKeepsTheTargetsUsers(percentages: [Int], edit: String) throws {
+        try self.loadAsReleased(percentages[0], to: "staging")
+        try self.loadAsReleased(percentages[1])
+        try self.admin.run("\(edit) -e acme/staging")
+        try self.expectSameUsers {
+            let warnings = try self.admin.command(Self.promote).error
+            #expect(warnings.contains("keeps rules"))
+        }
+    }
+
+    @Test func aPromotionCarriesARuleThatSomebodyAdded() throws {
+        try self.loadAsReleased(0, to: "staging")
+        try self.loadAsReleased(0)
+        let clause: JSON = ["attribute": "country", "operator": "in", "values": ["DE"]]
+        let rule: JSON = ["id": "rule-1", "clauses": [clause], "serve": ["variation": "on"]]
+        try self.admin.send("PATCH", "\(Acme.staging)/flags/f", ["rules": [rule]])
+        try self.admin.run(Self.promote)
+        #expect(try self.users(in: "DE").count == 30)
+    }
+
+    @Test func aShareAfterTheOffVariationIsWidenedByItsWeights() throws {
+        let flag = Sample.flagd(["fractional": [["off", 80], ["on", 20]]])
+        let outcome = try self.admin.importFile("flagd", ["flags": ["f": flag]], "--flagd-hash 2")
+        #expect(outcome.error.contains("widen them by their weights"))
+        let first = try self.users()
+        try self.admin.run("flag update f --weight off=50 --weight on=50")
+        #expect(try !first.isEmpty && self.users().isStrictSuperset(of: first))
+    }
+
+    @Test(arguments: [
+        ["unleash userId", "see rules", "has a percentage in a rule"],
+        ["launchdarkly reversed", "see weights", "off variation to 80 % of its rollout"],
+    ])
+    func aRolloutThatIsNotTheShareIsPointedOut(texts: [String]) throws {
+        try self.load(texts[0], 20)
+        #expect(try self.admin.command("flag list -o table").output.contains(texts[1]))
+        #expect(try self.admin.command("flag get f -o table").output.contains(texts[2]))
+        let steps = "f --steps 50%:1h,100%"
+        for command in ["flag rollout f 50", "release preview \(steps)", "release start \(steps)"] {
+            #expect(try self.admin.command(command).error.contains(texts[2]), "\(command)")
+        }
+    }
+
+    @Test func aGrowthBookImportNamesTheConversionsOfJavaScript() throws {
+        let outcome = try self.load("growthbook", 20, "-o table")
+        #expect((outcome.output + outcome.error).contains("JavaScript SDK converts"))
+    }
 }
