@@ -109,8 +109,21 @@ struct NamedSourceTests {
     @Test func aRevertWithdrawsTheProposal() throws {
         var git = self.first
         let id = try git.merge("host", Repository.host("new"), "--propose")["change_set"]
-        #expect(try git.merge("host", Repository.host("good"), "--propose")["state"] == "unchanged")
+        let answer = try git.merge("host", Repository.host("good"), "--propose")
+        #expect(answer["state"] == "unchanged")
+        #expect(answer["warnings"].description.contains("withdraw proposal \(id)"))
         #expect(try self.admin.changeSet(id)["change_set"]["state"] == "cancelled")
+    }
+
+    @Test func driftNamesAnEmergencyRollback() throws {
+        let file = "flags: [{key: k, enabled: true, status: active, rollout_percentage: 10}]"
+        let apply = "apply -f - --source git"
+        try self.admin.command(apply, input: file)
+        try self.admin.run("flag emergency-rollback k --reason outage")
+        #expect(try self.admin.command(apply, input: file).error.contains("flag was rolled back"))
+        try self.admin.run("flag reopen k")
+        try self.admin.command("\(apply) --overwrite", input: file)
+        #expect(try self.admin.flag("k")["status"] == "active")
     }
 
     @Test func gitCanProposeAnUndoneValueAgain() throws {
@@ -163,6 +176,7 @@ struct NamedSourceTests {
                 )
             )
         }
+        try Repository(user: self.admin, options: "--source a+b").run(status: 2)
         let developer = try self.admin.pipeline("prepare")
         #expect(try developer.request("POST", path + "git", self.first.file).status == 403)
         #expect(

@@ -18,6 +18,12 @@ extension FlagPatch {
     /// Whether the patch sets no fields.
     public var isEmpty: Bool { self.fields.isEmpty }
 
+    /// Leaves some fields as they are.
+    package mutating func remove(_ fields: FieldSet<Flag.Field>) {
+        self.fields.subtract(fields)
+        for field in fields.inOrder { self.values.take(field, from: .nothing) }
+    }
+
     private static func target(
         _ before: FlagDefinition,
         _ after: FlagDefinition

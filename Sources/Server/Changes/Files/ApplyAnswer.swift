@@ -30,7 +30,10 @@ extension ChangesFeature {
             let comparison = try await request.compare(in: context)
             answer = try await self.commit(try await comparison.prepare(in: context), in: context)
             if let replaced = comparison.source?.replaced, replaced != answer.id {
-                answer.warnings.append(Phrase.replacesProposal(replaced).english)
+                let warning: Phrase =
+                    answer.state == ChangeResponse.unchanged
+                    ? .withdrawsProposal : .replacesProposal
+                answer.warnings.append(warning(replaced).english)
             }
             found = comparison
         }
@@ -42,7 +45,7 @@ extension ChangesFeature {
             if isUnchanged {
                 try await found?.source?.withdraw(reason: request.terms.reason, in: context)
             }
-            try await found?.source?.record(answer, in: context)
+            try await found?.source?.record(&answer, reason: request.terms.reason, in: context)
         } catch {
             guard !isUnchanged else { throw error }
             answer.warnings.append(

@@ -78,22 +78,24 @@ struct FileComparison: Sendable {
                 try Self.run(self.searches, on: ledger, in: planning)
             }
         }
+        let amended = try self.source?.withoutSchedules(planning) ?? planning
         guard !self.plan.steps.isEmpty else { return .answered(self.answer) }
         return try await context.compute(for: self.owner, isPlan: true) { () throws(Status) in
-            .planned(try self.changeSet(in: planning))
+            .planned(try self.changeSet(in: amended))
         }
     }
 
     private mutating func describe(after report: [String], in context: PlanningContext) {
         let plan = self.plan
-        var warnings = report
+        let ended = self.source?.ended ?? []
+        var warnings = report + (self.source?.scheduleWarnings(in: context) ?? []).map(\.english)
         // The plan of the change set has exact warnings and effects of its own.
         if plan.request.comparesOnly {
-            warnings += plan.forecast + plan.overlaps(of: self.owner, in: context)
+            warnings += plan.forecast + plan.overlaps(of: self.owner, except: ended, in: context)
             if self.source == nil { warnings += plan.removedOverrides(in: context) }
             self.answer.effects = plan.current.effects(of: plan.steps, now: context.now)
         }
-        warnings += plan.supersededSets(of: self.owner, except: self.source?.replaced, in: context)
+        warnings += plan.supersededSets(of: self.owner, except: ended, in: context)
         warnings += plan.warnings + (self.source?.merge.warnings ?? []).map(\.english)
         let shown = warnings.prefix(ChangeLimits.fileWarningsMax)
         let rest = warnings.count - shown.count
@@ -196,12 +198,16 @@ extension FilePlan {
     }
 
     /// Warnings about scheduled sets that change the same objects as the files.
-    fileprivate func overlaps(of owner: String, in context: PlanningContext) -> [String] {
+    fileprivate func overlaps(
+        of owner: String,
+        except ended: [Revision],
+        in context: PlanningContext
+    ) -> [String] {
         let store = context.store
         let changed = self.changedObjects
         return store.schedules(of: owner)
             .compactMap { stored in
-                guard let at = stored.set.at,
+                guard let at = stored.set.at, !ended.contains(stored.set.id),
                     let object = stored.parts.lazy.map(\.object).first(where: changed.contains)
                 else { return nil }
                 return
@@ -215,11 +221,11 @@ extension FilePlan {
     /// A commit that is reverted before its approval, for example, must not be applied unnoticed.
     fileprivate func supersededSets(
         of owner: String,
-        except replaced: Revision?,
+        except ended: [Revision],
         in context: PlanningContext
     ) -> [String] {
         let waiting = context.store.changeSets(of: owner).filter {
-            $0.isWaiting && $0.conflict == nil && $0.source == Self.source && $0.id != replaced
+            $0.isWaiting && $0.conflict == nil && $0.source == Self.source && !ended.contains($0.id)
         }
         guard !waiting.isEmpty else { return [] }
         let unchanged = self.unchangedObjects

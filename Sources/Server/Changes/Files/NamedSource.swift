@@ -1,16 +1,19 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Declarative
 internal import FlagStore
-internal import Flags
+package import Flags
 internal import Service
 
-/// The source that a request names: the merge with its last files, and its open proposal.
+/// The source that a request names: the merge with its last files, its open proposal, and its schedules.
 struct NamedSource: Sendable {
     let name: String
     let merge: SourceMerge
     /// The proposal that the files replace; `nil` if there is none.
     let replaced: Revision?
+    /// The schedules that the files overrule.
+    let amendments: [ScheduleAmendment]
     private let owner: String
 
     /// `nil` if the request names no source.
@@ -46,7 +49,7 @@ struct NamedSource: Sendable {
         )
         self.name = request.sourceName
         self.owner = owner
-        self.merge = SourceMerge(
+        var merge = SourceMerge(
             plan,
             records: store.resources(Resource.sourceKind, of: owner),
             protected: protected
@@ -59,16 +62,64 @@ struct NamedSource: Sendable {
         }
         // The jobs of several environments can share a name.
         let environments = Set((files.places + files.environments.map(\.id)).map(\.environment))
-        self.replaced =
+        let replaced =
             sets.first { set in
                 set.state == .proposed && hasSameTime(set)
                     && environments.isSuperset(of: set.environments)
                     && !(set.environments.isEmpty && files.tenants.isEmpty)
             }?.id
+        // Files for a later time build on a schedule instead.
+        let schedules = store.schedules(of: owner).filter { stored in
+            let set = stored.set
+            guard set.sourceName == request.sourceName, set.id != replaced else { return false }
+            guard let time, let at = set.at else { return true }
+            return time.time < at || hasSameTime(set)
+        }
+        do throws(FlagsError) {
+            self.amendments = try merge.amend(schedules, hasSameTime: hasSameTime)
+        } catch {
+            throw .invalid(error.phrase)
+        }
+        self.merge = merge
+        self.replaced = replaced
         guard self.merge.recordCount <= FlagStoreLimits.resourcesPerKindMax else {
             let message = Phrase.tooManySourceObjects(FlagStoreLimits.resourcesPerKindMax)
             throw Status(Refusal(code: .limitExceeded, message: message))
         }
+    }
+
+    /// The waiting change sets that the files end.
+    var ended: [Revision] { self.amendments.map(\.set.id) + [self.replaced].compactMap(\.self) }
+
+    /// The warnings about overruled schedules, and about those that were planned on them.
+    func scheduleWarnings(in context: PlanningContext) -> [Phrase] {
+        self.amendments.flatMap { amendment in
+            [amendment.warning]
+                + context.store.dependentWarnings(
+                    about: amendment.cancellation,
+                    to: context.caller.authority
+                ) { context.scheduledTime($0, of: self.owner) }
+        }
+    }
+
+    /// The context without the overruled schedules; refuses a caller who may not cancel them.
+    func withoutSchedules(_ context: PlanningContext) throws(Status) -> PlanningContext {
+        guard !self.amendments.isEmpty else { return context }
+        var store = context.store
+        for amendment in self.amendments {
+            let stamp = WriteRequest(command: amendment.cancellation)
+                .stamp(after: store, by: context.caller, at: context.now)
+            _ = try context.advising { () throws(Refusal) in
+                try store.withdraw(
+                    amendment.set.id,
+                    of: self.owner,
+                    for: stamp.revision,
+                    keepsDependents: false,
+                    stamp
+                )
+            }
+        }
+        return context.with(store)
     }
 
     /// Cancels the replaced proposal, for files that need no change set.
@@ -78,15 +129,29 @@ struct NamedSource: Sendable {
         _ = try await context.commit(WriteRequest(command: command, reason: reason), answer: nil)
     }
 
-    /// Records the files after their change set was accepted.
+    /// Amends the schedules and records the files, after their change set was accepted.
     ///
     /// In this order, a failure in between loses no change: the next files have it again.
-    func record(_ answer: ChangeResponse, in context: ServiceContext) async throws(Status) {
+    func record(
+        _ answer: inout ChangeResponse,
+        reason: String,
+        in context: ServiceContext
+    ) async throws(Status) {
+        var successors: [Revision: Revision] = [:]
+        for amendment in self.amendments {
+            successors[amendment.set.id] = try await amendment.commit(
+                reason: reason,
+                warnings: &answer.warnings,
+                in: context
+            )
+        }
         let isWaiting = [.proposed, .scheduled].contains(ChangeSet.State(rawValue: answer.state))
-        let entries = try await context.host.compute(.plan(of: self.owner)) { () throws(Status) in
+        let waiting = isWaiting ? answer.id : nil
+        let entries = try await context.host.compute(.plan(of: self.owner)) {
+            [successors] () throws(Status) in
             var entries: [[ResourceEdit]] = []
             var room = 0
-            for edit in self.merge.edits(waiting: isWaiting ? answer.id : nil) {
+            for edit in self.merge.edits(waiting: waiting, successors: successors) {
                 if room <= 0 || entries.last?.count == ChangeSetLimits.portionPartsMax {
                     entries.append([])
                     room = ChangeSetLimits.portionBytes
@@ -104,16 +169,20 @@ struct NamedSource: Sendable {
 }
 
 extension ApplyRequest {
+    /// The reason why a text cannot name a source; `nil` if it can.
+    package static func problem(ofSourceName name: String) -> Phrase? {
+        let isValid =
+            name.utf8.count <= ChangeLimits.sourceNameBytesMax
+            && name.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-/".contains($0)) }
+        return isValid ? nil : .invalidSourceName(ChangeLimits.sourceNameBytesMax)
+    }
+
     /// Refuses a source's name that is invalid, or that the cluster cannot keep yet.
     func checkSourceName(at format: UInt32) throws(Status) {
         guard !self.sourceName.isEmpty else { return }
         guard self.format <= format else { throw .formatTooLow }
         guard !self.isImport, self.system.isEmpty else { throw .invalid(.importHasNoSource) }
-        guard self.sourceName.utf8.count <= ChangeLimits.sourceNameBytesMax,
-            self.sourceName.allSatisfy({
-                $0.isASCII && ($0.isLetter || $0.isNumber || "._-/".contains($0))
-            })
-        else { throw .invalid(.invalidSourceName(ChangeLimits.sourceNameBytesMax)) }
+        if let problem = Self.problem(ofSourceName: self.sourceName) { throw .invalid(problem) }
     }
 }
 

@@ -146,28 +146,3 @@ private struct Search {
         self.causes[name] = cause
     }
 }
-
-extension Command {
-    /// The fields that it sets, or `nil` for all, and a document with their values.
-    fileprivate var statedFields: (names: [String]?, document: Value)? {
-        switch self {
-        case .updateFlag(_, _, let patch):
-            (patch.fields.inOrder.map(\.rawValue), patch.values.document)
-        case .setOverride(_, _, let override):
-            (
-                [ObjectFields.name(override.level, override.subject)],
-                ["overrides": [override.document]]
-            )
-        case .removeOverride(_, _, let level, let subject):
-            ([ObjectFields.name(level, subject)], [:])
-        case .createFlag(_, let flag), .restoreFlag(_, _, let flag, _): (nil, flag.document)
-        case .putSegment(_, let segment): (nil, segment.document)
-        case .putCompany(let company): (nil, company.document)
-        case .putPlan(let plan): (nil, plan.document)
-        case .putEnvironment(let environment): (nil, environment.document)
-        case .putOrganization(let organization): (nil, organization.document)
-        case .archiveFlag, .removeSegment: (nil, .null)
-        default: nil
-        }
-    }
-}

@@ -73,13 +73,17 @@ extension FileDrift {
     }
 
     /// The warning about it.
-    var warning: Phrase {
+    func warning(in current: CurrentState) -> Phrase {
+        let place = try? EnvironmentID(parsing: self.environment)
+        let isRolledBack =
+            self.object.kind == .flag && self.fields.contains(Flag.Field.status.rawValue)
+            && place.flatMap { current.flags[$0]?[FlagKey(self.subject)] }?.status == .rolledBack
         let subject = self.object.phrase(naming: self.fields)
         return switch self.cause {
         case "ignored": .editIgnored(subject)
         case "rollback": .driftOfRollback(subject, self.revision)
         case "scheduled": .driftOfSchedule(subject, self.revision)
-        default: .driftOfSource(subject)
+        default: isRolledBack ? .driftOfEmergency(subject) : .driftOfSource(subject)
         }
     }
 }

@@ -27,6 +27,26 @@ package struct ObjectFields: Sendable {
         }
     }
 
+    /// The document of an object with these units.
+    func document() throws(FlagsError) -> Value {
+        var fields: [Value.Field] = []
+        var overrides: [Value] = []
+        for (name, json) in self.values.sorted(by: <) where name != Self.existence {
+            let value = try JSONReader.typed(Array(json.utf8))
+            if Self.field(of: name) == .overrides {
+                overrides.append(value)
+            } else {
+                fields.append(Value.Field(name: name, value: value))
+            }
+        }
+        if !overrides.isEmpty {
+            fields.append(
+                Value.Field(name: Flag.Field.overrides.rawValue, value: .array(overrides))
+            )
+        }
+        return .object(fields.sortedByName())
+    }
+
     /// The JSON of a unit; `nil` if it is empty.
     package subscript(name: String) -> String? { self.values[name] }
 
@@ -60,5 +80,30 @@ extension ObjectChange {
     /// The object of a file that it changes.
     package var object: ChangedObject {
         ChangedObject(kind: self.kind, environment: self.environment, subject: self.subject)
+    }
+}
+
+extension Command {
+    /// The fields that it sets, or `nil` for all, and a document with their values.
+    package var statedFields: (names: [String]?, document: Value)? {
+        switch self {
+        case .updateFlag(_, _, let patch):
+            (patch.fields.inOrder.map(\.rawValue), patch.values.document)
+        case .setOverride(_, _, let override):
+            (
+                [ObjectFields.name(override.level, override.subject)],
+                ["overrides": [override.document]]
+            )
+        case .removeOverride(_, _, let level, let subject):
+            ([ObjectFields.name(level, subject)], [:])
+        case .createFlag(_, let flag), .restoreFlag(_, _, let flag, _): (nil, flag.document)
+        case .putSegment(_, let segment): (nil, segment.document)
+        case .putCompany(let company): (nil, company.document)
+        case .putPlan(let plan): (nil, plan.document)
+        case .putEnvironment(let environment): (nil, environment.document)
+        case .putOrganization(let organization): (nil, organization.document)
+        case .archiveFlag, .removeSegment: (nil, .null)
+        default: nil
+        }
     }
 }

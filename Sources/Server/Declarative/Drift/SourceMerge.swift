@@ -1,5 +1,5 @@
 internal import BanderaClientProtocol
-internal import FlagStore
+package import FlagStore
 package import Flags
 
 /// Compares the files of a named source three ways: with the cluster, and with the files that it sent last.
@@ -20,6 +20,10 @@ package struct SourceMerge: Sendable {
     private var sent: [String: (record: SourceRecord, written: [String])] = [:]
     /// The records of objects that are gone from both the files and the cluster.
     private var obsolete: [String] = []
+    /// The objects that differ from the last files.
+    private var edited: [ChangedObject: SourceEdit] = [:]
+    /// The objects that the files write.
+    private var written: Set<ChangedObject> = []
 
     /// - Parameter protected: the differences that rollbacks and schedules explain.
     package init(
@@ -54,8 +58,50 @@ package struct SourceMerge: Sendable {
         Set(self.stored.keys).union(self.sent.keys).count - self.obsolete.count
     }
 
-    /// The edits that record the files; `waiting` is their change set, unless it was applied at once.
-    package func edits(waiting: Revision?) -> [ResourceEdit] {
+    /// Takes the values that the files have changed out of the source's schedules.
+    ///
+    /// - Parameter schedules: those that do not run before the files, in order.
+    package mutating func amend(
+        _ schedules: [StoredChangeSet],
+        hasSameTime: (ChangeSet) -> Bool
+    ) throws(FlagsError) -> [ScheduleAmendment] {
+        let obsolete = Set(self.obsolete)
+        var unsettled = Set(self.causes.keys)
+        var amendments: [ScheduleAmendment] = []
+        for stored in schedules {
+            // No step prunes an object that a schedule has yet to create.
+            for part in stored.parts where !obsolete.isEmpty {
+                let id = SourceRecord.name(of: part.object)
+                guard obsolete.contains(id), let base = self.own(id) else { continue }
+                self.edited[part.object] = SourceEdit(base: base, file: ObjectFields(.null))
+            }
+            let amendment = try ScheduleAmendment(
+                of: stored,
+                after: self.edited,
+                settled: { !unsettled.contains($0) },
+                resent: hasSameTime(stored.set) ? self.written : []
+            )
+            let commands = amendment?.rest ?? stored.parts.map(\.command)
+            unsettled.formUnion(commands.map { ChangePart($0).object })
+            guard let amendment else { continue }
+            amendments.append(amendment)
+            for object in amendment.redefined {
+                let id = SourceRecord.name(of: object)
+                guard self.sent[id] == nil, let edit = self.edited[object] else { continue }
+                var record = SourceRecord(source: self.request.sourceName, edit.file)
+                record.sets = edit.base.sets
+                self.sent[id] = (record, [])
+            }
+        }
+        return amendments
+    }
+
+    /// The edits that record the files.
+    ///
+    /// - Parameters:
+    ///   - waiting: their change set, unless it was applied at once.
+    ///   - successors: the replacements of amended schedules.
+    package func edits(waiting: Revision?, successors: [Revision: Revision]) -> [ResourceEdit] {
         let edit = { (name: String, record: SourceRecord?) in
             ResourceEdit(
                 resource: Resource(
@@ -68,9 +114,11 @@ package struct SourceMerge: Sendable {
             )
         }
         return self.obsolete.sorted().map { edit($0, nil) }
-            + self.sent.sorted { $0.key < $1.key }.compactMap { name, sent in
-                var record = sent.record
-                for key in sent.written { record.sets[key] = waiting }
+            + Set(self.sent.keys).union(successors.isEmpty ? [] : Array(self.stored.keys))
+            .subtracting(self.obsolete).sorted().compactMap { name -> ResourceEdit? in
+                guard var record = self.sent[name]?.record ?? self.own(name) else { return nil }
+                record.sets = record.sets.mapValues { successors[$0] ?? $0 }
+                for key in self.sent[name]?.written ?? [] { record.sets[key] = waiting }
                 return record == self.stored[name] ? nil : edit(name, record)
             }
     }
@@ -94,6 +142,9 @@ package struct SourceMerge: Sendable {
             record.hashes = base.hashes.filter { $0.key != ObjectFields.existence }
         }
         if base != nil { self.known.insert(object) }
+        if let base, base.hashes != record.hashes {
+            self.edited[object] = SourceEdit(base: base, file: file)
+        }
         let live = ObjectFields(change?.before ?? .null)
         var written: [String] = []
         var contested: [String] = []
@@ -135,6 +186,7 @@ package struct SourceMerge: Sendable {
         if base == nil, let other = self.stored[id] {
             self.warnings.append(.takenFromSource(other.source, object.phrase(naming: [])))
         }
+        if !written.isEmpty { self.written.insert(object) }
         self.sent[id] = (record, written)
     }
 

@@ -65,7 +65,7 @@ package struct FilePlan: Sendable {
             plan.steps =
                 try ImportMerge.detaching(before: plan.steps, in: self.current) + plan.steps
         }
-        plan.warnings += plan.drift.map(\.warning.english)
+        plan.warnings += plan.drift.map { $0.warning(in: self.current).english }
         plan.warnings += ApplyWarnings.missing(in: plan.steps, from: self.current)
         plan.warnings += ApplyWarnings.ignored(self.desired, self.current)
         plan.warnings += ApplyWarnings.lostFloats(self.desired, self.current)

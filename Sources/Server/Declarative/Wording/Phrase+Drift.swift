@@ -15,6 +15,12 @@ extension Phrase {
         es:
             "drift en {0}: no se aplica, porque revertiría el rollback o undo de la revisión {1}; corrige el archivo o usa overwrite"
     )
+    static let driftOfEmergency = Phrase(
+        en:
+            "drift in {0}: not applied, because the flag was rolled back; to release it again, reopen it and then use overwrite",
+        es:
+            "drift en {0}: no se aplica, porque se hizo un rollback del flag; para lanzarlo de nuevo, reábrelo y luego usa overwrite"
+    )
     static let driftOfSchedule = Phrase(
         en:
             "drift in {0}: not applied, because change set {1} is scheduled to make this change; to make it earlier, use overwrite",
@@ -77,6 +83,41 @@ extension Phrase {
     package static let replacesProposal = Phrase(
         en: "these files replace proposal {0} of the same source",
         es: "estos archivos reemplazan la propuesta {0} de la misma fuente"
+    )
+    /// The same warning, if the files need no change set.
+    package static let withdrawsProposal = Phrase(
+        en: "these files withdraw proposal {0} of the same source, because no change remains",
+        es:
+            "estos archivos retiran la propuesta {0} de la misma fuente, porque no queda ningún cambio"
+    )
+    static let overrulesSchedule = Phrase(
+        en:
+            "these files overrule change set {0}, in which the same source scheduled other values for {1}: {2}",
+        es:
+            "estos archivos prevalecen sobre el conjunto de cambios {0}, en el que la misma fuente programó otros valores para {1}: {2}"
+    )
+    static let scheduleCancelled = Phrase(
+        en: "applying them cancels it",
+        es: "al aplicarlos, se cancela"
+    )
+    static let restIsScheduled = Phrase(
+        en: "a new change set makes its remaining changes at the same time",
+        es: "un conjunto nuevo hace sus demás cambios a la misma hora"
+    )
+    static let restIsProposed = Phrase(
+        en: "its remaining changes are proposed for the same time, and need new approvals",
+        es: "sus demás cambios se proponen para la misma hora y necesitan nuevas aprobaciones"
+    )
+    static let restIsLost = Phrase(
+        en:
+            "these files cancelled change set {0}, and its remaining changes ({1}) cannot be scheduled again: {2}; correct that, and schedule them with overwrite",
+        es:
+            "estos archivos cancelaron el conjunto de cambios {0}, y sus demás cambios ({1}) no se pueden programar de nuevo: {2}; corrígelo y prográmalos con overwrite"
+    )
+    /// The warning that names the replacement of an overruled schedule.
+    package static let replacesSchedule = Phrase(
+        en: "change set {0} replaces change set {1}",
+        es: "el conjunto de cambios {0} reemplaza al conjunto {1}"
     )
     /// The advice for a pipeline that may not remove overrides.
     package static let filesRemoveOverrides = Phrase(

@@ -203,7 +203,8 @@ struct ApplyRun {
         }
     }
 
-    private mutating func warn(_ warnings: [String]) {
+    /// Prints the warnings that are new.
+    mutating func warn(_ warnings: [String]) {
         warnings.forEach(StandardStreams.warnOnce)
         let known = Set(self.warnings)
         self.warnings += warnings.filter { !known.contains($0) }

@@ -16,6 +16,7 @@ extension Turn {
                 .source,
                 "the source's older proposal is still open"
             )
+            self.checkSchedules(after: call)
         }
         guard call.isImmediate, !call.query.contains("overwrite") else { return }
         for (id, entry) in call.entries {
@@ -27,6 +28,34 @@ extension Turn {
                 self.redefined.contains(id)
             {
                 self.checkRepeated(id, from: old, to: new, sentIn: sent.id)
+            }
+        }
+    }
+
+    /// The source's schedules lose the values that git has changed since, and no others without a warning.
+    private func checkSchedules(after call: Call) {
+        guard !call.isScheduled else { return }
+        let old = self.before.store.schedules(of: "acme").filter { !$0.set.sourceName.isEmpty }
+        let new = self.after.store.schedules(of: "acme").filter { !$0.set.sourceName.isEmpty }
+        for (id, entry) in call.entries {
+            guard let base = self.journal.files.bases[id] else { continue }
+            guard base.entry.plans == entry.plans else {
+                self.expect(
+                    new.allSatisfy { $0.plans(of: id) ?? entry.plans == entry.plans },
+                    .source,
+                    "git changed the plans of \(id), and its schedule still sets older ones"
+                )
+                continue
+            }
+            for stored in old where self.after.changeSet(stored.set.id)?.state == .cancelled {
+                guard let plans = stored.plans(of: id) else { continue }
+                self.expect(
+                    new.contains { $0.set.at == stored.set.at && $0.plans(of: id) == plans }
+                        || self.after.flag(id).map { Set($0.audience.plans) } == plans
+                        || self.answer?.mentions("cannot be scheduled again") == true,
+                    .source,
+                    "the scheduled plans of \(id) were lost"
+                )
             }
         }
     }
@@ -48,20 +77,14 @@ extension Turn {
             .source,
             "git did not change \(others.map(\.rawValue)) of \(id)"
         )
-        let isScheduled = self.before.store.schedules(of: "acme").flatMap(\.parts).contains {
-            let plans: [String]? =
-                switch $0.command {
-                case .updateFlag(id.environment, old.key, let patch): patch.plans
-                case .restoreFlag(id.environment, old.key, let flag, _): flag.audience.plans
-                default: nil
-                }
-            return plans.map(Set.init) == Set(entry["target_plans"].items.map(\.text))
+        let isScheduled = self.before.store.schedules(of: "acme").contains {
+            $0.plans(of: id) == entry.plans
         }
         guard edited.contains(.plans), !isScheduled, !old.isArchived, old.release == nil else {
             return
         }
         self.expect(
-            Set(new.audience.plans) == Set(entry["target_plans"].items.map(\.text)),
+            Set(new.audience.plans) == entry.plans,
             .source,
             "git changed the plans of \(id), and they were not written"
         )
@@ -89,4 +112,23 @@ extension Turn {
             "the scheduled change of \(id) was made now"
         )
     }
+}
+
+extension StoredChangeSet {
+    /// The plans that it gives a flag; `nil` if it leaves them.
+    fileprivate func plans(of id: FlagID) -> Set<String>? {
+        let key = FlagKey(id.key)
+        return self.parts.compactMap { part -> [String]? in
+            switch part.command {
+            case .updateFlag(id.environment, key, let patch): patch.plans
+            case .restoreFlag(id.environment, key, let flag, _): flag.audience.plans
+            case .createFlag(id.environment, let flag) where flag.key == key: flag.audience.plans
+            default: nil
+            }
+        }.last.map(Set.init)
+    }
+}
+
+extension Value {
+    fileprivate var plans: Set<String> { Set(self["target_plans"].items.map(\.text)) }
 }

@@ -38,7 +38,13 @@ struct FileJournal {
             let isLeftOut = answer.body["drift"].items.contains {
                 $0["subject"].text == id.key && $0["fields"].items.isEmpty
             }
-            guard call.hasSource, !isLeftOut else { continue }
+            // A scheduled creation takes the edits.
+            let isAmended =
+                turn.after.flag(id) == nil
+                && turn.after.store.schedules(of: "acme").contains {
+                    $0.set.id > turn.before.store.applied && $0.set.flags.contains(id.key)
+                }
+            guard call.hasSource, !isLeftOut || isAmended else { continue }
             let old = self.bases[id]
             var base = Base(
                 entry: entry,

@@ -1,4 +1,5 @@
 internal import BanderaReleases
+internal import FlagStore
 internal import Flags
 
 /// The team's memory of its own actions.
@@ -83,6 +84,15 @@ struct Journal {
         for flag in turn.edited { self.changes[flag, default: []].append(turn.step) }
         if !call.isImmediate, body["state"] != "unchanged", let id, self.waiting[id] == nil {
             self.waiting[id] = Request(step: turn.step, call: call)
+        }
+        // Files schedule the rest of each schedule that they overrule, in the name of their sender.
+        for set in turn.after.store.changeSets(of: "acme")
+        where call.hasSource && set.id > turn.before.store.applied && set.id != id {
+            guard let at = set.at else { continue }
+            var rest = call
+            rest.query.removeAll { $0 == "proposal" || $0.hasPrefix("at=") }
+            rest.query += ["at=\(at.rfc3339)"] + (set.isReviewed ? ["proposal"] : [])
+            self.waiting[set.id] = Request(step: turn.step, call: rest)
         }
         if call.isApproval, let id = call.id { self.waiting[id]?.approvers.append(call.token) }
         if let release = turn.approvedRelease {

@@ -6,6 +6,7 @@ extension Team {
         if self.chance(15) {
             return self.any(of: self.world.journal.exports.suffix(2)).map(self.application)
         }
+        if self.chance(15) { return self.revertedSchedule() }
         let call = self.chance(30) ? self.importing() : self.merge()
         if self.chance(15) { self.queue.append(call) }
         return call
@@ -38,22 +39,43 @@ extension Team {
         )
     }
 
+    /// Applies the file, then schedules edits of both flags, and reverts one of them.
+    private func revertedSchedule() -> Call {
+        let source = "source_name=git"
+        self.edit("cart")
+        let first = self.application().adding(source)
+        let cart = self.repository["cart"]
+        self.edit("cart")
+        self.edit("text")
+        self.queue.append(self.application().adding(source).adding("at=3h"))
+        self.repository["cart"] = cart
+        self.queue.append(self.application().adding(source))
+        return first
+    }
+
     /// Edits one flag in git, and applies the whole file.
     private func merge() -> Call {
-        let key = self.pick(["cart", "text"])
+        self.edit(self.pick(["cart", "text"]))
+        var call = self.application()
+        if self.chance(60) { call.query.append("source_name=git") }
+        return self.chance(5) ? call.adding("overwrite") : call
+    }
+
+    private func edit(_ key: String) {
         var entry: Value = [
             "key": .string(key), "enabled": true, "status": "active", "rollout_percentage": 100,
             "target_plans": self.plans(),
         ]
         if key == "text" { entry = entry.setting("variations", to: self.variations(off: "old")) }
         self.repository[key] = entry
+    }
+
+    private func application() -> Call {
         let file: Value = [
             "ignore": ["state", "overrides"],
             "flags": .array(self.repository.sorted { $0.key < $1.key }.map(\.value)),
         ]
-        var call = Call(.applyFile, "POST", "\(FlagID.all[0].environmentPath)/apply", file)
-        if self.chance(60) { call.query.append("source_name=git") }
-        return self.chance(5) ? call.adding("overwrite") : call
+        return Call(.applyFile, "POST", "\(FlagID.all[0].environmentPath)/apply", file)
     }
 
     /// Imports a share of one country from Unleash.

@@ -40,7 +40,7 @@ struct ApplyOptions: ParsableArguments {
             // The source records these files too. No plan has this digest, so that nothing is changed unseen.
             request.terms.isDryRun = false
             request.terms.digest = ChangeResponse.unchanged
-            _ = try await session.client.call(request)
+            run.warn(try await session.client.call(request).warnings)
         }
         try await run.carryOut(in: session, isVerbose: self.verbose, confirm: confirm)
     }

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Changes
 internal import Declarative
 internal import Flags
 
@@ -45,6 +46,9 @@ struct FileOption: ParsableArguments {
     func validate() throws {
         // An unset variable in a script must not turn the comparison off.
         if self.source == "" { throw ValidationError("--source needs a name") }
+        if let problem = self.source.flatMap(ApplyRequest.problem(ofSourceName:)) {
+            throw ValidationError("invalid --source: \(problem.english)")
+        }
     }
 
     /// The files in a message.

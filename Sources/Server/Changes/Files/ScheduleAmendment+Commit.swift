@@ -1,0 +1,73 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Declarative
+internal import FlagStore
+internal import Flags
+internal import Service
+
+extension ScheduleAmendment {
+    /// Replaces the schedule by its remaining changes, or cancels it if none remains or the cluster refuses them.
+    ///
+    /// - Returns: the ID of the replacement, if there is one.
+    func commit(
+        reason: String,
+        warnings: inout [String],
+        in context: ServiceContext
+    ) async throws(Status) -> Revision? {
+        let owner = self.set.organization
+        let store = try await context.host.state()
+        // A schedule that somebody else has stopped meanwhile must not return.
+        if let conflict = store.changeSet(self.set.id, of: owner)?.set.conflict,
+            conflict.isRollback || conflict.actor != context.caller.actor
+        {
+            return nil
+        }
+        if !self.rest.isEmpty {
+            let planning = PlanningContext(context).with(store)
+            let planned = try await context.records(of: owner) { ledger in
+                var planning = planning
+                planning.ledger = ledger
+                return Result { () throws(Status) in try self.replacement(reason, in: planning) }
+            }
+            switch planned {
+            case .success(var set):
+                while let write = set.next {
+                    // The idempotency key belongs to the change set of the files.
+                    let revision = try await context.commit(write, answer: nil)
+                    set.committed(as: revision, in: try await context.host.state())
+                }
+                warnings.append(Phrase.replacesSchedule(set.answer.id, self.set.id).english)
+                warnings += set.answer.warnings.filter { !warnings.contains($0) }
+                return set.answer.id
+            case .failure(let refusal):
+                warnings.removeAll { $0 == self.warning.english }
+                warnings.append(self.warning(ofRefusal: refusal.phrase).english)
+            }
+        }
+        let write = WriteRequest(command: self.cancellation, reason: reason)
+        _ = try await context.commit(write, answer: nil)
+        return nil
+    }
+
+    /// The command that cancels the schedule.
+    var cancellation: Command {
+        .tenancy(TenancyCommand(kind: .cancelChangeSet(self.set.organization, self.set.id)))
+    }
+
+    private func replacement(
+        _ reason: String,
+        in context: PlanningContext
+    ) throws(Status) -> PreparedChangeSet {
+        var draft = ChangeDraft(
+            self.rest.map { WriteRequest(command: $0, choosesClientSide: true) },
+            source: self.set.source
+        )
+        draft.sourceName = self.set.sourceName
+        draft.replaces = self.set.id
+        let owner = self.set.organization
+        var terms = ResubmitRequest(organization: owner, id: self.set.id, terms: ChangeTerms())
+            .terms(in: context.store)
+        if terms.reason.isEmpty { terms.reason = reason }
+        return try PreparedChangeSet(ChangePlan(draft, of: owner, terms, in: context), terms)
+    }
+}

@@ -1,0 +1,66 @@
+internal import FlagStore
+package import Flags
+
+/// A schedule of a named source, without the values that newer files of that source overrule.
+package struct ScheduleAmendment: Sendable {
+    package let set: ChangeSet
+    /// The commands that remain.
+    package private(set) var rest: [Command] = []
+    /// The objects with overruled values.
+    private(set) var objects: Set<ChangedObject> = []
+    /// The objects that `rest` gives all edits of the files.
+    private(set) var redefined: Set<ChangedObject> = []
+
+    /// `nil` if the edits overrule nothing.
+    ///
+    /// - Parameters:
+    ///   - settled: whether an object will match the files before the schedule runs.
+    ///   - resent: the objects that the files schedule for the same time themselves.
+    init?(
+        of stored: StoredChangeSet,
+        after edits: [ChangedObject: SourceEdit],
+        settled: (ChangedObject) -> Bool,
+        resent: Set<ChangedObject>
+    ) throws(FlagsError) {
+        self.set = stored.set
+        var runs: [(object: ChangedObject, commands: [Command])] = []
+        for part in stored.parts {
+            if runs.last?.object != part.object { runs.append((part.object, [])) }
+            runs[runs.count - 1].commands += part.command.singleChanges
+        }
+        for (object, old) in runs {
+            var new = old
+            if let edit = edits[object] {
+                if let whole = try edit.redefining(old, isSettled: settled(object)) {
+                    new = whole
+                    self.redefined.insert(object)
+                } else {
+                    new = old.compactMap(edit.remainder)
+                }
+            }
+            if new != old { self.objects.insert(object) }
+            if !resent.contains(object) { self.rest += new }
+        }
+        if self.objects.isEmpty { return nil }
+    }
+
+    /// The warning that says what becomes of the schedule.
+    package var warning: Phrase {
+        let outcome: Phrase =
+            self.rest.isEmpty
+            ? .scheduleCancelled : self.set.isReviewed ? .restIsProposed : .restIsScheduled
+        return .overrulesSchedule(self.set.id, Self.list(self.objects), outcome)
+    }
+
+    /// The warning that the cluster refuses the remaining commands.
+    package func warning(ofRefusal cause: Phrase) -> Phrase {
+        .restIsLost(self.set.id, Self.list(Set(self.rest.map { ChangePart($0).object })), cause)
+    }
+
+    private static func list(_ objects: Set<ChangedObject>) -> String {
+        let names = Set(objects.map(\.subject)).sorted()
+        let shown = names.prefix(ChangeSetLimits.flagsNamedMax)
+        let rest = shown.count < names.count ? ", … (\(names.count))" : ""
+        return FileTexts.printable(shown.joined(separator: ", ") + rest)
+    }
+}
