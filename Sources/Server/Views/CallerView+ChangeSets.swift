@@ -65,16 +65,14 @@ extension CallerView {
             .flatMap { self.visible($0.set, in: environment) }
     }
 
-    /// The reasons why waiting changes would not run, by ID; `objects` limits them to those about these.
-    package func problems(
-        in environment: EnvironmentID,
-        about objects: Set<ChangedObject>? = nil
-    ) -> [Revision: Phrase] {
-        self.store(.readReleases, in: environment)?.obstacles(
-            in: environment.organization,
-            at: self.now,
-            about: objects
-        ).mapValues { $0.cause(for: self.caller.authority) } ?? [:]
+    /// The reasons why waiting changes would not run, by ID.
+    package func problems(in environment: EnvironmentID) -> [Revision: Phrase] {
+        guard let store = self.store(.readReleases, in: environment) else { return [:] }
+        return self.forecasts.problems(of: environment.organization) {
+            store.obstacles(in: environment.organization, at: self.now).mapValues {
+                $0.cause(for: self.caller.authority)
+            }
+        }
     }
 
     /// The reason why the next step of a release would not start.

@@ -20,6 +20,7 @@ package struct CallerView: Sendable {
     package let now: Timestamp
     @Indirect private var store: FlagStore
     private let node: NodeProfile
+    let forecasts = Forecasts()
 
     package init(of store: FlagStore, for caller: Caller, on node: NodeProfile, now: Timestamp) {
         self.store = store

@@ -35,7 +35,7 @@ struct ComingChanges: PanelView {
         let place = { (set: ChangeSet) -> (Timestamp, Revision) in (set.at ?? set.createdAt, set.id)
         }
         self.sets = all.filter { $0.state == .scheduled }.sorted { place($0) < place($1) }
-        self.problems = self.sets.isEmpty ? [:] : store.problems(in: id, about: objects)
+        self.problems = self.sets.isEmpty ? [:] : store.problems(in: id)
     }
 
     private static func segments(_ keys: [String], _ context: PanelContext) -> Set<ChangedObject> {

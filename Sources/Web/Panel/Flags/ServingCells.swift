@@ -60,8 +60,7 @@ struct ServingCells: PanelView {
         let sets = self.store.changeSets(changing: flag.key, in: self.environment)
             .filter { $0.state == .scheduled }
         if !sets.isEmpty {
-            let object = ChangedObject(.flag, flag.key.rawValue, in: self.environment.environment)
-            let problems = self.store.problems(in: self.environment, about: [object])
+            let problems = self.store.problems(in: self.environment)
             let time = sets.filter { problems[$0.id] == nil }.compactMap(\.at).min()
             let text =
                 time.map { "\(self.say("changes", "cambia")) \(self.upcoming($0))" }

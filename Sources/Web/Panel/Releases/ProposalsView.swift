@@ -198,7 +198,7 @@ struct ProposalsView: PanelView {
             \(self.notice(ofProblem: problem))\(if: problem != nil || proposal.state == .open && time != nil, takeOver)\(if: isDetailed && problem == nil, approvers.html(proposal))\(if: reason != nil, "<p class=\"any\">\(reason ?? "")</p>")\
             \(ProposalCommentAction(context: self.context).html(proposal))</div>
             <form class="acts" method="post" action="\(self.link(to: ProposalDecideAction.self))">\(HTML.hidden([("proposal", proposal.id.description)]))\
-            \(if: proposal.state == .open && problem == nil, approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\
+            \(if: proposal.state == .open && (problem == nil || time != nil), approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\
             \(isOwn ? self.say("Withdraw…", "Retirar…") : self.say("Reject…", "Rechazar…"))</button></form></li>
             """
     }
