@@ -177,7 +177,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Views",
             """
             Accounts Advice BanderaClientProtocol BanderaCrypto BanderaReleases BanderaUsage
-            BanderaWire Changes Experiments FlagStore Flags Ledger Measurement Service
+            BanderaValues BanderaWire Changes Experiments FlagStore Flags Ledger Measurement Service
             """
         ),
         library(

@@ -8,10 +8,13 @@ extension FlagStore {
     /// Adds advice to a refusal for lack of a right: the role that it takes, and who has that role.
     ///
     /// Adds nothing if the role is not the problem. Names nobody to programs or other organizations.
+    ///
+    /// - Parameter command: the refused one, which its author may be able to propose.
     package func advising(
         _ refusal: Phrase,
         on question: AccessQuestion,
-        to authority: Authority
+        to authority: Authority,
+        refusing command: Command? = nil
     ) -> Phrase {
         guard authority.isInScope(question.action) else {
             // A session is only a means to a change.
@@ -34,7 +37,7 @@ extension FlagStore {
             organization: question.organization,
             environment: question.environment
         )
-        return question.action != .rollBack
+        return command.map { ChangePart($0).isAllowed } == true
             && self.invitesProposal(question.action, by: authority, in: place)
             ? .developersPropose(advice) : advice
     }

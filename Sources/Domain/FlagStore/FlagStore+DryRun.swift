@@ -40,14 +40,39 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         self.time = max(self.time, stamp.time)
-        return try self.perform(proposal, as: stamp)
+        let effects = try self.perform(proposal, as: stamp)
+        self.follow(effects, of: proposal.environment.organization)
+        return effects
     }
 
-    /// The state after the waiting changes have followed a trial's effects.
-    package func following(_ effects: [Effect], of organization: String) -> FlagStore {
-        var store = self
-        _ = store.followWaitingChanges(of: organization, after: effects, self.nextStamp)
-        return store
+    /// Carries the effects of a trial into the changes that wait.
+    package mutating func follow(_ effects: [Effect], of organization: String) {
+        _ = self.followWaitingChanges(of: organization, after: effects, self.nextStamp)
+    }
+
+    /// Whether a release that a trial has written would take its next step.
+    ///
+    /// One that the trial has started has its approvals by the time that it runs.
+    package func canGoOn(_ release: Release, since before: FlagStore) -> Bool {
+        before.flag(release.environment, release.flag)?.flag.release != release.id
+            || self.obstacle(to: release) == nil
+    }
+
+    /// Begins the steps of releases that the leader would begin a moment after a trial's effects.
+    package mutating func takeDueSteps(after effects: [Effect], since before: FlagStore) -> [Effect]
+    {
+        var all: [Effect] = []
+        for case .release(let written) in effects where !written.isGuarded {
+            let organization = written.environment.organization
+            let stamp = self.nextStamp
+            guard let release = self.release(written.id, of: organization),
+                self.canGoOn(release, since: before),
+                let step = try? self.advance(self.current(release), from: release.step, stamp)
+            else { continue }
+            self.follow(step, of: organization)
+            all += step
+        }
+        return all
     }
 
     /// The state with one more schedule, which is not checked.
@@ -57,19 +82,40 @@ extension FlagStore {
         source: String,
         _ stamp: CommandStamp
     ) -> FlagStore {
+        guard var stored = self.schedule(of: parts, at: time, stamp) else { return self }
+        stored.set.source = source
+        var store = self
+        _ = store.keep(stored)
+        return store
+    }
+
+    /// Throws the refusal that the submission of a schedule would meet, which is judged without the earlier ones.
+    package func checkSubmission(
+        of parts: [ChangePart],
+        at time: Timestamp,
+        in home: EnvironmentID,
+        _ stamp: CommandStamp
+    ) throws(Refusal) {
+        guard var stored = self.schedule(of: parts, at: time, stamp) else { return }
+        stored.set.home = home.environment
+        try self.checkPostponing(stored, stamp)
+    }
+
+    private func schedule(
+        of parts: [ChangePart],
+        at time: Timestamp,
+        _ stamp: CommandStamp
+    ) -> StoredChangeSet? {
         guard let organization = parts.first?.command.organization,
             var stored = try? self.appending(
                 ChangeSetPortion(organization: organization, parts: parts),
                 stamp
             )
-        else { return self }
+        else { return nil }
         stored.set.state = stamp.isProposal ? .proposed : .scheduled
         stored.set.at = time
         stored.set.createdAt = stamp.time
-        stored.set.source = source
-        var store = self
-        _ = store.keep(stored)
-        return store
+        return stored
     }
 
     /// The state without a proposal or a schedule, so that its plan does not conflict with itself.

@@ -113,7 +113,16 @@ extension FlagStore {
             )
         }
         if step == before.step, let held = self.hold(before, stamp) { return held }
-        let evaluations = self.evaluations(of: key, in: environment)
+        return try self.advance(before, from: step, stamp)
+    }
+
+    /// The same, for a release whose mandate has been checked.
+    mutating func advance(
+        _ before: Release,
+        from step: UInt32,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        let evaluations = self.evaluations(of: before.flag, in: before.environment)
         var after = before
         let effect = try Refusal.releasing { () throws(ReleasesError) in
             try after.advance(

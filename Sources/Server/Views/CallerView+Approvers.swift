@@ -14,7 +14,7 @@ extension CallerView {
     package func approvers(of proposal: Proposal) -> Approvers? {
         self.approvers(
             of: proposal.proposer,
-            after: proposal.approvals.map(\.principal),
+            after: proposal.approvals,
             in: self.places(of: proposal)
         )
     }
@@ -73,7 +73,7 @@ extension CallerView {
 
     private func approvers(
         of author: Principal,
-        after approvals: [Principal],
+        after approvals: [Release.Approval],
         in places: [EnvironmentID]
     ) -> Approvers? {
         guard self.caller.mayReadNames,

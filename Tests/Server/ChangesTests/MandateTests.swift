@@ -92,6 +92,93 @@ struct MandateTests {
         #expect(answer["warnings"].description.contains("this stops proposal \(id)"))
     }
 
+    @Test(arguments: ["--propose", "--at 5h"])
+    func aStepThatFollowsAtOnceNamesWhatItStops(terms: String) throws {
+        let team = try Team()
+        try team.ana.run("release start pay --steps 20%:manual,100%")
+        let waiting = try team.ana.run("flag archive pay \(terms)")
+        let id = waiting[terms == "--propose" ? "proposal" : "id"]
+        #expect(try team.warnings("release approve pay").contains(" \(id)"))
+    }
+
+    @Test func aNewValueNamesTheProposalThatItOutdates() throws {
+        let team = try Team()
+        func values(_ text: JSON) -> JSON {
+            ["variations": [["name": "on", "value": text], ["name": "off", "value": "old"]]]
+        }
+        try team.admin.createFlag("text", values("a"))
+        let id = try team.ana.send("PATCH", "\(Acme.flags)/text?proposal", values("b"))["proposal"]
+        #expect(
+            try team.admin.updateFlag("text", values("c"))["warnings"].description.contains(
+                "this stops proposal \(id)"
+            )
+        )
+    }
+
+    @Test func aDryRunPredictsTheRefusalOfALaterSchedule() throws {
+        let team = try Team()
+        let path = "\(Acme.flags)/pay/overrides"
+        let unlocked: JSON = ["level": "company", "subject": "bank", "variation": "on"]
+        try team.admin.send(
+            "PUT",
+            path,
+            ["level": "company", "subject": "bank", "variation": "off", "locked": true]
+        )
+        try team.admin.send("PUT", "\(path)?at=1h", unlocked)
+        for query in ["at=2h&dry_run", "at=2h"] {
+            try team.ana.request("PUT", "\(path)?\(query)", unlocked).problem(403)
+        }
+    }
+
+    @Test func aMoveKeepsTheComments() throws {
+        let team = try Team()
+        let old = try team.ana.run("flag rollout pay 90 --propose --at 2h")["id"]
+        try team.ben.run("proposal comment \(old) later")
+        try team.ana.run("schedule move \(old) --at 2d")
+        try team.admin.cluster.restart(1)
+        #expect(
+            try team.ben.run("proposal list")["proposals"].single()["comments"].single()["body"]
+                == "later"
+        )
+    }
+
+    @Test func onlyWhatCanBeProposedGetsThatAdvice() throws {
+        let team = try Team()
+        let id = try team.approvedSchedule()
+        let dan = try team.admin.addMember("dan", role: "developer")
+        for command in [
+            "flag rollout pay 5", "flag rollout pay 5 --at 1h",
+            "release start pay --steps 20%:1h,100%",
+        ] {
+            #expect(try dan.refusal(command).contains("--propose"))
+        }
+        for command in ["schedule cancel \(id)", "flag emergency-rollback pay --reason errors"] {
+            #expect(try !dan.refusal(command).contains("--propose"))
+        }
+    }
+
+    @Test func aCauseNamesNothingThatItsReaderMayNotRead() throws {
+        let admin = try Team().admin
+        let ada = try admin.addMember("ada", role: "organization_admin")
+        _ = try ada.schedule([
+            ["operation": "putCompany", "id": "globex", "name": "Globex"],
+            .part("updateFlag", ["key": "pay", "rollout_percentage": 50]),
+        ])
+        try admin.run("member put ada --role release_manager")
+        let scoped = try admin.createToken(
+            "ci",
+            role: "release_manager",
+            [
+                "scopes": ["release"], "environment": "production",
+                "expires_at": "\(admin.futureDay)T00:00:00Z",
+            ]
+        )
+        for (reader, isNamed) in [(admin, true), (scoped, false)] {
+            let problem = try reader.run("schedule list")["change_sets"].single()["problem"].string
+            #expect(!problem.isEmpty && problem.contains("globex") == isNamed)
+        }
+    }
+
     @Test func aLockBlocksAProposal() throws {
         let team = try Team()
         let id = try team.ana.run("flag update pay --off-variation on --propose")["proposal"]

@@ -118,6 +118,7 @@ package struct Phrase: Sendable {
     ) -> String {
         let bytes = Array(template.utf8)
         var text: [UInt8] = []
+        text.reserveCapacity(arguments.reduce(bytes.count) { $0 + $1.utf8.count })
         var position = 0
         while position < bytes.count {
             if bytes[position] == UInt8(ascii: "{"), position + 2 < bytes.count,

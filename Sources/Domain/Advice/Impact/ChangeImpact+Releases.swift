@@ -77,19 +77,6 @@ extension ChangeImpact {
 }
 
 extension Release {
-    /// Begins the steps that the leader would begin a moment later; returns whether there are any.
-    mutating func takeDueSteps(on flag: inout Flag, at time: Timestamp) -> Bool {
-        guard !self.isGuarded,
-            let effect = try? self.advance(
-                from: self.step,
-                at: time,
-                evaluations: self.evaluationsBefore,
-                revision: self.revision
-            )
-        else { return false }
-        effect.apply(to: &flag)
-        return effect != .none
-    }
 
     /// Joins the later steps that widen the release, up to the first approval and after it.
     fileprivate func stretches(from flag: Flag, at time: Timestamp) -> [Stretch] {

@@ -37,6 +37,12 @@ package struct ChangeImpact: Hashable, Sendable {
     /// No impact.
     package init() {}
 
+    /// The impact of an edit that concerns one flag, and opens none of its targeting.
+    init(_ impact: FlagImpact) {
+        self.impacts = [impact]
+        self.allNotes = impact.notes(through: nil)
+    }
+
     /// Compares the edited flags and their dependents, up to `limit` in all.
     package init(
         flags: [FlagKey],

@@ -82,6 +82,20 @@ extension FlagImpact {
         return impacts
     }
 
+    /// The impact of a new value for a flag that gives everybody the same one; `nil` if it takes an analysis.
+    ///
+    /// Programs write such settings often.
+    init?(givingEverybody variations: [Variation], of flag: Flag) {
+        guard flag.isServing, flag.rollout == .all, flag.start == nil, flag.end == nil,
+            flag.targeting.isEmpty, flag.audience == Audience(),
+            let old = flag.variation(named: flag.onVariation)?.value,
+            let new = variations.first(where: { $0.name == flag.onVariation })?.value,
+            let off = variations.first(where: { $0.name == flag.offVariation })?.value,
+            new != old, new != off, old != flag.offValue, new.kind != .bool
+        else { return nil }
+        self.init(flag: flag.key, change: .percentage(.all), values: [.change: [new]])
+    }
+
     private static func value(_ outcome: Int, _ flag: Flag?) -> Value? {
         flag.flatMap { FlagOutcomes.Outcome.variation(outcome, of: $0)?.value }
     }

@@ -6,7 +6,9 @@ package import Flags
 private struct Edits {
     var flags: Set<FlagKey> = []
     var segments: Set<String> = []
-    var releases: Set<Revision> = []
+    var releases: [Release] = []
+    /// The flags of the releases that go on at once.
+    var advanced: Set<FlagKey> = []
 }
 
 extension FlagStore {
@@ -24,21 +26,36 @@ extension FlagStore {
     ) -> ChangeImpact {
         var edits: [EnvironmentID: Edits] = [:]
         if case .updateFlag(let place, let key, _) = command { edits[place] = Edits(flags: [key]) }
+        var settled = self
+        for case .flag(let row) in settled.takeDueSteps(after: effects, since: before)
+        where row.after.definition != row.before?.definition {
+            edits[row.environment, default: Edits()].advanced.insert(row.after.key)
+        }
+        var seen: Set<Revision> = []
         for effect in effects {
             switch effect {
             case .flag(let row):
                 edits[row.environment, default: Edits()].flags.insert(row.after.key)
             case .segment(let place, let segment):
                 edits[place, default: Edits()].segments.insert(segment.key)
-            case .release(let release):
-                edits[release.environment, default: Edits()].releases.insert(release.id)
+            case .release(let written) where seen.insert(written.id).inserted:
+                guard
+                    let release = settled.release(written.id, of: written.environment.organization),
+                    settled.canGoOn(release, since: before)
+                else { continue }
+                edits[release.environment, default: Edits()].releases.append(release)
             default: continue
             }
         }
         var impact = ChangeImpact()
         for (environment, edit) in edits.sorted(by: { $0.key < $1.key }) {
-            let old = before.source(of: environment, at: now)
-            let own = self.impact(of: edit, in: environment, from: old, limit: limit)
+            let own = settled.impact(
+                of: edit,
+                in: environment,
+                from: before.source(of: environment, at: now),
+                through: self.source(of: environment, at: now),
+                limit: limit
+            )
             impact.add(own, in: edits.count > 1 ? environment : nil)
         }
         return impact
@@ -49,8 +66,12 @@ extension FlagStore {
     /// Prerequisites name variations, so no other flag is affected. `nil` if the command sets no values.
     package func impact(ofValuesIn command: Command, at now: Timestamp) -> ChangeImpact? {
         guard case .updateFlag(let environment, let key, let patch) = command,
-            let variations = patch.variations, var flag = self.flag(environment, key)?.flag
+            let variations = patch.variations, let stored = self.flag(environment, key)
         else { return nil }
+        if let impact = FlagImpact(givingEverybody: variations, of: stored.compiled.flag) {
+            return ChangeImpact(impact)
+        }
+        var flag = stored.flag
         flag.variations = variations
         let before = self.source(of: environment, at: now)
         return ChangeImpact(
@@ -86,24 +107,12 @@ extension FlagStore {
         of edit: Edits,
         in environment: EnvironmentID,
         from old: FlagSource,
+        through written: FlagSource,
         limit: Int
     ) -> ChangeImpact {
-        let written = self.source(of: environment, at: old.now)
-        var advanced: [FlagKey: Flag] = [:]
-        let releases = edit.releases.sorted().compactMap { id -> Release? in
-            guard var release = self.release(id, of: environment.organization),
-                var flag = written.flag(release.flag)
-            else { return nil }
-            // A release that the change starts has its approvals by the time that it runs.
-            let isHeld = old.flag(flag.key)?.release == id && self.obstacle(to: release) != nil
-            guard !isHeld else { return nil }
-            if release.takeDueSteps(on: &flag, at: self.time) { advanced[flag.key] = flag }
-            return release
-        }
-        var new = written
-        new.flag = { [advanced] in advanced[$0] ?? written.flag($0) }
+        let new = self.source(of: environment, at: old.now)
         // Only the first flags are analyzed: those that users already have can lose something.
-        let flags = edit.flags.union(advanced.keys).sorted()
+        let flags = edit.flags.union(edit.advanced).sorted()
         let isServed = { (key: FlagKey) in old.flag(key)?.isServing == true }
         var impact = self.impact(
             flags: flags.filter(isServed) + flags.filter { !isServed($0) },
@@ -113,16 +122,16 @@ extension FlagStore {
             to: new,
             limit: limit
         )
-        if !advanced.isEmpty {
+        if !edit.advanced.isEmpty {
             impact.advancesRelease = true
             let losing = Set(impact.impacts.filter { $0.loss != .nobody }.map(\.flag))
             _ = impact.addPassingLosses(
-                of: advanced.keys.sorted().filter { !losing.contains($0) },
+                of: edit.advanced.sorted().filter { !losing.contains($0) },
                 from: old,
                 to: written
             )
         }
-        for release in releases.prefix(limit) {
+        for release in edit.releases.prefix(limit) {
             let reached = self.flags(reachedFrom: [.flag(release.flag.rawValue)], in: environment)
             impact.addLaterSteps(of: release, at: self.time, dependents: reached, in: new)
         }

@@ -22,7 +22,9 @@ extension FlagStore {
             )
                 + plan.guardrails.capWarnings
         case .updateFlag(let environment, let key, let patch):
-            guard let flag = self.flag(environment, key)?.flag, flag.phase != nil else { return [] }
+            guard self.hasOpenExperiments, let flag = self.flag(environment, key)?.flag,
+                flag.phase != nil
+            else { return [] }
             let hasExceptions = patch.rules?.isEmpty == false || patch.targets?.isEmpty == false
             let weights = flag.release == nil ? [] : patch.weights ?? []
             return (hasExceptions ? [Self.unmeasured(key)] : []) + weights.poolingWarnings(for: key)
@@ -69,6 +71,7 @@ extension FlagStore {
     /// Warns if a change of a flag pauses its release, or leaves it paused although the flag serves again.
     func pauseWarnings(about command: Command) -> [Phrase] {
         guard case .updateFlag(let environment, let key, let patch) = command,
+            patch.status != nil || patch.enabled != nil,
             let flag = self.flag(environment, key)?.flag, let id = flag.release,
             let release = self.release(id, of: environment.organization)
         else { return [] }

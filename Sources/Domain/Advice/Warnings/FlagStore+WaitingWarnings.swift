@@ -92,7 +92,7 @@ extension FlagStore {
         show: (Timestamp) -> Phrase
     ) -> [Phrase] {
         guard let ended = self.changeSet(endedBy: command),
-            ended.set.places.allSatisfy({ reader.permits(.readFlags, in: $0) })
+            reader.mayRead(ended)
         else { return [] }
         return self.dependents(of: ended).map {
             let warning: Phrase = $0.mustStop ? .stopsSchedule : .plannedOnIt

@@ -19,11 +19,9 @@ package struct Claims: Sendable {
     ]
 
     package private(set) var objects: [ChangedObject: Claim] = [:]
-    /// The segments in new rules, which reviewers approve as they are.
-    private(set) var segments: Set<ChangedObject> = []
 
-    /// The segments and prerequisites that its parts name.
-    private var used: Set<ChangedObject> = []
+    /// The segments and prerequisites that its parts name; reviewers approve the segments as they are.
+    private(set) var used: Set<ChangedObject> = []
 
     package init(of parts: some Sequence<ChangePart>) {
         let singles = parts.lazy.flatMap { part in
@@ -31,12 +29,12 @@ package struct Claims: Sendable {
         }
         for part in singles {
             var claim = self.objects.removeValue(forKey: part.object) ?? Claim()
-            var keys: [String] = []
+
             claim.endsOff = false
             switch part.command {
             case .updateFlag(_, _, let patch):
                 claim.fields = claim.fields.union(patch.fields).union([.archived])
-                keys = patch.values.targeting.segmentKeys
+
                 claim.endsOff = patch.enabled == false || patch.status == .paused
             case .setOverride(_, _, let override):
                 claim.fields.insert(.archived)
@@ -44,10 +42,10 @@ package struct Claims: Sendable {
             case .removeOverride(_, _, let level, let subject):
                 claim.fields.insert(.archived)
                 claim.overrides.insert(Override.Place(level: level, subject: subject))
-            case .createFlag(_, let flag), .restoreFlag(_, _, let flag, _):
+            case .createFlag, .restoreFlag:
                 claim.fields = FieldSet(Flag.Field.inOrder)
-                keys = flag.targeting.segmentKeys
-            case .putSegment(_, let segment): keys = segment.segmentKeys
+
+            case .putSegment: break
             case .archiveFlag:
                 claim.fields = claim.fields.union(Flag.evaluatedFields)
                 claim.endsOff = true
@@ -58,9 +56,7 @@ package struct Claims: Sendable {
             }
             self.objects[part.object] = claim
             self.used.formUnion(part.objectsRead.dropFirst())
-            for key in keys {
-                self.segments.insert(ChangedObject(.segment, key, in: part.command.environment))
-            }
+
         }
     }
 
@@ -74,7 +70,7 @@ package struct Claims: Sendable {
 
     /// Whether the set names a segment in new rules, or changes a flag.
     func depends(on object: ChangedObject) -> Bool {
-        object.kind == .flag ? self.objects[object] != nil : self.segments.contains(object)
+        object.kind == .flag ? self.objects[object] != nil : self.used.contains(object)
     }
 
     /// The first object that both sets change; a flag only if both change the same one of `fields`.
@@ -98,8 +94,8 @@ package struct Claims: Sendable {
     func reliance(on earlier: Claims) -> (object: ChangedObject, isShaped: Bool)? {
         let found = earlier.objects.compactMap { object, theirs -> (ChangedObject, Bool)? in
             guard object.kind == .flag else {
-                let isRead = self.objects[object] != nil || self.segments.contains(object)
-                return isRead ? (object, self.segments.contains(object)) : nil
+                let isRead = self.objects[object] != nil || self.used.contains(object)
+                return isRead ? (object, self.used.contains(object)) : nil
             }
             guard let mine = self.objects[object] else { return nil }
             let isShaped =

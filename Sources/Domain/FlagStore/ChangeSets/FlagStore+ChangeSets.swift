@@ -104,7 +104,19 @@ extension FlagStore {
             ),
             stamp
         )
-        let effects = try store.accept(stored, endingWith: submission.portion, as: answer, stamp)
+        // The discussion goes on where it has the same readers.
+        let old = self.storedProposal(submission.replaces, of: stored.set.organization)
+        let comments = old.flatMap {
+            Set(self.places(of: $0)).isSuperset(of: Mandate(of: stored.set).places)
+                ? $0.comments : nil
+        }
+        let effects = try store.accept(
+            stored,
+            endingWith: submission.portion,
+            as: answer,
+            comments: comments ?? [],
+            stamp
+        )
         self = store
         return effects.appliedChangeSet == nil
             ? withdrawn + effects : effects.followed(by: withdrawn)
@@ -115,6 +127,7 @@ extension FlagStore {
         _ stored: StoredChangeSet,
         endingWith last: ChangeSetPortion,
         as id: Revision,
+        comments: [Proposal.Comment] = [],
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard id == stored.set.id else { return self.discard(stored.set) }
@@ -126,7 +139,9 @@ extension FlagStore {
         guard stamp.isProposal else {
             return self.keep(stored) + [portion, self.history(of: stored.set, .create, stamp)]
         }
-        return try self.open(Proposal(of: stored.set, stamp), stamp) + self.keep(stored) + [portion]
+        var proposal = Proposal(of: stored.set, stamp)
+        proposal.comments = comments
+        return try self.open(proposal, stamp) + self.keep(stored) + [portion]
     }
 
     /// Applies all parts, or throws before anything has changed.
@@ -172,7 +187,7 @@ extension FlagStore {
     }
 
     /// Refuses to keep a set for later that could not be applied now.
-    private func checkPostponing(_ stored: StoredChangeSet, _ stamp: CommandStamp) throws(Refusal) {
+    func checkPostponing(_ stored: StoredChangeSet, _ stamp: CommandStamp) throws(Refusal) {
         let set = stored.set
         if let at = set.at { try Self.checkScheduling(at, now: self.time) }
         // Only the plan tries earlier schedules, which takes too long for the log; the run checks everything again.

@@ -41,7 +41,7 @@ extension FlagStore {
                 // Not the IDs: a set gets its ID while it is staged, and nobody sees it.
                 let wasShown =
                     applied.createdAt < set.createdAt
-                    && segments.allSatisfy { claims.segments.contains($0.change.object) }
+                    && segments.allSatisfy { claims.used.contains($0.change.object) }
                 if applied.isApproved || !isReviewed || wasShown { return nil }
             }
             // The smaller side is searched, so that neither a large set nor many sets cost much.

@@ -11,8 +11,7 @@ extension FlagStore {
 
     /// The environments in which a reviewer of a proposal needs the permission to release.
     package func places(of proposal: Proposal) -> [EnvironmentID] {
-        let others = self.changeSet(of: proposal)?.set.places ?? []
-        return [proposal.environment] + others.filter { $0 != proposal.environment }
+        self.mandate(of: proposal).places
     }
 
     /// The number of approvals that a proposal needs.
@@ -110,11 +109,10 @@ extension FlagStore {
         }
     }
 
-    /// Ends a set that waits; its author may, and whoever could approve it.
+    /// Ends a set that waits.
     mutating func cancelChangeSet(
         _ id: Revision,
         of organization: String,
-        keepsDependents: Bool = false,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         let own = stamp.authority.organization
@@ -122,17 +120,13 @@ extension FlagStore {
             set.state != .staging || set.author == stamp.actor
         else { throw .missing(.changeSet(id), in: organization) }
         guard set.state != .staging else { return self.discard(set) }
-        if set.author != stamp.actor {
-            for place in set.places.isEmpty ? [set.homeEnvironment] : set.places {
-                try stamp.authority.demand(.release, in: place)
-            }
-        }
+        try set.checkMayEnd(stamp)
         guard set.state != .cancelled else { return [] }
         guard set.isWaiting else {
             let message: Phrase = set.state == .applied ? .changeSetApplied : .changeSetEnded
             throw Refusal(code: .illegalTransition, message: message(id))
         }
-        return self.end(set, as: .cancelled, keepsDependents: keepsDependents, stamp)
+        return self.end(set, as: .cancelled, stamp)
     }
 
     /// Cancels a proposal or a schedule for the set that replaces it.
@@ -145,13 +139,10 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         var stamp = stamp.withoutBase
         stamp.reason = Phrase.replacedBy(successor).english
-        if self.changeSets[organization, id]?.set.isWaiting == true {
-            return try self.cancelChangeSet(
-                id,
-                of: organization,
-                keepsDependents: keepsDependents,
-                stamp
-            )
+        if let set = self.changeSets[organization, id]?.set, set.isWaiting {
+            try set.checkMayEnd(stamp)
+            return keepsDependents
+                ? self.close(set, as: .cancelled, stamp) : self.end(set, as: .cancelled, stamp)
         }
         guard let proposal = self.tenants[organization]?.proposals[id], proposal.state == .open
         else {
@@ -160,19 +151,26 @@ extension FlagStore {
         return try self.decide(id, in: proposal.environment, isApproved: false, stamp)
     }
 
-    /// Ends a set without applying it, and its proposal if that is open; the stamp has the reason.
+    /// Ends a set without applying it, and stops the schedules that were approved on its results.
     mutating func end(
         _ set: ChangeSet,
         as state: ChangeSet.State,
-        keepsDependents: Bool = false,
+        _ stamp: CommandStamp
+    ) -> [Effect] {
+        self.stopDependents(of: set, stamp) + self.close(set, as: state, stamp)
+    }
+
+    /// Ends a set, and its proposal if that is open; the stamp has the reason.
+    private mutating func close(
+        _ set: ChangeSet,
+        as state: ChangeSet.State,
         _ stamp: CommandStamp
     ) -> [Effect] {
         var ended = set
         ended.problem = stamp.reason
         ended.finish(state, by: stamp.actor, at: self.time, stamp.revision)
         let effects =
-            (keepsDependents ? [] : self.stopDependents(of: set, stamp))
-            + self.keep(StoredChangeSet(ended))
+            self.keep(StoredChangeSet(ended))
         guard set.state == .proposed, let before = self.tenants[set.organization]?.proposals[set.id]
         else { return effects + [self.history(of: ended, .revoke, stamp)] }
         var after = before
@@ -212,5 +210,15 @@ extension FlagStore {
             stamp
         )
         return [.proposal(proposal), row]
+    }
+}
+
+extension ChangeSet {
+    /// Refuses everybody but its author and those who could approve it.
+    fileprivate func checkMayEnd(_ stamp: CommandStamp) throws(Refusal) {
+        guard self.author != stamp.actor else { return }
+        for place in self.places.isEmpty ? [self.homeEnvironment] : self.places {
+            try stamp.authority.demand(.release, in: place)
+        }
     }
 }

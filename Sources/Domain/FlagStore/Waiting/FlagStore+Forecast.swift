@@ -11,6 +11,22 @@ extension FlagStore {
                 == true
     }
 
+    /// Whether a proposal or a schedule changes or names an object.
+    package func hasWaitingChanges(in organization: String, about object: ChangedObject) -> Bool {
+        let objects: Set = [object]
+        if self.changeSets.claims[organization]?.values.contains(where: { $0.usesAny(of: objects) })
+            == true
+        {
+            return true
+        }
+        guard let proposals = self.tenants[organization]?.proposals, proposals.hasUnended else {
+            return false
+        }
+        return proposals.values.contains {
+            $0.state == .open && $0.kind != ChangeSet.kind && $0.part.objectsRead.contains(object)
+        }
+    }
+
     /// The obstacles to an organization's waiting changes, by ID; proposals count as approved.
     ///
     /// Sets that are marked with a conflict are left out.
@@ -97,7 +113,7 @@ extension FlagStore {
                     )
                 else { continue }
             }
-            let mandate = set.map(Mandate.init) ?? Mandate(of: proposal)
+            let mandate = self.mandate(of: proposal)
             do throws(Refusal) {
                 if let change {
                     throw Refusal(code: .stale, message: change)
@@ -108,7 +124,12 @@ extension FlagStore {
                 var copy = self
                 _ = try copy.make(proposal, self.nextStamp)
             } catch {
-                found[proposal.id] = Obstacle(.proposal, mandate, error.phrase)
+                found[proposal.id] = Obstacle(
+                    .proposal,
+                    mandate,
+                    error.phrase,
+                    to: self.changeSet(of: proposal)
+                )
             }
         }
     }
@@ -145,7 +166,7 @@ extension FlagStore {
                 let effects = try future.runSchedule(stored, stamp)
                 _ = future.followWaitingChanges(of: organization, after: effects, stamp)
             } catch {
-                found[id] = Obstacle(.schedule(at), mandate, error.phrase)
+                found[id] = Obstacle(.schedule(at), mandate, error.phrase, to: stored)
                 if budget >= 0 { _ = future.end(stored.set, as: .failed, stamp) }
             }
         }

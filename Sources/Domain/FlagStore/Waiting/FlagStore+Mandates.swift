@@ -1,4 +1,4 @@
-internal import BanderaReleases
+package import BanderaReleases
 package import Flags
 
 /// Everything that has waited runs with the permissions that its author and its reviewers have at that moment.
@@ -14,7 +14,9 @@ extension FlagStore {
     ) throws(Refusal) -> CommandStamp {
         let author = mandate.author
         guard let authority = self.authority(under: mandate) else {
-            let message: Phrase = mandate.kind == .proposal ? .proposerLostRight : .authorLostRight
+            let advice: Phrase =
+                self.rules.checksMandates ? .proposalNeedsAuthor : .proposerLostRight
+            let message = mandate.kind == .proposal ? advice : .authorLostRight
             throw Refusal(code: .illegalTransition, message: message(author.actor))
         }
         let given = mandate.approvals.count { self.isValid($0, in: mandate.places) }
@@ -35,6 +37,11 @@ extension FlagStore {
         return own
     }
 
+    /// The mandate of a proposal, or of its change set.
+    func mandate(of proposal: Proposal) -> Mandate {
+        self.changeSet(of: proposal).map { Mandate(of: $0.set) } ?? Mandate(of: proposal)
+    }
+
     /// The permissions of a caller within a change that others must approve.
     package func proposing(as authority: Authority) -> Authority {
         self.rules.letsDevelopersPropose ? authority.proposing : authority
@@ -53,12 +60,12 @@ extension FlagStore {
     }
 
     /// The number of approvals that a proposal needs: that of its strictest environment.
-    func approvalsNeeded(in places: [EnvironmentID]) -> Int {
+    package func approvalsNeeded(in places: [EnvironmentID]) -> Int {
         places.reduce(1) { max($0, self.approvals(of: $1)) }
     }
 
     /// Whether an approval still counts.
-    func isValid(_ approval: Release.Approval, in places: [EnvironmentID]) -> Bool {
+    package func isValid(_ approval: Release.Approval, in places: [EnvironmentID]) -> Bool {
         self.isValid(
             Mandate.Signature(actor: approval.actor, token: approval.token, time: approval.time),
             in: places

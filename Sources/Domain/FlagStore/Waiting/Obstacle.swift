@@ -14,19 +14,22 @@ package struct Obstacle: Sendable {
     package let subject: Subject
     private let mandate: Mandate
     private let refusal: Phrase
+    private let set: StoredChangeSet?
 
-    init(_ subject: Subject, _ mandate: Mandate, _ refusal: Phrase) {
+    init(_ subject: Subject, _ mandate: Mandate, _ refusal: Phrase, to set: StoredChangeSet? = nil)
+    {
         self.subject = subject
         self.mandate = mandate
         self.refusal = refusal
+        self.set = set
     }
 
     /// The actor in whose name it would run.
     package var author: String { self.mandate.author.actor }
 
-    /// The cause, without details unless the reader may read all its environments.
+    /// The cause, without details unless the reader may read all that it changes.
     package func cause(for reader: Authority) -> Phrase {
-        self.mandate.places.allSatisfy { reader.permits(.readFlags, in: $0) }
+        self.set.map(reader.mayRead) ?? reader.permits(.readFlags, in: self.mandate.places[0])
             ? self.refusal : .noLongerPossible
     }
 }

@@ -33,9 +33,12 @@ extension Phrase {
     )
     static let proposerLacksPermission = Phrase(
         en:
-            "{0}, who proposed this change, may no longer make it ({1}): reject it, and let somebody else propose it",
-        es:
-            "{0}, quien propuso este cambio, ya no puede hacerlo ({1}): recházalo y pide a otra persona que lo proponga"
+            "{0}, who proposed this change, may no longer make it ({1}); somebody else can take it over",
+        es: "{0}, quien propuso este cambio, ya no puede hacerlo ({1}); otra persona puede asumirlo"
+    )
+    static let proposalNeedsAuthor = Phrase(
+        en: "{0}, who proposed this change, may no longer make it; somebody else can take it over",
+        es: "{0}, quien propuso este cambio, ya no puede hacerlo; otra persona puede asumirlo"
     )
     static let proposerLostRight = Phrase(
         en:

@@ -36,7 +36,12 @@ extension ClientLoop {
                 self.metrics.count { $0.writesApplied += 1 }
                 call.answer(prepared.answer(at: revision))
             case .success(.refused(let refusal)):
-                let status = Status(refusal, to: caller.authority, in: self.store)
+                let status = Status(
+                    refusal,
+                    of: write.command,
+                    to: caller.authority,
+                    in: self.store
+                )
                 self.fail(write, for: call, by: caller, with: status)
             case .failure(let status):
                 self.metrics.count { $0.writesFailed += 1 }

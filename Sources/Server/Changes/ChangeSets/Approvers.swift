@@ -1,6 +1,6 @@
 internal import Accounts
 internal import BanderaClientProtocol
-internal import BanderaReleases
+package import BanderaReleases
 package import FlagStore
 package import Flags
 internal import Service
@@ -19,7 +19,7 @@ package struct Approvers {
     /// - Parameter places: the environments that the change affects; at least one.
     package init(
         of author: Principal,
-        after approvals: [Principal] = [],
+        after approvals: [Release.Approval] = [],
         in places: [EnvironmentID],
         _ store: FlagStore,
         providers: [String: String],
@@ -30,13 +30,13 @@ package struct Approvers {
             places.allSatisfy { authority.permits(.release, in: $0) }
         }
         let given = approvals.count {
-            store.authority(ofMember: $0.actor).map(mayRelease) ?? true
+            store.isValid($0, in: places)
         }
-        self.missing = max(0, max(1, places.map(store.approvals(of:)).max() ?? 0) - given)
+        self.missing = max(0, store.approvalsNeeded(in: places) - given)
         self.canAuthorAddMembers =
             store.authority(ofMember: store.person(behind: author.actor))?
             .permits(.manageAccess, organization: organization) ?? true
-        let earlier = [author] + approvals
+        let earlier = [author] + approvals.map(\.principal)
         let tokens = Dictionary(
             grouping: store.tokens(of: organization).filter {
                 store.authority(of: $0, now: now) != nil

@@ -80,26 +80,6 @@ extension ChangeSetsRequest: ServedRequest {
 
 }
 
-extension Authority {
-    /// Whether it may read the object that a part changes.
-    package func mayRead(_ part: ChangePart) -> Bool {
-        part.place.map { self.permits(.readFlags, in: $0) }
-            ?? self.permits(.readTenancy, organization: part.command.organization)
-    }
-
-    /// Whether it may read all that a set changes, and so its plan.
-    func mayRead(_ stored: StoredChangeSet) -> Bool {
-        stored.set.places.allSatisfy { self.permits(.readFlags, in: $0) }
-            && stored.parts.allSatisfy(self.mayRead)
-    }
-
-    /// The same for a proposal.
-    func mayRead(_ proposal: Proposal, in store: FlagStore) -> Bool {
-        store.changeSet(of: proposal).map(self.mayRead)
-            ?? self.permits(.readFlags, in: proposal.environment)
-    }
-}
-
 extension ChangeSet {
     /// The set without the names of other environments and their objects, for a caller who is limited to one.
     package func seen(by authority: Authority) -> ChangeSet {

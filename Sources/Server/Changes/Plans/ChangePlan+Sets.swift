@@ -62,11 +62,13 @@ extension ChangePlan {
                 isOneOfMany: draft.writes.count > 1,
                 in: context
             )
-            // After earlier schedules, only the state machine can compare revisions.
+            // After earlier schedules, the check of the submission compares revisions.
             let part =
                 self.followsSchedules
                 ? self.outlook.rebased(write.part, source: self.source) : write.part
-            let effects = try context.advising { () throws(Refusal) in try run.apply(part) }
+            let effects = try context.advising(on: part.command) { () throws(Refusal) in
+                try run.apply(part)
+            }
             run.skip(count - 1)
             // A scheduled change can matter by then, although it changes nothing today.
             guard !effects.isEmpty || self.at != nil else { continue }
@@ -76,6 +78,11 @@ extension ChangePlan {
 
         self.environmentToAsk = run.environmentToAsk
         self.at = schedule?.time(repeating: self.parts, of: organization, in: context)
+        if self.followsSchedules, let at, let home {
+            try context.advising { () throws(Refusal) in
+                try context.store.checkSubmission(of: self.parts, at: at, in: home, stamp)
+            }
+        }
         if self.effects.isEmpty, self.followsSchedules { self.warn([.alreadySoThen]) }
         if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
             self.warn([.tokenExpiresFirst(context.scheduledTime(expiry, of: organization))])

@@ -164,46 +164,52 @@ extension ChangePlan {
         )
         self.checkSpelling(of: asked, in: context)
         if asked.count == 1 { self.checkRestore(asked[0].command) }
-        var intended = IntendedChange(asked, effects: self.effects)
-        intended.at = self.at
-        intended.source = self.source
-        intended.proposer = proposer
-        // A set that an approval applies does not conflict with itself.
+        self.checkWaitingChanges(against: asked, proposer: proposer, in: context)
+        self.effects = []
+    }
+
+    /// Warns of the waiting changes that these stop or build on.
+    private mutating func checkWaitingChanges(
+        against asked: [ChangePart],
+        proposer: String?,
+        in context: PlanningContext
+    ) {
         let organization = self.organization
+        // A set that an approval applies does not conflict with itself.
         let others =
             self.effects.appliedChangeSet.map { context.store.without($0.id, of: organization) }
             ?? context.store
-        intended.obstacles = self.obstacles(proposer: proposer, among: others, in: context)
+        guard others.hasWaitingChanges(in: organization) else { return }
+        var next = self.after
+        // The dry run of a single write has done this.
+        if self.isAtomic { next.follow(self.effects, of: organization) }
+        let effects = self.effects + next.takeDueSteps(after: self.effects, since: self.before)
+        var intended = IntendedChange(asked, effects: effects)
+        intended.at = self.at
+        intended.source = self.source
+        intended.proposer = proposer
+        if let at = self.at {
+            let stamp = WriteRequest(command: .openSession, isProposal: proposer != nil).stamp(
+                after: others,
+                by: context.caller,
+                at: context.now
+            )
+            next = others.scheduling(self.parts, at: at, source: self.source, stamp)
+        }
+        // A proposal without a time stops nothing until it is approved.
+        if self.at != nil || proposer == nil {
+            intended.obstacles = next.obstacles(
+                in: organization,
+                at: context.now,
+                causedBy: effects,
+                since: others
+            )
+        }
         self.conflicts += others.warnings(
             about: intended,
             in: organization,
             to: context.caller.authority
         ) { context.scheduledTime($0, of: organization) }
-        self.effects = []
-    }
-
-    /// The obstacles that the changes add to those that wait, unless they only wait for an approval themselves.
-    private func obstacles(
-        proposer: String?,
-        among others: FlagStore,
-        in context: PlanningContext
-    ) -> [Revision: Obstacle] {
-        guard self.at != nil || proposer == nil, others.hasWaitingChanges(in: self.organization)
-        else { return [:] }
-        let stamp = WriteRequest(command: .openSession, isProposal: proposer != nil).stamp(
-            after: others,
-            by: context.caller,
-            at: context.now
-        )
-        let next =
-            self.at.map { others.scheduling(self.parts, at: $0, source: self.source, stamp) }
-            ?? self.after.following(self.effects, of: self.organization)
-        return next.obstacles(
-            in: self.organization,
-            at: context.now,
-            causedBy: self.effects,
-            since: others
-        )
     }
 
     /// Warns if too few members could approve the caller's proposal.

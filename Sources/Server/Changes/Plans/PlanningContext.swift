@@ -84,9 +84,12 @@ package struct PlanningContext: Sendable {
     }
 
     /// Runs a step of the state machine; its refusal says who has a missing right.
-    func advising<Result>(_ step: () throws(Refusal) -> Result) throws(Status) -> Result {
+    func advising<Result>(
+        on command: Command? = nil,
+        _ step: () throws(Refusal) -> Result
+    ) throws(Status) -> Result {
         do { return try step() } catch {
-            throw Status(error, to: self.caller.authority, in: self.store)
+            throw Status(error, of: command, to: self.caller.authority, in: self.store)
         }
     }
 

@@ -122,12 +122,13 @@ extension ChangesFeature {
         context.signals = self.measurement.signals
         var warnings: [Phrase]
         var impact: ChangeImpact?
+        let mayAffectUsers = write.command.mayAffectUsers
         // Only the log refuses a write: this node's state can be behind it.
-        if write.needsPlan(in: context.store),
+        if mayAffectUsers || write.needsPlan(in: context.store),
             let plan = try? ChangePlan(writes: [write], in: context)
         {
             warnings = plan.warnings
-            if write.isDryRun || write.command.mayAffectUsers { impact = plan.impact }
+            if write.isDryRun || mayAffectUsers || plan.impact.affectsUsers { impact = plan.impact }
             if write.isDryRun {
                 answer.rights = plan.requiredRights
                 answer.approvals = UInt32(plan.approvals)
@@ -135,7 +136,7 @@ extension ChangesFeature {
         } else {
             warnings = write.warnings(on: context.store, at: context.now, in: context)
         }
-        if impact == nil, !write.command.mayAffectUsers {
+        if impact == nil, !mayAffectUsers {
             impact = context.store.impact(ofValuesIn: write.command, at: context.now)
         }
         if let impact { answer.effects = (write.isProposal ? impact.onceApproved : impact).effects }
@@ -185,9 +186,12 @@ extension Command {
 extension WriteRequest {
     /// Whether a plan can find more than the warnings about the command; frequent writes stay cheap without one.
     fileprivate func needsPlan(in store: FlagStore) -> Bool {
-        if self.isDryRun || self.isProposal || self.command.mayAffectUsers { return true }
+        if self.isDryRun || self.isProposal { return true }
         if case .putCompany = self.command, SpellingCheck([self.command]) != nil { return true }
-        return store.hasWaitingChanges(in: self.command.organization)
+        let organization = self.command.organization
+        guard store.hasWaitingChanges(in: organization) else { return false }
+        guard case .updateFlag = self.command else { return true }
+        return store.hasWaitingChanges(in: organization, about: self.part.object)
     }
 
     /// Refuses commands that no caller may send, or not at this format level.

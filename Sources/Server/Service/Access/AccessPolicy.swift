@@ -121,7 +121,13 @@ package struct AccessPolicy: Sendable {
         else {
             let needed = store?.permission(for: call, beyond: question, of: caller) ?? question
             let denial = caller.authority.denial(of: needed.action, in: needed.environment)
-            let advised = store?.advising(denial, on: needed, to: caller.authority)
+            let command: Command? = if case .write(let write) = call { write.command } else { nil }
+            let advised = store?.advising(
+                denial,
+                on: needed,
+                to: caller.authority,
+                refusing: command
+            )
             throw Status(
                 code: .permissionDenied,
                 message: .callerRefused(caller.actor, advised ?? denial),

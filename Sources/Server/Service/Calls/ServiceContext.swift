@@ -147,7 +147,7 @@ package final class ServiceContext: Sendable {
         case .done(let revision): return revision
         case .refused(let refusal):
             let store = try await self.host.state()
-            throw Status(refusal, to: self.caller.authority, in: store)
+            throw Status(refusal, of: write.command, to: self.caller.authority, in: store)
         }
     }
 }

@@ -99,12 +99,17 @@ extension Status {
     }
 
     /// The same, and who has the right that the caller lacks.
-    package init(_ refusal: Refusal, to caller: Authority, in store: FlagStore) {
+    package init(
+        _ refusal: Refusal,
+        of command: Command? = nil,
+        to caller: Authority,
+        in store: FlagStore
+    ) {
         self.init(refusal)
         guard let needed = refusal.needed else { return }
         self = Status(
             code: self.code,
-            message: store.advising(refusal.phrase, on: needed, to: caller),
+            message: store.advising(refusal.phrase, on: needed, to: caller, refusing: command),
             detail: self.detail
         )
     }

@@ -53,7 +53,7 @@ extension WriteRequest {
         var copy = store
         let applied = copy.apply(self.command, stamp: self.stamp(after: store, by: caller, at: now))
         if case .refused(let refusal) = applied.outcome {
-            throw Status(refusal, to: caller.authority, in: store)
+            throw Status(refusal, of: self.command, to: caller.authority, in: store)
         }
         // The parts of a change set are listed by its plan, which has a limit.
         let isSet = applied.effects.appliedChangeSet != nil

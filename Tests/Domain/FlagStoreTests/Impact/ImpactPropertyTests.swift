@@ -43,6 +43,37 @@ struct ImpactPropertyTests {
         #expect(count > 0 || PropertyCases.count(200) < 200)
     }
 
+    /// A write of values is described without a plan, in the same words.
+    @Test func newValuesNeedNoPlan() {
+        let seed = PropertyCases.seed("values")
+        var changes = RandomChanges(random: SeededGenerator(seed: seed), isExact: false)
+        var log = RandomChanges.start()
+        for index in 0..<PropertyCases.count(200) {
+            if index % 8 == 0 { log = RandomChanges.start() }
+            log.apply(changes.command(now: log.time), after: 0)
+            var patch = FlagPatch()
+            patch.variations = ["on", "off", "alt"].map {
+                Variation(
+                    name: $0,
+                    value: .string(changes.random.pick([$0, "on", "off", "new \($0)"]))
+                )
+            }
+            let command = Command.updateFlag(
+                Log.production,
+                changes.random.pick(RandomChanges.keys),
+                patch
+            )
+            if !command.mayAffectUsers {
+                #expect(
+                    log.store.impact(ofValuesIn: command, at: Timestamp(milliseconds: log.time))
+                        == log.impact(of: command),
+                    "seed \(seed), case \(index)"
+                )
+            }
+            log.apply(command, after: 0)
+        }
+    }
+
     private static func check(
         _ impact: FlagImpact?,
         _ old: Results,
