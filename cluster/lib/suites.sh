@@ -115,7 +115,6 @@ simulate() {
         --seeds "${BANDERA_SIM_SEEDS:-$1}"
 }
 
-# Skips the checks that the manual lists as failing.
 simulate_teams() {
     echo "TESTS: $1"
     .build/release/bandera-sim teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1"

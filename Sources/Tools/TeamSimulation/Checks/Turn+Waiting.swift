@@ -36,6 +36,16 @@ extension Turn {
         guard let call = self.call, let answer = self.answer, answer.isSuccess,
             call.operation != .removeEnvironment
         else { return }
+        for id in self.journal.waiting.keys.sorted() {
+            guard let set = self.before.changeSet(id), set.conflict == nil,
+                self.before.obstacles[id] == nil, let conflict = self.after.changeSet(id)?.conflict
+            else { continue }
+            self.expect(
+                answer.mentions(" \(id)"),
+                .blocked,
+                "no warning names \(id), which is now stopped: \(conflict.phrase.english)"
+            )
+        }
         for (id, obstacle) in self.after.obstacles
         where self.before.obstacles[id] == nil && id <= self.before.store.applied {
             var name = " \(id)"

@@ -55,7 +55,7 @@ extension Team {
                 operation,
                 "PUT",
                 "\(environment)/segments/beta",
-                ["included": self.users()]
+                self.segment()
             )
         case .removeSegment: return Call(operation, "DELETE", "\(environment)/segments/beta")
         case .startRelease:

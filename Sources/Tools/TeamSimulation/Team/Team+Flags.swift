@@ -47,6 +47,11 @@ extension Team {
             ["prerequisites": prerequisites],
             ["off_variation": self.pick(["off", "off", "on"])],
             ["owner": .string(self.pick(Self.people))],
+            self.pick([
+                ["salt": self.pick(["first", "second"])],
+                ["target_companies": self.pick([[], ["bank", "shop"]])],
+                ["on_variation": self.variation()],
+            ]),
             [self.pick(["start_date", "end_date"]): self.pick([.null, "$+2", "$+30"])],
         ]
         return self.pick(patches)
@@ -83,6 +88,7 @@ extension Team {
         let gates: [Value] = [
             [:], ["hold": "1h"], ["hold": "24h"], ["approvals": 1], ["approvals": 2],
             ["approvals": 1, "hold": "24h"], ["manual": true],
+            ["hold": "1h", "audience": ["plans": ["PRO"]]],
         ]
         return [
             "steps": .array(
@@ -91,6 +97,13 @@ extension Team {
                 }
             )
         ]
+    }
+
+    func segment() -> Value {
+        let inMexico: Value = ["attribute": "country", "operator": "in", "values": ["MX"]]
+        return self.chance(70)
+            ? ["included": self.users()]
+            : ["excluded": self.users(), "rules": [["clauses": [inMexico]]]]
     }
 
     func users() -> Value { self.pick([["u1"], ["u1", "u2"], ["u3", "u4", "u5"]]) }
@@ -112,6 +125,11 @@ extension Team {
             self.chance(65)
             ? ["attribute": "device", "operator": "in", "values": ["phone"]]
             : ["operator": "segment", "values": ["beta"]]
-        return [["id": "pilots", "clauses": [clause], "serve": ["variation": self.variation()]]]
+        let halves: Value = [
+            ["variation": "on", "weight": 50_000], ["variation": "off", "weight": 50_000],
+        ]
+        let serve: Value =
+            self.chance(80) ? ["variation": self.variation()] : ["split": ["weights": halves]]
+        return [["id": "pilots", "clauses": [clause], "serve": serve]]
     }
 }
