@@ -159,26 +159,6 @@ def test_a_flag_file_is_read_again(sdks, tmp_path):
         assert (sdk.value("theme"), sdk.details("limits")["error"]) == ("light", "FLAG_NOT_FOUND"), sdk
 
 
-def test_a_flag_file_chooses_variations_like_apply(sdks, organization, tmp_path):
-    lists = [["control", "new"], ["OFF", "a", "On"], ["a", "off", "b"], ["control", "off", "b"], ["a", "b"], ["off"]]
-    choices = [
-        {"variations": [{"name": name, "value": name} for name in names], "enabled": enabled} | stated
-        for names in lists
-        for stated in [{}] + [{field: name} for field in ("on_variation", "off_variation") for name in names]
-        for enabled in (True, False)
-    ]
-    flags = [each | {"key": f"choice-{index}", "status": "active", "rollout_percentage": 100} for index, each in enumerate(choices)]
-    path = tmp_path / "flags.json"
-    path.write_text(json.dumps({"flags": flags}))
-    environment = f"{organization.name}/production"
-    bandera("apply", "-f", str(path), BANDERA_ENVIRONMENT=environment)
-    stored = {each["key"]: each for each in bandera("export", BANDERA_ENVIRONMENT=environment)["flags"]}
-    sdks.connect(flag_file=str(path))
-    for sdk in sdks:
-        for each in flags:
-            assert sdk.value(each["key"]) == stored[each["key"]]["on_variation" if each["enabled"] else "off_variation"], (sdk, each)
-
-
 @pytest.mark.parametrize("options", [["--compiled"], ["--compiled", "--all"], []], ids=["compiled", "all", "plain"])
 def test_an_export(sdks, organization, tmp_path, options):
     key = "-".join(["staff", *options])

@@ -93,18 +93,6 @@ import Testing
         await client.shutdown()
     }
 
-    @Test(arguments: [true, false]) func aFileChoosesTheOffVariationByName(isOn: Bool) throws {
-        let text = """
-            {"flags": [{"key": "f", "enabled": \(isOn), "status": "active", "rollout_percentage": 100,
-            "variations": [{"name": "control", "value": false}, {"name": "new", "value": true}]}]}
-            """
-        let ruleset = try FlagFile.ruleset(Array(text.utf8), revision: Revision(1))
-        let now = Timestamp(milliseconds: 1)
-        #expect(
-            ruleset.bool("f", EvaluationContext("luis"), default: !isOn, now: now).value == isOn
-        )
-    }
-
     @Test func anExportOfAllHasEachEnvironment() throws {
         let bytes = Array(Self.export.utf8)
         let luis = EvaluationContext("luis")

@@ -7,7 +7,7 @@ extension FlagDefinition {
 
     /// Fills in an omitted off variation by its name, and then keeps the on variation apart from it.
     ///
-    /// This happens before a write is logged, and when an SDK reads a file: the state machine and evaluators choose by position.
+    /// This happens before a write is logged: the state machine and SDKs choose by position.
     ///
     /// - Parameter present: the stored flag that this definition replaces, which keeps its choices.
     package mutating func chooseVariationsByName(keeping present: FlagDefinition? = nil) {

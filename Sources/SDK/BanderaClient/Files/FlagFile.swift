@@ -45,9 +45,7 @@ package enum FlagFile {
         let environment = wanted ?? own ?? "local/file"
         var definitions: [FlagKey: FlagDefinition] = [:]
         try self.each(reader, "flags", of: environment, own) { (value) throws(FlagsError) in
-            var definition = try FlagDefinition(document: value)
-            definition.chooseVariationsByName()
-            definition = try definition.validatedInAnyStatus()
+            let definition = try FlagDefinition(document: value).validatedInAnyStatus()
             guard definitions.updateValue(definition, forKey: definition.key) == nil else {
                 throw FlagsError(.invalidDocument, "the flag \(definition.key) is there twice")
             }

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
 
 	"bandera.example/sdk/internal/evaluation"
 )
@@ -48,9 +47,6 @@ func ParseFlags(text []byte, environment string) (evaluation.Update, error) {
 	if len(flags) == 0 && len(file.Flags) > 0 && !file.lists(environment) {
 		return none, fmt.Errorf("it has no flags of the environment %q", environment)
 	}
-	for i, source := range flags {
-		flags[i] = chooseVariations(source)
-	}
 	for key, value := range file.Values {
 		source, _ := json.Marshal(Constant(key, value)) // The value came from JSON.
 		flags = append(flags, source)
@@ -69,39 +65,6 @@ func ParseFlags(text []byte, environment string) (evaluation.Update, error) {
 func Constant(key string, value any) map[string]any {
 	variations := []any{map[string]any{"name": "value", "value": value}}
 	return map[string]any{"key": key, "enabled": true, "status": "active", "variations": variations}
-}
-
-// chooseVariations fills in an omitted off variation by its name, as 'bandera apply' does, and
-// keeps the on variation apart from it. It leaves a malformed flag to the evaluator's checks.
-func chooseVariations(source json.RawMessage) json.RawMessage {
-	var flag struct {
-		Variations []struct{ Name string }
-		On         string `json:"on_variation"`
-		Off        string `json:"off_variation"`
-	}
-	if json.Unmarshal(source, &flag) != nil || len(flag.Variations) < 2 || flag.On != "" && flag.Off != "" {
-		return source
-	}
-	find := func(wanted, fallback string) string {
-		for _, variation := range flag.Variations {
-			if strings.ToLower(variation.Name) == wanted {
-				return variation.Name
-			}
-		}
-		return fallback
-	}
-	named := find("off", find("control", ""))
-	var members map[string]json.RawMessage
-	if named == "" || named == flag.On || flag.Off != "" && flag.Off != named || json.Unmarshal(source, &members) != nil {
-		return source
-	}
-	// Everything came from JSON, so encoding cannot fail.
-	members["off_variation"], _ = json.Marshal(named)
-	if flag.On == "" && named == flag.Variations[0].Name {
-		members["on_variation"], _ = json.Marshal(find("on", flag.Variations[1].Name))
-	}
-	source, _ = json.Marshal(members)
-	return source
 }
 
 func decodeFlagFile(text []byte) (*flagFile, error) {

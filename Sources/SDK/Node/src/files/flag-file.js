@@ -2,7 +2,6 @@
 
 const { statSync } = require("node:fs");
 const { BanderaError, messageOf } = require("../errors");
-const { isSupported } = require("../evaluation/compilation");
 const { Ruleset } = require("../evaluation/ruleset");
 const { isObject } = require("../evaluation/values");
 const { checkFlag, checkSegment, constantFlag } = require("./definitions");
@@ -101,25 +100,9 @@ function parse(text, wanted) {
   }
   const values = Object.entries(file.values ?? {}).map(([key, value]) => constantFlag(key, value));
   return Ruleset.from({
-    flags: [...flags, ...values].map(checkFlag).map(chooseVariations),
+    flags: [...flags, ...values].map(checkFlag),
     segments: select("segments").map(checkSegment),
   });
-}
-
-/**
- * Fills in an omitted off variation by its name, as `bandera apply` does, and keeps the on variation apart from it.
- *
- * @param {import("../../types").FlagDefinition} flag
- */
-function chooseVariations(flag) {
-  if (!isSupported(flag)) return flag;
-  const names = (flag.variations ?? []).map(({ name }) => name);
-  /** @param {string} wanted */
-  const find = (wanted) => names.find((name) => name.toLowerCase() === wanted);
-  const named = find("off") ?? find("control");
-  if (named === undefined || named === flag.on_variation || named !== (flag.off_variation ?? named)) return flag;
-  const on = named === names[0] ? find("on") ?? names[1] ?? named : names[0];
-  return { ...flag, off_variation: named, on_variation: flag.on_variation ?? on };
 }
 
 module.exports = { readFlagFile, watchFlagFile };

@@ -61,18 +61,6 @@ def checked_definition(kind: type[_D], document: Document) -> _D:
     return definition
 
 
-def _chosen_variations(flag: Document) -> dict[str, str]:
-    """Chooses an omitted off variation by its name, as `bandera apply` does, and keeps the on variation apart from it."""
-    names = [member(each, "name", "") for each in elements(flag, "variations", dict)]
-    by_lowercase = {name.lower(): name for name in reversed(names)}
-    named = by_lowercase.get("off") or by_lowercase.get("control")
-    on, off = optional(flag, "on_variation", str), optional(flag, "off_variation", str)
-    if not named or (on and off) or on == named or (off or named) != named or len(names) == 1:
-        return {}
-    other = by_lowercase.get("on", names[1]) if named == names[0] else names[0]
-    return {"off_variation": named, "on_variation": on or other}
-
-
 def _is_nested_deeper(value: Any, levels: int) -> bool:
     children = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
     return any(levels == 0 or _is_nested_deeper(child, levels - 1) for child in children)
@@ -118,8 +106,6 @@ def _snapshot(document: Document, wanted: str | None) -> Update:
         for each in documents:
             if (each.get("environment") or own) in (None, environment):
                 definition = checked_definition(kind, each)
-                if kind is FlagDefinition and definition.is_supported and (chosen := _chosen_variations(each)):
-                    definition = checked_definition(kind, each | chosen)
                 if by_key.setdefault(definition.key, definition) is not definition:
                     raise DocumentError(f"the {kind.kind} '{definition.key}' is there twice")
         return by_key
