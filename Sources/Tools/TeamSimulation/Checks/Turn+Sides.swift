@@ -79,7 +79,14 @@ extension Turn {
             )
         }
         guard let last = self.journal.last, last.call.isImmediate else { return }
-        if call.operation == .applyFile,
+        // A schedule that the file has stopped holds back no more of its values.
+        let holding = last.answer["drift"].items.filter { $0["cause"] == "scheduled" }.map {
+            $0["revision"].text
+        }
+        let schedules = self.before.store.schedules(of: FlagID.organization).map(
+            \.set.id.description
+        )
+        if call.operation == .applyFile, holding.allSatisfy(schedules.contains),
             call.body == last.answer
                 || call.body == last.call.body && call.address == last.call.address
         {
@@ -90,6 +97,7 @@ extension Turn {
             )
         }
         if call.operation == .undo, call.id?.description == last.answer["id"].text,
+            last.answer["state"] != "unchanged",
             self.answer?.body["warnings"] == .null
         {
             let missed = FlagID.all.filter { self.after[$0] != last.before[$0] }

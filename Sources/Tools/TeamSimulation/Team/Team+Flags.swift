@@ -48,7 +48,7 @@ extension Team {
             ["off_variation": self.pick(["off", "off", "on"])],
             ["owner": .string(self.pick(Self.people))],
             self.pick([
-                ["salt": self.pick(["first", "second"])],
+
                 ["target_companies": self.pick([[], ["bank", "shop"]])],
                 ["on_variation": self.variation()],
             ]),
@@ -129,7 +129,7 @@ extension Team {
             ["variation": "on", "weight": 50_000], ["variation": "off", "weight": 50_000],
         ]
         let serve: Value =
-            self.chance(80) ? ["variation": self.variation()] : ["split": ["weights": halves]]
+            self.chance(80) ? ["variation": self.variation()] : ["weights": halves]
         return [["id": "pilots", "clauses": [clause], "serve": serve]]
     }
 }
