@@ -40,7 +40,8 @@ extension ChangesFeature {
         default: break
         }
         guard !write.isDryRun, write.command.queries.isEmpty,
-            context.store.changeSet(approvedBy: write.command) == nil
+            context.store.changeSet(approvedBy: write.command) == nil,
+            !write.needsForecast(in: context.store)
         else { return nil }
         try self.validate(write, in: context.store)
         return try self.plan(write, completed: write.completed(on: context.store), in: context)
@@ -67,6 +68,8 @@ extension ChangesFeature {
         // Trying a change set can take long.
         if let set = store.changeSet(approvedBy: write.command) {
             prepared = try await context.compute(for: set.organization, plan)
+        } else if write.needsForecast(in: store) {
+            prepared = try await context.host.compute(.query, plan)
         } else {
             prepared = try plan()
         }
@@ -192,6 +195,14 @@ extension WriteRequest {
         guard store.hasWaitingChanges(in: organization) else { return false }
         guard case .updateFlag = self.command else { return true }
         return store.hasWaitingChanges(in: organization, about: self.part.object)
+    }
+
+    /// Whether its plan tries the changes that wait, which takes too long for an event loop.
+    ///
+    /// An emergency waits for no thread.
+    fileprivate func needsForecast(in store: FlagStore) -> Bool {
+        store.hasWaitingChanges(in: self.command.organization) && !self.command.isUrgent
+            && (self.command.mayAffectUsers || self.needsPlan(in: store))
     }
 
     /// Refuses commands that no caller may send, or not at this format level.
