@@ -24,10 +24,12 @@ extension RetryReleaseRequest: ChangeSetRequest {
         start.enabled = true
         start.status = .active
         start.rollout = first.rollout
-        start.plans = first.audience.plans
-        start.roles = first.audience.roles
-        start.companies = first.audience.companies
-        start.regions = first.audience.regions
+        if release.plan.steps.contains(where: { $0.audience != nil || !$0.regions.isEmpty }) {
+            start.plans = first.audience.plans
+            start.roles = first.audience.roles
+            start.companies = first.audience.companies
+            start.regions = first.audience.regions
+        }
         let patches = flag.status == .rolledBack ? [reopening, start] : [start]
         let commands =
             patches.map { Command.updateFlag(place, self.key, $0) } + [
