@@ -43,9 +43,11 @@ struct ChangeReview: PanelView {
 
     /// Identifies what the reader has seen.
     private var fingerprint: String {
-        SHA256.hex(
+        // Not the sentences: those about later steps change with time.
+        let gains = self.run.plan.impact.impacts.map { "\($0.flag) \($0.gain) \($0.change)" }
+        return SHA256.hex(
             Array(
-                "\(self.run.needsApproval) \(self.run.plan.writes.count) \(self.difference.text)\(self.change.effect)\(self.notes(.loss))\(self.notes(.targeting))"
+                "\(self.run.needsApproval) \(self.run.plan.writes.count) \(self.difference.text)\(self.change.effect)\(self.notes(.loss))\(self.notes(.targeting))\(gains)"
                     .utf8
             )
         )
