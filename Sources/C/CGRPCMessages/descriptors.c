@@ -739,7 +739,7 @@ static const cgrpc_file files[] = {
         "R\004step\022\024\012"
         "\005actor\030\002 \001(\011R\005actor\022\027\012"
         "\007time_ms\030\003 \001(\003R\006timeMs\022\026\012"
-        "\005token\030\004 \001(\011B\000R\005token:\000\042\215\005\012"
+        "\005token\030\004 \001(\011B\000R\005token:\000\042\352\005\012"
         "\007Release\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022,\012"
         "\004flag\030\002 \001(\0132\030.bandera.flags.v1.FlagIdR\004flag\0221\012"
@@ -760,8 +760,9 @@ static const cgrpc_file files[] = {
         "\016finished_at_ms\030\014 \001(\003H\001R\014finishedAtMs\022\034\012"
         "\010revision\030\015"
         " \001(\004B\000R\010revision\022#\012"
-        "\014started_with\030\016 \001(\011B\000R\013startedWith\022\034\012"
-        "\010approved\030\017 \001(\010B\000R\010approved\022\032\012"
+        "\014started_with\030\016 \001(\011B\000R\013startedWith\022+\012"
+        "\020counts_approvals\030\017 \001(\010B\000R\017countsApprovals\022L\012"
+        "\017start_approvals\030\021 \003(\0132!.bandera.flags.v1.ReleaseApprovalB\000R\016startApprovals\022\032\012"
         "\007problem\030\020 \001(\011B\000R\007problem:\000B\010\012"
         "\006pausedB\012"
         "\012"
@@ -1275,7 +1276,7 @@ static const cgrpc_file files[] = {
         "\024USAGE_DIMENSION_ROLE\020\003\022\032\012"
         "\026USAGE_DIMENSION_REGION\020\004Bc\012"
         "\020bandera.flags.v1B\012"
-        "FlagsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\342\302\002\012"
+        "FlagsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\346\303\002\012"
         "\215\002\012"
         "\001\014\022\003\000\000\000\032\202\002 Flags, segments, releases, tenants and evaluations: the types that all services share.\012"
         "\012"
@@ -2123,11 +2124,14 @@ static const cgrpc_file files[] = {
         "\004\004'\002\015"
         "\022\003\000\000\000\032H The ID of the member's token that started it; empty for other callers.\012"
         "\012"
+        "\201\001\012"
+        "\004\004'\002\016\022\003\000\000\000\032t Whether each step needs enough valid `start_approvals`; false if it was started or approved before format level 4.\012"
+        "\012"
         "7\012"
-        "\004\004'\002\016\022\003\000\000\000\032* Whether an approved proposal started it.\012"
+        "\004\004'\002\017\022\003\000\000\000\032* The approvals of the release as a whole.\012"
         "\012"
         "^\012"
-        "\004\004'\002\017\022\003\000\000\000\032Q In lists, the reason why its next step would not start; empty if there is none.\012"
+        "\004\004'\002\020\022\003\000\000\000\032Q In lists, the reason why its next step would not start; empty if there is none.\012"
         "\012"
         "%\012"
         "\002\005\005\022\003\000\000\000\032\032 The state of a proposal.\012"
@@ -2995,7 +2999,7 @@ static const cgrpc_file files[] = {
         "$\012"
         "\004\004P\002\003\022\003\000\000\000\032\027 Where the key occurs.\012"
         "b\006proto3",
-        64025,
+        64250,
     },
     {
         "bandera/client/v1/sdk.proto",

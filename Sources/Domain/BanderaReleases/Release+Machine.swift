@@ -102,20 +102,6 @@ extension Release {
         return .none
     }
 
-    /// Pauses it, and gives it another author, whose approval of the current step no longer counts.
-    package mutating func handOver(
-        to principal: Principal,
-        at now: Timestamp,
-        identities: some Identities
-    ) {
-        self.pause(at: now, revision: self.revision)
-        self.startedBy = principal.actor
-        self.startedWith = principal.token
-        self.approvals.removeAll { [step] in
-            $0.step == step && identities.canBeOne($0.principal, principal)
-        }
-    }
-
     /// Stops its clock; does nothing when it does not run.
     package mutating func pause(at now: Timestamp, revision: Revision) {
         guard self.state == .running else { return }

@@ -70,6 +70,9 @@ package struct CommandStamp: Hashable, Sendable {
     /// Whether the change counts as approved.
     var isApproved = false
 
+    /// The approvals with which it runs, as far as they are recorded.
+    var approvals: [Release.Approval] = []
+
     /// Who asked, for what takes two people.
     var principal: Principal { Principal(actor: self.actor, token: self.memberToken) }
 

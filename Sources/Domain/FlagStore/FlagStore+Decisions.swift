@@ -132,6 +132,7 @@ extension FlagStore {
             stamp
         )
         author.basedOn = proposal.basedOn
+        author.approvals = proposal.approvals
         do {
             return try self.perform(proposal, as: author)
         } catch {

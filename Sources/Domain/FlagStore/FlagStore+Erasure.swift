@@ -139,6 +139,9 @@ extension FlagStore {
             for index in stored.release.approvals.indices {
                 person.erase(&stored.release.approvals[index].actor)
             }
+            for index in stored.release.startApprovals.indices {
+                person.erase(&stored.release.startApprovals[index].actor)
+            }
             guard stored.release != before else { continue }
             self.tenants[organization]?.releases.set(stored, for: before.id)
             effects.append(.release(stored.release))

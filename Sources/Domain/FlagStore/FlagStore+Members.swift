@@ -37,7 +37,7 @@ extension FlagStore {
         self.member(name, of: organization) ?? self.members(named: name, of: organization).first
     }
 
-    func members(named name: String, of organization: String) -> [TeamMember] {
+    package func members(named name: String, of organization: String) -> [TeamMember] {
         self.tenants[organization]?.members.values.filter { self.isSameName($0.name, name) }.sorted
         { $0.name < $1.name } ?? []
     }

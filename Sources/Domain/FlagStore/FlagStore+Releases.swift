@@ -19,7 +19,10 @@ extension FlagStore {
             at: self.time,
             evaluations: self.evaluations(of: key, in: environment)
         )
-        started.release.isApproved = stamp.isApproved && self.rules.checksMandates
+        if self.rules.checksMandates, !stamp.isApproved || !stamp.approvals.isEmpty {
+            started.release.countsApprovals = true
+            started.release.startApprovals = stamp.approvals
+        }
         var experiment: Experiment?
         if started.release.isGuarded {
             try self.checkRoomForExperiment(of: environment.organization)
@@ -70,7 +73,7 @@ extension FlagStore {
         let evaluations = self.evaluations(of: key, in: environment)
         var after = self.current(before)
         if action == .resume, self.obstacle(to: before) != nil {
-            after.handOver(to: stamp.principal, at: self.time, identities: self)
+            try self.renewMandate(of: &after, stamp)
         }
         let effect = try Refusal.releasing { () throws(ReleasesError) in
             try after.control(

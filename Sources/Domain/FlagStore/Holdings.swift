@@ -13,6 +13,8 @@ package struct Holdings: Sendable {
     package var endingTokens: [AccessToken] = []
     /// The other valid tokens that the person created, also with another token; programs may depend on them.
     package var knownTokens: [AccessToken] = []
+    /// The valid tokens created by the members as whom the person could act, with an administrator's token made for them.
+    package var derivedTokens: [AccessToken] = []
     /// The e-mail channels that send to the person.
     package var channels: [Resource] = []
     /// The person's open proposals.
@@ -47,13 +49,17 @@ extension FlagStore {
             if !token.member.isEmpty, self.isSameName(token.member, name) {
                 held.endingTokens.append(token)
             } else if token.isValid(at: self.time), isOwn(self.person(behind: token.createdBy)) {
-                let managesAccess = token.role == .organizationAdmin && token.environment.isEmpty
-                if self.rules.completesRemovals, managesAccess, token.id != used {
+
+                if self.rules.completesRemovals, token.managesAccess, token.id != used {
                     held.endingTokens.append(token)
                 } else {
                     held.knownTokens.append(token)
                 }
             }
+        }
+        let listed = Set((held.endingTokens + held.knownTokens).map(\.id))
+        held.derivedTokens = self.tokens(derivedFrom: own, in: organization).filter {
+            !listed.contains($0.id)
         }
         if self.rules.completesRemovals {
             held.channels = self.channels(sendingTo: name, of: organization)
@@ -70,7 +76,11 @@ extension FlagStore {
         )
         held.approvals.sort()
         for release in tenant.releases.sorted.map(\.release) where release.isUnfinished {
-            guard isOwn(release.startedBy) || release.approvals.contains(where: { isOwn($0.actor) })
+            guard
+                isOwn(release.startedBy)
+                    || (release.startApprovals + release.approvals).contains(where: {
+                        isOwn($0.actor)
+                    })
             else { continue }
             held.releases.append("\(release.environment.environment)/\(release.flag)")
         }
@@ -81,5 +91,29 @@ extension FlagStore {
                 .map { "\(id.environment)/\($0.key)" }.sorted()
         }
         return held
+    }
+
+    /// The valid tokens that an actor can have created, in their own name or in that of other members.
+    private func tokens(derivedFrom actor: String, in organization: String) -> [AccessToken] {
+        var byCreator = Dictionary(grouping: self.tokens.all(of: organization)) {
+            self.person(behind: $0.createdBy).lowercased()
+        }
+        var found: [AccessToken] = []
+        var open = [actor]
+        while let creator = open.popLast() {
+            let made = byCreator.removeValue(forKey: creator.lowercased()) ?? []
+            found += made.filter { $0.isValid(at: self.time) }
+            open += made.filter { $0.managesAccess && !$0.member.isEmpty }.map {
+                ActorID.member(organization: organization, name: $0.member).name
+            }
+        }
+        return found.sorted { $0.id < $1.id }
+    }
+}
+
+extension AccessToken {
+    /// Whether its holder can add members and tokens.
+    fileprivate var managesAccess: Bool {
+        self.role == .organizationAdmin && self.environment.isEmpty
     }
 }

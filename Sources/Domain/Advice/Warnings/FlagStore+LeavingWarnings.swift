@@ -5,7 +5,7 @@ extension FlagStore {
     /// The most objects of one kind that a warning names.
     private static let holdingsNamedMax = 50
 
-    /// The holdings that a removal, an erasure or a sign-out ends, and those that remain.
+    /// The holdings that a removal, an erasure, a sign-out or a demotion ends, and those that remain.
     ///
     /// - Parameter token: the ID of the caller's token.
     package func leavingWarnings(
@@ -13,7 +13,7 @@ extension FlagStore {
         by authority: Authority,
         token: String?
     ) -> [Phrase] {
-        guard let name = command.leaver,
+        guard let name = command.leaver ?? self.administrator(demotedBy: command),
             authority.permits(.readAccess, organization: command.organization)
         else { return [] }
         let held = self.holdings(
@@ -26,8 +26,12 @@ extension FlagStore {
         )
         let known = held.knownTokens.map(\.id)
         let channels = held.channels.map(\.name)
-        let lists: [(entry: Phrase, items: [String])]
-        if case .tenancy(let tenancy) = command {
+        var lists: [(entry: Phrase, items: [String])]
+        if case .putMember = command {
+            // A member's own tokens follow their role.
+            let others = held.endingTokens.filter { !MemberName.isSame($0.member, name) }
+            lists = [(.knownTokens, (others.map(\.id) + known).sorted())]
+        } else if case .tenancy(let tenancy) = command {
             lists = [
                 (.knownTokens, (ending + known).sorted()),
                 (
@@ -48,11 +52,22 @@ extension FlagStore {
                 (.ownedFlags, held.flags),
             ]
         }
+        lists.append((.derivedTokens, held.derivedTokens.map(\.id)))
         return lists.filter { !$0.items.isEmpty }.map { entry, items in
             let named = items.prefix(Self.holdingsNamedMax).joined(separator: ", ")
             let rest = items.count - Self.holdingsNamedMax
             return entry(rest > 0 ? "\(named), … (+\(rest))" : named)
         }
+    }
+
+    /// The administrator to whom a command gives a lower role.
+    private func administrator(demotedBy command: Command) -> String? {
+        guard case .putMember(let member) = command, member.role != .organizationAdmin,
+            self.members(named: member.name, of: member.organization).contains(where: {
+                $0.role == .organizationAdmin
+            })
+        else { return nil }
+        return member.name
     }
 }
 
@@ -75,6 +90,12 @@ extension Phrase {
             "this person has seen the secrets of tokens that stay valid; replace and revoke them: {0}",
         es:
             "esta persona vio los secretos de tokens que siguen vigentes; reemplázalos y revócalos: {0}"
+    )
+    fileprivate static let derivedTokens = Phrase(
+        en:
+            "this person could act as the creators of these tokens; revoke those that the creators do not know: {0}",
+        es:
+            "esta persona podía actuar como quienes crearon estos tokens; revoca los que ellos no reconozcan: {0}"
     )
     fileprivate static let endingTokens = Phrase(
         en: "the removal revokes these tokens: {0}",

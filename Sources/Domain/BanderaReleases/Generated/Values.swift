@@ -88,8 +88,11 @@ package struct Release: Hashable, Sendable {
     package var revision: Revision
     /// The ID of the member's token that started it; empty for other callers.
     package var startedWith: String
-    /// Whether an approved proposal started it.
-    package var isApproved: Bool
+    /// Whether each step needs enough valid `start_approvals`; false if it was started or
+    /// approved before format level 4.
+    package var countsApprovals: Bool
+    /// The approvals of the release as a whole.
+    package var startApprovals: [Release.Approval]
     /// In lists, the reason why its next step would not start; empty if there is none.
     package var problem: String
 
@@ -109,7 +112,8 @@ package struct Release: Hashable, Sendable {
         finishedAt: Timestamp? = nil,
         revision: Revision,
         startedWith: String = "",
-        isApproved: Bool = false,
+        countsApprovals: Bool = false,
+        startApprovals: [Release.Approval] = [],
         problem: String = ""
     ) {
         self.id = id
@@ -127,7 +131,8 @@ package struct Release: Hashable, Sendable {
         self.finishedAt = finishedAt
         self.revision = revision
         self.startedWith = startedWith
-        self.isApproved = isApproved
+        self.countsApprovals = countsApprovals
+        self.startApprovals = startApprovals
         self.problem = problem
     }
 
@@ -139,8 +144,9 @@ package struct Release: Hashable, Sendable {
             && lhs.approvals == rhs.approvals && lhs.evaluationsBefore == rhs.evaluationsBefore
             && lhs.startedBy.isSame(as: rhs.startedBy) && lhs.startedAt == rhs.startedAt
             && lhs.finishedAt == rhs.finishedAt && lhs.revision == rhs.revision
-            && lhs.startedWith.isSame(as: rhs.startedWith) && lhs.isApproved == rhs.isApproved
-            && lhs.problem.isSame(as: rhs.problem)
+            && lhs.startedWith.isSame(as: rhs.startedWith)
+            && lhs.countsApprovals == rhs.countsApprovals
+            && lhs.startApprovals == rhs.startApprovals && lhs.problem.isSame(as: rhs.problem)
     }
 }
 
@@ -148,12 +154,13 @@ extension Release: Documented {
     private static let names = [
         "id", "environment", "flag", "plan", "state", "step", "step_started_at", "paused_at",
         "approvals", "evaluations_before", "started_by", "started_at", "finished_at", "revision",
-        "started_with", "approved", "problem",
+        "started_with", "counts_approvals", "start_approvals", "problem",
     ]
 
     /// An object of `id`, `environment`, `flag`, `plan`, `state`, `step`, `step_started_at`,
     /// `paused_at`, `approvals`, `evaluations_before`, `started_by`, `started_at`,
-    /// `finished_at`, `revision`, `started_with`, `approved`, `problem`.
+    /// `finished_at`, `revision`, `started_with`, `counts_approvals`, `start_approvals`,
+    /// `problem`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -164,8 +171,9 @@ extension Release: Documented {
             "evaluations_before": .wholeIfAny(self.evaluationsBefore),
             "started_by": .text(self.startedBy), "started_at": .moment(self.startedAt),
             "finished_at": .moment(self.finishedAt), "revision": .revision(self.revision),
-            "started_with": .text(self.startedWith), "approved": .ifTrue(self.isApproved),
-            "problem": .text(self.problem),
+            "started_with": .text(self.startedWith),
+            "counts_approvals": .ifTrue(self.countsApprovals),
+            "start_approvals": .documents(self.startApprovals), "problem": .text(self.problem),
         ])
     }
 
@@ -192,7 +200,8 @@ extension Release: Documented {
             finishedAt: try reader.momentIfAny("finished_at"),
             revision: try reader.revision("revision"),
             startedWith: try reader.text("started_with", default: ""),
-            isApproved: try reader.bool("approved", default: false),
+            countsApprovals: try reader.bool("counts_approvals", default: false),
+            startApprovals: try reader.items("start_approvals"),
             problem: try reader.text("problem", default: "")
         )
     }

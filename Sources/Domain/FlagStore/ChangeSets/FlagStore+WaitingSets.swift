@@ -27,7 +27,8 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         let reason = proposal.recordedReason
         guard let at = stored.set.at else {
-            let author = try self.stamp(under: Mandate(of: stored.set), reason: reason, stamp)
+            var author = try self.stamp(under: Mandate(of: stored.set), reason: reason, stamp)
+            author.approvals = proposal.approvals
             return try self.run(stored, as: author, isApproved: true)
         }
         try Self.checkScheduling(at, now: self.time)

@@ -19,9 +19,12 @@ extension FlagStore {
             let message = mandate.kind == .proposal ? advice : .authorLostRight
             throw Refusal(code: .illegalTransition, message: message(author.actor))
         }
-        let given = mandate.approvals.count { self.isValid($0, in: mandate.places) }
-        let needed = self.approvalsNeeded(in: mandate.places)
-        guard mandate.approvals.isEmpty || given >= needed else {
+        let needed =
+            mandate.isReviewed
+            ? self.approvalsNeeded(in: mandate.places) : self.approvals(of: mandate.places[0])
+        if let given = mandate.approvals?.count(where: { self.isValid($0, in: mandate.places) }),
+            given < needed
+        {
             throw Refusal(code: .illegalTransition, message: .approvalsLapsed(given, needed))
         }
         var own = CommandStamp(
@@ -33,6 +36,7 @@ extension FlagStore {
         )
         own.reserved = stamp.reserved
         own.isApproved = mandate.isReviewed
+        own.approvals = mandate.approvals ?? []
         if ActorID.isMember(author.actor) { own.memberToken = author.token }
         return own
     }
@@ -66,20 +70,20 @@ extension FlagStore {
 
     /// Whether an approval still counts.
     package func isValid(_ approval: Release.Approval, in places: [EnvironmentID]) -> Bool {
-        self.isValid(
-            Mandate.Signature(actor: approval.actor, token: approval.token, time: approval.time),
-            in: places
+        let signature = Mandate.Signature(
+            actor: approval.actor,
+            token: approval.token,
+            time: approval.time
         )
-    }
-
-    private func isValid(_ approval: Mandate.Signature, in places: [EnvironmentID]) -> Bool {
         let authority =
             self.rules.checksMandates
-            ? self.authority(of: approval, outlastsToken: true) : self.authority(of: approval.actor)
+            ? self.authority(of: signature, outlastsToken: true)
+            : self.authority(of: approval.actor)
         return places.allSatisfy { authority?.permits(.release, in: $0) == true }
     }
 
-    private func authority(under mandate: Mandate) -> Authority? {
+    /// The permissions with which the author would make the change; `nil` if they may not.
+    func authority(under mandate: Mandate) -> Authority? {
         let home = mandate.places[0]
         if mandate.kind == .proposal, !self.rules.checksProposalAuthors {
             return self.authority(of: mandate.author.actor).permits(.release, in: home)

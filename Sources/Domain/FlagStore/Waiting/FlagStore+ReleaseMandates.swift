@@ -27,6 +27,19 @@ extension FlagStore {
         }
     }
 
+    /// Lets the caller take the place of the author or the reviewer that a release lacks.
+    func renewMandate(of release: inout Release, _ stamp: CommandStamp) throws(Refusal) {
+        release.pause(at: self.time, revision: release.revision)
+        guard self.authority(under: Mandate(of: release)) != nil else {
+            return release.handOver(to: stamp.principal, identities: self)
+        }
+        let place = release.environment
+        release.startApprovals.removeAll { !self.isValid($0, in: [place]) }
+        try Refusal.releasing { () throws(ReleasesError) in
+            try release.approveAsWhole(by: stamp.principal, at: self.time, identities: self)
+        }
+    }
+
     /// Keeps a release that is due at its step if its mandate has ended; `nil` if it may go on.
     mutating func hold(_ before: Release, _ stamp: CommandStamp) -> [Effect]? {
         let evaluations = self.evaluations(of: before.flag, in: before.environment)

@@ -20,8 +20,8 @@ package struct Mandate: Sendable {
     let places: [EnvironmentID]
     /// Whether it runs only after an approval.
     let isReviewed: Bool
-    /// The approvals that must still suffice; empty if it runs at the moment of the last one, or needs none.
-    private(set) var approvals: [Signature] = []
+    /// The approvals that must still suffice; `nil` if it runs at the moment of the last one, or has none recorded.
+    private(set) var approvals: [Release.Approval]?
 
     package init(of set: ChangeSet) {
         self.kind = .changeSet
@@ -33,8 +33,9 @@ package struct Mandate: Sendable {
         )
         self.places = [set.homeEnvironment] + set.places.filter { $0 != set.homeEnvironment }
         self.isReviewed = set.isReviewed
+        guard !set.approvals.isEmpty else { return }
         self.approvals = set.approvals.map {
-            Signature(actor: $0.actor, token: $0.token, time: $0.time)
+            Release.Approval(step: 0, actor: $0.actor, time: $0.time, token: $0.token)
         }
     }
 
@@ -58,6 +59,7 @@ package struct Mandate: Sendable {
             time: release.startedAt
         )
         self.places = [release.environment]
-        self.isReviewed = release.isApproved
+        self.isReviewed = !release.startApprovals.isEmpty
+        if release.countsApprovals { self.approvals = release.startApprovals }
     }
 }

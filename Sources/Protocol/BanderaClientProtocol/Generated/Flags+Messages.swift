@@ -686,7 +686,9 @@ extension Release: WireStruct {
         }
         message.revision = self.revision.rawValue
         message.started_with = arena.bytes(self.startedWith)
-        message.approved = self.isApproved ? 1 : 0
+        message.counts_approvals = self.countsApprovals ? 1 : 0
+        message.n_start_approvals = self.startApprovals.count
+        message.start_approvals = arena.messages(self.startApprovals)
         message.problem = arena.bytes(self.problem)
     }
 
@@ -715,7 +717,13 @@ extension Release: WireStruct {
                 ? Timestamp(milliseconds: raw.finished_at_ms) : nil,
             revision: Revision(raw.revision),
             startedWith: try raw.started_with.identifier("started with"),
-            isApproved: raw.approved != 0,
+            countsApprovals: raw.counts_approvals != 0,
+            startApprovals: try readMessages(
+                raw.n_start_approvals,
+                raw.start_approvals,
+                max: ListMax.releaseApproval,
+                "start approvals"
+            ),
             problem: try raw.problem.text("problem")
         )
     }

@@ -7330,7 +7330,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release_approval__descripto
   (ProtobufCMessageInit) bandera__flags__v1__release_approval__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__release__field_descriptors[16] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__release__field_descriptors[17] =
 {
   {
     "id",
@@ -7501,12 +7501,12 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__release__field_descrip
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "approved",
+    "counts_approvals",
     15,
     PROTOBUF_C_LABEL_NONE,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
-    offsetof(Bandera__Flags__V1__Release, approved),
+    offsetof(Bandera__Flags__V1__Release, counts_approvals),
     NULL,
     NULL,
     0,             /* flags */
@@ -7524,10 +7524,22 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__release__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "start_approvals",
+    17,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__Release, n_start_approvals),
+    offsetof(Bandera__Flags__V1__Release, start_approvals),
+    &bandera__flags__v1__release_approval__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__release__field_indices_by_name[] = {
   7,   /* field[7] = approvals */
-  14,   /* field[14] = approved */
+  14,   /* field[14] = counts_approvals */
   8,   /* field[8] = evaluations_before */
   11,   /* field[11] = finished_at_ms */
   1,   /* field[1] = flag */
@@ -7536,6 +7548,7 @@ static const unsigned bandera__flags__v1__release__field_indices_by_name[] = {
   2,   /* field[2] = plan */
   15,   /* field[15] = problem */
   12,   /* field[12] = revision */
+  16,   /* field[16] = start_approvals */
   10,   /* field[10] = started_at_ms */
   9,   /* field[9] = started_by */
   13,   /* field[13] = started_with */
@@ -7546,7 +7559,7 @@ static const unsigned bandera__flags__v1__release__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__flags__v1__release__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 16 }
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__release__descriptor =
 {
@@ -7556,7 +7569,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release__descriptor =
   "Bandera__Flags__V1__Release",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Release),
-  16,
+  17,
   bandera__flags__v1__release__field_descriptors,
   bandera__flags__v1__release__field_indices_by_name,
   1,  bandera__flags__v1__release__number_ranges,

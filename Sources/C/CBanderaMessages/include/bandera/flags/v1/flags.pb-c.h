@@ -2000,9 +2000,14 @@ struct  Bandera__Flags__V1__Release
    */
   ProtobufCBinaryData started_with;
   /*
-   * Whether an approved proposal started it.
+   * Whether each step needs enough valid `start_approvals`; false if it was started or approved before format level 4.
    */
-  protobuf_c_boolean approved;
+  protobuf_c_boolean counts_approvals;
+  /*
+   * The approvals of the release as a whole.
+   */
+  size_t n_start_approvals;
+  Bandera__Flags__V1__ReleaseApproval **start_approvals;
   /*
    * In lists, the reason why its next step would not start; empty if there is none.
    */
@@ -2026,7 +2031,7 @@ struct  Bandera__Flags__V1__Release
 };
 #define BANDERA__FLAGS__V1__RELEASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__release__descriptor) \
-    , 0, NULL, NULL, BANDERA__FLAGS__V1__RELEASE_STATE__RELEASE_STATE_UNSPECIFIED, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, {0,NULL}, 0, {0,NULL}, BANDERA__FLAGS__V1__RELEASE__PAUSED__NOT_SET, {0}, BANDERA__FLAGS__V1__RELEASE__FINISHED__NOT_SET, {0} }
+    , 0, NULL, NULL, BANDERA__FLAGS__V1__RELEASE_STATE__RELEASE_STATE_UNSPECIFIED, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, BANDERA__FLAGS__V1__RELEASE__PAUSED__NOT_SET, {0}, BANDERA__FLAGS__V1__RELEASE__FINISHED__NOT_SET, {0} }
 
 
 typedef enum {
