@@ -6,39 +6,6 @@ import VirtualCluster
 
 /// Authors, locks and approvals are checked when a change runs, and whatever blocks it says so at once.
 struct MandateTests {
-    private struct Team {
-        let admin: User
-        let ana: User
-        let ben: User
-        let eva: User
-
-        init() throws {
-            self.admin = try Acme.start()
-            try self.admin.createFlag("pay", ["rollout_percentage": 10])
-            self.ana = try self.admin.addMember("ana")
-            self.ben = try self.admin.addMember("ben")
-            self.eva = try self.admin.addMember("eva")
-        }
-
-        /// Ana's change to 90 % in two hours, which Ben has approved.
-        func approvedSchedule() throws -> JSON {
-            try self.admin.requireApproval()
-            let id = try self.ana.run("flag rollout pay 90 --propose --at 2h --reason wave")["id"]
-            try self.ben.run("proposal approve \(id)")
-            return id
-        }
-
-        func rollout(afterHours hours: Int = 0) throws -> JSON {
-            let cluster = self.admin.cluster
-            cluster.skip(.seconds(hours * 3_600))
-            try cluster.wait(for: "the work that is due") {
-                try cluster.store().due(now: cluster.now, limit: 1).isEmpty
-            }
-            return try self.admin.flag("pay")["rollout_percentage"]
-        }
-
-        func warnings(_ command: String) throws -> String { try self.admin.command(command).error }
-    }
 
     @Test(arguments: [
         ("member remove ben", "only 0 of 1 valid approvals"),
@@ -48,7 +15,7 @@ struct MandateTests {
         ("member remove ana", "may no longer make changes"),
     ])
     func aBlockedScheduleIsAnnouncedAndMarked(command: String, cause: String) throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let id = try team.approvedSchedule()
         try team.admin.cluster.restart(1)
         #expect(try team.warnings("\(command) --dry-run").contains(cause))
@@ -61,8 +28,27 @@ struct MandateTests {
         #expect(try team.admin.changeSet(id)["change_set"]["state"] == "failed")
     }
 
+    @Test func theApprovalOfABlockedScheduleSaysSo() throws {
+        let team = try ReleaseTeam()
+        let id = try team.ana.run("flag rollout pay 90 --propose --at 2h")["id"]
+        try team.admin.run("member remove ana")
+        #expect(try team.ben.command("proposal approve \(id)").error.contains("it will not run"))
+    }
+
+    @Test(arguments: ["member remove zoe", "member put zoe --role viewer"])
+    func anAdministratorLeavesNoUnnamedToken(command: String) throws {
+        let admin = try ReleaseTeam().admin
+        let zoe = try admin.addMember("zoe", role: "organization_admin")
+        _ = try zoe.addMember("puppet", role: "organization_admin").createToken(
+            "hidden",
+            role: "organization_admin"
+        )
+        let warnings = try admin.command(command).error
+        #expect(warnings.contains("puppet") && warnings.contains("do not know: hidden"))
+    }
+
     @Test func theMarkEndsWithItsCause() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         _ = try team.approvedSchedule()
         for role in ["viewer", "release_manager"] {
             try team.admin.run("member put ben --role \(role)")
@@ -72,7 +58,7 @@ struct MandateTests {
     }
 
     @Test func aStoppedScheduleTakesThoseThatBuildOnIt() throws {
-        let admin = try Team().admin
+        let admin = try ReleaseTeam().admin
         _ = try admin.schedule([
             .part("updateFlag", ["key": "pay", "rollout_percentage": 50]),
             .part("createFlag", ["key": "cart"]),
@@ -83,7 +69,7 @@ struct MandateTests {
     }
 
     @Test func aSegmentNamesTheProposedReleaseThatItOutdates() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let segment = "\(Acme.production)/segments/beta"
         try team.admin.send("PUT", segment, ["included": ["u1"]])
         try team.admin.updateFlag("pay", ["rules": .rules(forSegment: "beta")])
@@ -94,7 +80,7 @@ struct MandateTests {
 
     @Test(arguments: ["--propose", "--at 5h"])
     func aStepThatFollowsAtOnceNamesWhatItStops(terms: String) throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         try team.ana.run("release start pay --steps 20%:manual,100%")
         let waiting = try team.ana.run("flag archive pay \(terms)")
         let id = waiting[terms == "--propose" ? "proposal" : "id"]
@@ -102,7 +88,7 @@ struct MandateTests {
     }
 
     @Test func aNewValueNamesTheProposalThatItOutdates() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         func values(_ text: JSON) -> JSON {
             ["variations": [["name": "on", "value": text], ["name": "off", "value": "old"]]]
         }
@@ -116,7 +102,7 @@ struct MandateTests {
     }
 
     @Test func aDryRunPredictsTheRefusalOfALaterSchedule() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let path = "\(Acme.flags)/pay/overrides"
         let unlocked: JSON = ["level": "company", "subject": "bank", "variation": "on"]
         try team.admin.send(
@@ -131,7 +117,7 @@ struct MandateTests {
     }
 
     @Test func aMoveKeepsTheComments() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let old = try team.ana.run("flag rollout pay 90 --propose --at 2h")["id"]
         try team.ben.run("proposal comment \(old) later")
         try team.ana.run("schedule move \(old) --at 2d")
@@ -143,7 +129,7 @@ struct MandateTests {
     }
 
     @Test func onlyWhatCanBeProposedGetsThatAdvice() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let id = try team.approvedSchedule()
         let dan = try team.admin.addMember("dan", role: "developer")
         for command in [
@@ -158,7 +144,7 @@ struct MandateTests {
     }
 
     @Test func aCauseNamesNothingThatItsReaderMayNotRead() throws {
-        let admin = try Team().admin
+        let admin = try ReleaseTeam().admin
         let ada = try admin.addMember("ada", role: "organization_admin")
         _ = try ada.schedule([
             ["operation": "putCompany", "id": "globex", "name": "Globex"],
@@ -180,7 +166,7 @@ struct MandateTests {
     }
 
     @Test func aLockBlocksAProposal() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let id = try team.ana.run("flag update pay --off-variation on --propose")["proposal"]
         let lock: JSON = [
             "level": "company", "subject": "bank", "variation": "off", "locked": true,
@@ -192,7 +178,7 @@ struct MandateTests {
     }
 
     @Test func aTakeOverKeepsTimeAndReasonButNoApproval() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let old = try team.approvedSchedule()
         try team.admin.run("member remove ana")
         let new = try team.eva.run("schedule take-over \(old)")["id"]
@@ -218,7 +204,7 @@ struct MandateTests {
     }
 
     @Test func aScheduleMoves() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let old = try team.ana.run("flag rollout pay 90 --at 2h")["id"]
         #expect(try team.ana.refusal("schedule move \(old) --at 2001-01-01").contains("has passed"))
         let developer = try team.admin.addMember("dan", role: "developer")
@@ -236,7 +222,7 @@ struct MandateTests {
 
     @Test(arguments: [true, false]) func aLaterScheduleFollowsOneThatMoved(isApproved: Bool) throws
     {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let old = try team.approvedSchedule()
         let later = try team.ana.run("flag update pay --target-plans PRO --propose --at 5h")["id"]
         try team.ben.run("proposal approve \(later)")
@@ -251,77 +237,11 @@ struct MandateTests {
         )
     }
 
-    @Test func theApprovalOfABlockedStepPromisesNothing() throws {
-        let team = try Team()
-        try team.ana.run("release start pay --steps 20%:manual,100%")
-        try team.admin.run("member remove ana")
-        let answer = try team.ben.command("release approve pay")
-        #expect(answer.error.contains("take it over") && !answer.output.contains("gain"))
-    }
-
-    @Test func aCompletedReleaseIsRetriedAfterARollback() throws {
-        let team = try Team()
-        try team.ana.run("release start pay --steps 20%:1h,100%")
-        #expect(try team.rollout(afterHours: 2) == 100)
-        try team.ana.run("flag emergency-rollback pay --reason errors")
-        try team.ana.run("release retry pay")
-        #expect(try team.rollout() == 20)
-    }
-
     @Test func anOutdatedProposalCannotBeTakenOver() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let id = try team.ana.run("flag rollout pay 90 --propose")["proposal"]
         try team.ben.run("flag emergency-rollback pay --reason errors")
         #expect(try team.eva.refusal("proposal take-over \(id)").contains("outdated"))
-    }
-
-    @Test func aReleaseWaitsForANewAuthor() throws {
-        let team = try Team()
-        try team.ana.run("release start pay --steps 20%:1h,100%")
-        #expect(
-            try team.warnings("member remove ana").contains(
-                "this stops the next step of the release of pay"
-            )
-        )
-        #expect(try team.rollout(afterHours: 2) == 20)
-        #expect(
-            try team.ben.run("alert list")["alerts"][0]["message"].string.contains(
-                "Resume it to take it over"
-            )
-        )
-        try team.ben.run("release resume pay")
-        #expect(try team.rollout() == 100)
-    }
-
-    @Test func aReleaseOutlastsThePipelinesToken() throws {
-        let team = try Team()
-        let expiry = team.admin.cluster.now.advanced(by: 600_000).rfc3339
-        let pipeline = try team.admin.createToken(
-            "ci",
-            role: "release_manager",
-            ["expires_at": "\(expiry)"]
-        )
-        try pipeline.run("release start pay --steps 20%:1h,100%")
-        #expect(try team.rollout(afterHours: 2) == 100)
-    }
-
-    @Test func aStepCountsItsApprovalsAgain() throws {
-        let team = try Team()
-        try team.ana.run("release start pay --steps 20%:1h:approvals=1,100%")
-        try team.ben.run("release approve pay")
-        #expect(try team.warnings("token revoke ben").contains("no longer valid"))
-        #expect(try team.rollout(afterHours: 2) == 20)
-        try team.eva.run("release approve pay")
-        #expect(try team.rollout() == 100)
-    }
-
-    @Test func aManualStepWaitsForAnyPerson() throws {
-        let team = try Team()
-        try team.ana.run("release start pay --steps 20%:manual,50%:1h,100%")
-        try team.admin.cluster.restart(1)
-        #expect(try team.rollout(afterHours: 48) == 20)
-        try team.ana.run("release approve pay")
-        #expect(try team.rollout() == 50)
     }
 
     @Test(arguments: [
@@ -329,7 +249,7 @@ struct MandateTests {
         "release start pay --steps 20%:1h,90%",
     ])
     func aDeveloperProposesButDoesNotDecide(command: String) throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let dan = try team.admin.addMember("dan", role: "developer")
         #expect(try dan.refusal(command).contains("release_manager"))
         try dan.run("\(command) --propose")
@@ -344,7 +264,7 @@ struct MandateTests {
     }
 
     @Test func proposingGivesNoFurtherPermission() throws {
-        let team = try Team()
+        let team = try ReleaseTeam()
         let lock: JSON = [
             "level": "company", "subject": "bank", "variation": "off", "locked": true,
         ]
@@ -368,7 +288,7 @@ struct MandateTests {
     }
 
     @Test func aRuleThatTheTeamCannotMeetIsRefused() throws {
-        let ada = try Team().admin.addMember("ada", role: "organization_admin")
+        let ada = try ReleaseTeam().admin.addMember("ada", role: "organization_admin")
         #expect(
             try ada.refusal("environment put acme/production --approvals 4").contains(
                 "can give (3)"
@@ -377,19 +297,4 @@ struct MandateTests {
         try ada.run("environment put acme/production --approvals 3")
     }
 
-    @Test func aRetryStartsWhereTheReleaseStarted() throws {
-        let team = try Team()
-        try team.admin.updateFlag("pay", ["target_regions": ["MX"]])
-        try team.ana.run("release start pay --steps 20%:1h,50%:regions=CO:1d,100%")
-        #expect(try team.ana.refusal("release retry pay").contains("no release to retry"))
-        #expect(try team.rollout(afterHours: 2) == 50)
-        try team.admin.requireApproval()
-        try team.ana.run("flag emergency-rollback pay --reason errors")
-        try team.ben.run("proposal approve \(team.ana.run("release retry pay --propose")["id"])")
-        #expect(
-            try team.admin.flag("pay").values(of: "status", "rollout_percentage", "target_regions")
-                == ["active", 20, ["MX"]]
-        )
-        #expect(try team.rollout(afterHours: 2) == 50)
-    }
 }

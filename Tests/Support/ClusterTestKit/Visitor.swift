@@ -83,7 +83,8 @@ package final class Visitor {
     package func act(
         _ action: String,
         _ form: Form,
-        confirming name: String? = nil
+        confirming name: String? = nil,
+        after reading: () throws -> Void = {}
     ) throws -> VirtualResponse {
         let path = "\(Self.home)/do/\(action)"
         let review = try self.visit(path, form)
@@ -92,6 +93,7 @@ package final class Visitor {
         }
         var confirmation = Form(hidden) { $1 }
         confirmation["_typed"] = name
+        try reading()
         return hidden.isEmpty ? review : try self.visit(path, confirmation)
     }
 

@@ -135,6 +135,16 @@ extension FlagStore {
             let reached = self.flags(reachedFrom: [.flag(release.flag.rawValue)], in: environment)
             impact.addLaterSteps(of: release, at: self.time, dependents: reached, in: new)
         }
+        let edited =
+            flags.map { SegmentUser.flag($0.rawValue) } + edit.segments.map { .segment($0) }
+        for key in self.hasOpenExperiments
+            ? self.flags(reachedFrom: edited, in: environment).prefix(limit) : []
+        {
+            guard let id = new.flag(key)?.phase?.experiment,
+                let stored = self.experiment(id, of: environment.organization)
+            else { continue }
+            impact.addGains(onStopping: stored.experiment, from: old, to: new)
+        }
         return impact
     }
 

@@ -64,7 +64,11 @@ extension FlagStore {
                     return nil
                 }
                 let (later, source) = mine < theirs ? (claims, set.source) : (own, change.source)
-                let isMerged = source.isEmpty && later.objects[object]?.isEdit == true
+                // The steps of a release state whole lists.
+                let isMerged =
+                    source.isEmpty
+                    && later.objects[object].map { $0.isEdit && !$0.fields.contains(.release) }
+                        == true
                 return (isMerged ? Phrase.editsCombined : .laterReplaces)(name, object.phrase)
             }
             guard let conflict = conflicts[id] else {
@@ -114,7 +118,7 @@ extension FlagStore {
 }
 
 extension ChangeSet {
-    fileprivate func name(show: (Timestamp) -> Phrase) -> Phrase {
+    func name(show: (Timestamp) -> Phrase) -> Phrase {
         self.at.map { .scheduledSet(self.id, self.author, show($0)) }
             ?? .proposedSet(self.id, self.author)
     }

@@ -12,6 +12,9 @@ extension HistoryRow {
         if before.experiment != nil, self.after.experiment == nil, !command.stopsExperiment {
             warnings.append(.experimentEndsToo(before.key))
         }
+        if let id = before.release, self.after.release == nil, self.action == .rollback {
+            warnings.append(.releaseEndsToo(id, before.key))
+        }
         return warnings
     }
 }
@@ -24,4 +27,11 @@ extension Command {
             false
         }
     }
+}
+
+extension Phrase {
+    fileprivate static let releaseEndsToo = Phrase(
+        en: "this also ends release {0} of flag {1}",
+        es: "esto también termina el lanzamiento {0} del flag {1}"
+    )
 }

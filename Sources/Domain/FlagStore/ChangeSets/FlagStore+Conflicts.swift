@@ -34,6 +34,11 @@ extension FlagStore {
         let segments = changes.filter { $0.key.kind == .segment }.flatMap(\.value).map {
             (change: $0, dependents: self.unguardedUsers(of: $0.object, in: organization))
         }
+        let rollbacks = changes.values.joined().filter {
+            $0.row?.isRollback == true && self.rules.protectsRolledBackPrerequisites
+        }.map {
+            (change: $0, dependents: self.flags(dependingOn: [$0.object], in: organization))
+        }
         return waiting.sorted { $0.key < $1.key }.compactMap { id, claims in
             guard let set = self.changeSets[organization, id]?.set else { return nil }
             let isReviewed = set.isReviewed
@@ -53,6 +58,14 @@ extension FlagStore {
             for (change, dependents) in isReviewed ? segments : []
             where dependents.contains(where: claims.depends(on:)) {
                 conflicts.append(change.conflict)
+            }
+            for (change, dependents) in rollbacks
+            where dependents.contains(where: {
+                claims.objects[$0]?.fields.contains(.prerequisites) == true
+            }) {
+                var conflict = change.conflict
+                conflict.isRollback = true
+                conflicts.append(conflict)
             }
             return conflicts.min { ($0.revision, $0.subject) < ($1.revision, $1.subject) }
                 .map { (id, $0) }
@@ -134,6 +147,9 @@ extension [Effect] {
         let count = self.count - (self.appliedChangeSet == nil ? 0 : 1)
         return self[..<count] + later + self[count...]
     }
+
+    /// The objects that these effects change.
+    package var changedObjects: [ChangedObject] { self.compactMap { Alteration($0)?.object } }
 
     /// The change set that these effects apply.
     package var appliedChangeSet: ChangeSet? {

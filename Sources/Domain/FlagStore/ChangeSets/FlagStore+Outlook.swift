@@ -34,8 +34,7 @@ package struct Outlook: Sendable {
         }
         for (set, own) in relevant.reversed() {
             guard let object = own.first?.object else { continue }
-            if let later = self.running(own, of: set) {
-                self.store = later
+            if self.run(own, of: set) != nil {
                 self.sets.append((set, object))
             } else {
                 self.warnings.append(.earlierSetNotShown(set.id, object.phrase))
@@ -51,8 +50,8 @@ package struct Outlook: Sendable {
         return ChangePart(command)
     }
 
-    /// The state after parts of a set; `nil` if they would fail.
-    private func running(_ parts: [ChangePart], of set: ChangeSet) -> FlagStore? {
+    /// Runs parts of a set, and returns their effects; `nil` if they would fail.
+    package mutating func run(_ parts: [ChangePart], of set: ChangeSet) -> [Effect]? {
         let next = Revision(self.present.applied.rawValue + 1)
         let stamp = CommandStamp(revision: next, time: self.present.time, actor: set.author)
         guard
@@ -61,12 +60,15 @@ package struct Outlook: Sendable {
             return nil
         }
         var run = ChangeSetRun(parts.count, of: set.organization, on: self.store, author)
+        var all: [Effect] = []
         for part in parts {
-            guard (try? run.apply(self.rebased(part, source: set.source))) != nil else {
+            guard let effects = try? run.apply(self.rebased(part, source: set.source)) else {
                 return nil
             }
+            all += effects
         }
-        return run.store
+        self.store = run.store
+        return all
     }
 }
 
@@ -151,7 +153,7 @@ extension ChangeSet {
 
 extension ChangePart {
     /// Its object, and the segments and prerequisites that it names.
-    var objectsRead: [ChangedObject] {
+    package var objectsRead: [ChangedObject] {
         var (segments, prerequisites): ([String], [Prerequisite]) = ([], [])
         switch self.command {
         case .updateFlag(_, _, let patch):

@@ -59,6 +59,8 @@ struct FormatRules {
     var checksProposalAuthors: Bool { self.level >= FormatLevel.fourth }
     /// Schedules and steps of releases run only while their author and their approvals are valid.
     var checksMandates: Bool { self.level >= FormatLevel.fourth }
+    /// A rollback stops the waiting sets that change the prerequisites of the flags that depend on it.
+    var protectsRolledBackPrerequisites: Bool { self.level >= FormatLevel.fourth }
     /// A developer can propose what a release manager can change.
     var letsDevelopersPropose: Bool { self.level >= FormatLevel.fourth }
     /// An administrator cannot require more approvals than the other members can give.

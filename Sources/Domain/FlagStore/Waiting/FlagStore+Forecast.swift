@@ -173,7 +173,7 @@ extension FlagStore {
     }
 
     /// The schedules that change or use some objects, and the earlier ones that those build on, in their order.
-    private func schedules(
+    package func schedules(
         of organization: String,
         about objects: Set<ChangedObject>?
     ) -> [Revision] {

@@ -38,6 +38,11 @@ extension ChangePlan {
                     ChangePlan(proposal, partsMax: ServiceLimits.listedChanges, in: context).advice
                 )
             }
+            if let set = context.store.changeSet(approvedBy: command), set.at != nil,
+                let obstacle = store.obstacles(in: set.organization, at: context.now)[set.id]
+            {
+                self.warn([.scheduleStaysBlocked(obstacle.cause(for: context.caller.authority))])
+            }
             if write.isProposal,
                 let id = context.store.proposal(repeatedBy: command, effects, stamp)
             {

@@ -205,11 +205,23 @@ extension ChangePlan {
                 since: others
             )
         }
-        self.conflicts += others.warnings(
-            about: intended,
+        let reader = context.caller.authority
+        let show = { context.scheduledTime($0, of: organization) }
+        self.conflicts += others.warnings(about: intended, in: organization, to: reader, show: show)
+        // An emergency waits for no analysis.
+        guard !asked.contains(where: \.command.isUrgent) else { return }
+        let ended = asked.compactMap { others.changeSet(endedBy: $0.command) }.flatMap {
+            $0.parts.prefix(ChangeImpact.flagsMax)
+        }
+        let objects = effects.changedObjects + (ended + (self.at == nil ? [] : asked)).map(\.object)
+        self.conflicts += next.laterGainWarnings(
+            about: objects,
             in: organization,
-            to: context.caller.authority
-        ) { context.scheduledTime($0, of: organization) }
+            since: others,
+            planned: self.impact,
+            to: reader,
+            show: show
+        )
     }
 
     /// Warns if too few members could approve the caller's proposal.

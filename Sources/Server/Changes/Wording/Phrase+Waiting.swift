@@ -30,6 +30,10 @@ extension Phrase {
         es:
             "esto cancela el conjunto de cambios aprobado {0}: su reemplazo solo se ejecuta con nuevas aprobaciones"
     )
+    static let scheduleStaysBlocked = Phrase(
+        en: "as things stand, it will not run: {0}",
+        es: "tal como están las cosas, no se ejecutará: {0}"
+    )
     static let releaseStaysBlocked = Phrase(
         en: "the next step does not start: {0}; resume the release to take it over",
         es: "el siguiente paso no comienza: {0}; reanuda el lanzamiento para asumirlo"

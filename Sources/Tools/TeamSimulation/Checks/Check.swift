@@ -7,6 +7,7 @@ package enum Check: String, CaseIterable, Sendable {
     case review
     case share
     case laterSteps = "later-steps"
+    case laterGains = "later-gains"
     case liveRules = "live-rules"
     case restore
     case role
@@ -33,7 +34,8 @@ package enum Check: String, CaseIterable, Sendable {
     /// The number of its promise.
     package var promise: Int {
         switch self {
-        case .serverError, .sideEffect, .dryRun, .effects, .review, .share, .laterSteps, .liveRules,
+        case .serverError, .sideEffect, .dryRun, .effects, .review, .share, .laterSteps,
+            .laterGains, .liveRules,
             .restore:
             1
         case .role, .approval, .lapsedApproval, .lock, .unexplained: 2

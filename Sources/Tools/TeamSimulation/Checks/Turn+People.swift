@@ -12,12 +12,13 @@ extension Turn {
                 "\(name) is still a member"
             )
             for (id, token) in self.roster.tokens
-            where token.member == name || token.creator == name {
+            where token.member == name || token.creator == name || token.insiders.contains(name) {
                 let works = try world.get("/environments/acme/production", as: id).status != 401
                 self.expect(
                     !works
                         || answer.mentions(id) && token.member != name
-                            && (token.role != .organizationAdmin || id == call.token),
+                            && (token.role != .organizationAdmin || id == call.token
+                                || token.creator != name),
                     .leaver,
                     "\(name) knows the token \(id), which works and was not named, or lets them return"
                 )

@@ -83,13 +83,23 @@ extension Turn {
     }
 
     private func checkApprovals(of release: Release) {
-        if let start = self.journal.releaseAuthors[release.id], self.done?.name != "skip",
+        if let start = self.journal.releases[release.id], self.done?.name != "skip",
             self.done?.name != "resume"
         {
             self.expect(
-                self.roster.mayRelease(by: start, in: release.environment.environment),
+                self.roster.mayRelease(by: start.call, in: release.environment.environment),
                 .role,
-                "the release of \(release.flag) went on, which \(start.token) may not do now"
+                "the release of \(release.flag) went on, which \(start.call.token) may not do now"
+            )
+            let given = self.roster.approvals(
+                start.approvers,
+                of: start.call.token,
+                in: release.environment.environment
+            )
+            self.expect(
+                given >= self.before.store.approvals(of: release.environment),
+                .lapsedApproval,
+                "the release of \(release.flag) went on with \(given) approvals of its start"
             )
         }
         var approvers = self.journal.stepApprovers[release.id]?[release.step] ?? []
@@ -106,7 +116,7 @@ extension Turn {
     }
 
     /// Whether a date has passed or a release has gone on, in the flag or in its prerequisite.
-    private func hasTimedCause(_ id: FlagID) -> Bool {
+    func hasTimedCause(_ id: FlagID) -> Bool {
         [id, FlagID(name: id.name, key: "pay")].compactMap(self.before.flag).contains { flag in
             [flag.start, flag.end].contains {
                 $0.map((self.before.now...self.after.now).contains) == true

@@ -5,6 +5,7 @@ extension Turn {
     /// Promise 5: what is shown as coming will come.
     func checkWaiting() {
         self.checkBlocking()
+        self.checkLaterGains()
         if self.wasInInbox, let answer = self.answer {
             self.expect(
                 answer.isSuccess,
@@ -29,6 +30,22 @@ extension Turn {
             .schedule,
             "a change that was shown as coming did not run: \(self.after.changeSet(first.id)?.problem ?? "")"
         )
+    }
+
+    /// Some answer has named each flag that users gain by a schedule.
+    private func checkLaterGains() {
+        guard self.call == nil, case let ran = self.ran, ran.count == 1 else { return }
+        for id in self.changed where !self.hasTimedCause(id) {
+            let off = self.after.offValue(id)
+            guard self.before.offValue(id) == off, off != true,
+                self.moves(of: id).contains(where: { $0.old == off && $0.new != .null })
+            else { continue }
+            self.expect(
+                self.journal.announced[ran[0].id]?.contains(id.key) == true,
+                .laterGains,
+                "users gained \(id) by step \(ran[0].request.step), and no answer said so"
+            )
+        }
     }
 
     /// A call warns of each waiting change that it blocks.

@@ -7,7 +7,7 @@ struct Journal {
     /// A proposed or scheduled change, or a release.
     struct Request {
         let step: Int
-        let call: Call
+        var call: Call
         /// The tokens of those who approved it.
         var approvers: [String] = []
     }
@@ -18,8 +18,10 @@ struct Journal {
     private(set) var waiting: [Revision: Request] = [:]
     /// The tokens of those who approved, by release and step.
     private(set) var stepApprovers: [Revision: [UInt32: [String]]] = [:]
-    /// The calls that started or took over releases.
-    private(set) var releaseAuthors: [Revision: Call] = [:]
+    /// The calls that started or took over releases, with their approvals.
+    private(set) var releases: [Revision: Request] = [:]
+    /// The flags whose gain by a waiting change some answer has named, by its ID.
+    private(set) var announced: [Revision: Set<String>] = [:]
     /// The steps that changed each flag at once.
     private(set) var changes: [FlagID: [Int]] = [:]
     /// The states of flags, by their revisions.
@@ -39,13 +41,32 @@ struct Journal {
             if release != turn.before.flag(id)?.release {
                 // Of several changes in one step, any can have started it.
                 let ran = turn.ran
-                self.releaseAuthors[release] =
-                    ran.count > 1 ? nil : ran.first?.request.call ?? turn.call
+                self.releases[release] =
+                    ran.count > 1
+                    ? nil
+                    : ran.first?.request ?? turn.call.map { Request(step: turn.step, call: $0) }
             } else if let call = turn.done, call.name == "resume", call.flag == id,
-                let old = self.releaseAuthors[release],
-                !turn.roster.mayRelease(by: old, in: id.name)
+                let old = self.releases[release]
             {
-                self.releaseAuthors[release]?.token = call.token
+                if turn.roster.mayRelease(by: old.call, in: id.name) {
+                    self.releases[release]?.approvers.append(call.token)
+                } else {
+                    self.releases[release]?.call.token = call.token
+                }
+            }
+        }
+    }
+
+    /// - Parameter own: the waiting change that the answer describes.
+    private mutating func noteAnnouncements(in answer: Answer, to own: Revision?) {
+        let texts =
+            (answer.body["warnings"].items + answer.body["effects"].items.map { $0["message"] })
+            .map(\.text)
+        for key in FlagID.keys {
+            for text in texts where text.contains("get flag \(key)") {
+                for id in self.waiting.keys where id == own || text.contains("set \(id),") {
+                    self.announced[id, default: []].insert(key)
+                }
             }
         }
     }
@@ -94,6 +115,7 @@ struct Journal {
             rest.query += ["at=\(at.rfc3339)"] + (set.isReviewed ? ["proposal"] : [])
             self.waiting[set.id] = Request(step: turn.step, call: rest)
         }
+        self.noteAnnouncements(in: answer, to: call.isImmediate ? nil : id)
         if call.isApproval, let id = call.id { self.waiting[id]?.approvers.append(call.token) }
         if let release = turn.approvedRelease {
             self.stepApprovers[release.id, default: [:]][release.step, default: []].append(

@@ -12,6 +12,8 @@ struct Roster {
         var scope = ""
         /// The person who has seen its secret first.
         var creator = ""
+        /// The people who can have created it: they have seen the secret of the token that did.
+        var insiders: Set<String> = []
     }
 
     enum Right { case prepare, release, override, lock }
@@ -85,6 +87,7 @@ struct Roster {
             for (id, token) in self.tokens where token.creator == call.body["name"].text {
                 self.tokens[id]?.creator = "erased-\(answer.body["revision"].text)"
             }
+            for id in self.tokens.keys { self.tokens[id]?.insiders.remove(call.body["name"].text) }
         case .revokeToken: self.revoked.insert(call.name)
         case .createToken:
             self.tokens[call.body["id"].text] = Token(
@@ -92,7 +95,8 @@ struct Roster {
                 role: Role(rawValue: call.body["role"].text) ?? .releaseManager,
                 member: call.body["member"].text.lowercased(),
                 scope: call.body["scopes"].items.first?.text ?? "",
-                creator: self.person(call.token)
+                creator: self.person(call.token),
+                insiders: self.tokens[call.token].map { $0.insiders.union([$0.creator]) } ?? []
             )
         default: break
         }

@@ -1,0 +1,101 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+/// Changes that are harmless alone, and give users a flag together.
+struct LaterGainTests {
+    /// The flag `cart` at 100 %, which requires `pay`.
+    private func team() throws -> ReleaseTeam {
+        let team = try ReleaseTeam()
+        try team.admin.createFlag(
+            "cart",
+            ["rollout_percentage": 100, "prerequisites": [["flag": "pay", "variations": ["on"]]]]
+        )
+        return team
+    }
+
+    @Test(arguments: [
+        (
+            ["flag disable pay", "flag rollout pay 100 --at 2h"], "flag enable pay",
+            "all users get flag pay"
+        ),
+        (
+            ["flag rollout cart 0", "flag rollout pay 100 --at 1h"],
+            "flag rollout cart 100 --at 2h", "earlier schedules: all users get flag cart"
+        ),
+        (
+            ["flag rollout cart 0", "flag rollout cart 100 --at 2h"],
+            "flag rollout pay 100 --at 1h", "all users get flag cart"
+        ),
+    ])
+    func theLastChangeNamesTheResult(earlier: [String], last: String, result: String) throws {
+        let team = try self.team()
+        for command in earlier { try team.ana.run(command) }
+        #expect(try team.warnings("\(last) --dry-run").contains(result))
+        try team.ana.run("\(last) --propose")
+        let id = try team.ben.run("proposal list")["proposals"].single()["id"]
+        #expect(
+            try team.ben.send("GET", "\(Acme.production)/proposals?effects_of=\(id)")["warnings"]
+                .description.contains(result)
+        )
+    }
+
+    @Test func theStepsOfOnePlanGetNoWarning() throws {
+        let team = try self.team()
+        for command in [
+            "flag rollout pay 100 --at 3h", "flag rollout pay 25 --at 1h",
+            "flag rollout pay 50 --at 2h",
+        ] {
+            #expect(try !team.warnings(command).contains("get flag"))
+        }
+    }
+
+    @Test func aScheduledStopNamesTheRestoreThatEndsIt() throws {
+        let team = try ReleaseTeam()
+        let full = try team.ana.run("flag rollout pay 100")["revision"]
+        try team.ana.run("flag rollout pay 20")
+        let id = try team.ana.run("flag rollback pay --to \(full) --at 2h")["id"]
+        #expect(
+            try team.warnings("flag disable pay --at 1h").contains(
+                "changes the result of change set \(id)"
+            )
+        )
+    }
+
+    @Test func aRollbackStopsTheScheduleThatWouldEscapeIt() throws {
+        let team = try self.team()
+        let id = try team.ana.run("flag update cart --remove-prerequisite pay --at 1h")["id"]
+        #expect(
+            try team.warnings("flag emergency-rollback pay --reason errors").contains(
+                "this stops change set \(id)"
+            )
+        )
+        _ = try team.rollout(afterHours: 2)
+        #expect(try team.admin.flag("cart")["prerequisites"].single()["flag"] == "pay")
+    }
+
+    @Test func thePanelAsksAgainIfMoreUsersWouldGain() throws {
+        let team = try ReleaseTeam()
+        try team.admin.updateFlag("pay", ["rollout_percentage": 0, "target_regions": ["MX"]])
+        let id = try team.ana.run("flag rollout pay 100 --propose")["proposal"]
+        let answer = try team.ben.visitor().act(
+            "proposal-decide",
+            ["proposal": "\(id)", "approve": "1"]
+        ) {
+            try team.admin.updateFlag("pay", ["target_regions": []])
+        }
+        #expect(answer.text.contains("Nothing was saved"))
+        #expect(try team.rollout() == 0)
+    }
+
+    @Test func anEditNamesItsResultAfterTheExperiment() throws {
+        let team = try ReleaseTeam()
+        try team.admin.updateFlag("pay", ["rollout_percentage": 100, "target_companies": ["bank"]])
+        try team.ana.run("experiment start pay --goal conversion --share 10")
+        let effects = try team.admin.updateFlag("pay", ["target_companies": []])["effects"]
+            .description
+        #expect(
+            effects.contains("all users get flag pay (before: some) at the stop of its experiment")
+        )
+    }
+}
