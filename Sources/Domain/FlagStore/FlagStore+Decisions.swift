@@ -54,11 +54,7 @@ extension FlagStore {
         for place in self.places(of: before) { try stamp.authority.demand(.release, in: place) }
         let needed = self.approvalsNeeded(for: before)
         after = self.recounted(after)
-        // When fewer are needed than before, one of those who approved can have it made.
-        let isEnough =
-            self.approvals(of: before) >= needed
-            && after.approvals.contains { $0.actor == stamp.actor }
-        if !isEnough {
+        if !self.canConfirm(after, stamp) {
             try Refusal.releasing { () throws(ReleasesError) in
                 try after.approve(by: stamp.principal, at: self.time, identities: self)
             }
@@ -97,8 +93,15 @@ extension FlagStore {
                 self.places(of: proposal).allSatisfy({ stamp.authority.permits(.release, in: $0) })
             else { return false }
             var trial = proposal
-            return (try? trial.approve(by: stamp.principal, at: self.time, identities: self)) != nil
+            return self.canConfirm(proposal, stamp)
+                || (try? trial.approve(by: stamp.principal, at: self.time, identities: self)) != nil
         }
+    }
+
+    /// When fewer approvals are needed than before, one of those who approved can have it made.
+    private func canConfirm(_ proposal: Proposal, _ stamp: CommandStamp) -> Bool {
+        self.approvals(of: proposal) >= self.approvalsNeeded(for: proposal)
+            && proposal.approvals.contains { $0.actor == stamp.actor }
     }
 
     /// How many approved who may still do so.

@@ -40,6 +40,21 @@ struct LaterGainTests {
         )
     }
 
+    @Test(
+        arguments: ["", " --at 10m"],
+        [
+            "flag rollout cart 100 --at 2h", "release start cart --steps 50%:1h,100% --at 2h",
+            "flag rollout cart 100",
+        ]
+    )
+    func anEditNamesItsResultAfterTheReleaseOfAPrerequisite(time: String, edit: String) throws {
+        let team = try self.team()
+        try team.ana.run("flag rollout cart 0")
+        try team.ana.run("release start pay --steps 20%:1h,100%\(time)")
+        let answer = try team.ana.command(edit)
+        #expect((answer.output + answer.error).contains("all users get flag cart"))
+    }
+
     @Test func theStepsOfOnePlanGetNoWarning() throws {
         let team = try self.team()
         for command in [

@@ -23,7 +23,9 @@ struct MandateTests {
         #expect(
             try team.eva.run("schedule list")["change_sets"][0]["problem"].string.contains(cause)
         )
-        #expect(try team.eva.visitor().page("releases").text.contains(cause))
+        for page in ["releases", ""] {
+            #expect(try team.eva.visitor().page(page).text.lowercased().contains(cause))
+        }
         #expect(try team.rollout(afterHours: 3) == 10)
         #expect(try team.admin.changeSet(id)["change_set"]["state"] == "failed")
     }
@@ -32,7 +34,7 @@ struct MandateTests {
         let team = try ReleaseTeam()
         let id = try team.ana.run("flag rollout pay 90 --propose --at 2h")["id"]
         try team.admin.run("member remove ana")
-        #expect(try team.ben.command("proposal approve \(id)").error.contains("it will not run"))
+        #expect(try team.ben.command("proposal approve \(id)").error.contains("\(id) will not run"))
     }
 
     @Test(arguments: ["member remove zoe", "member put zoe --role viewer"])
@@ -45,6 +47,17 @@ struct MandateTests {
         )
         let warnings = try admin.command(command).error
         #expect(warnings.contains("puppet") && warnings.contains("do not know: hidden"))
+    }
+
+    @Test func aLowerRuleReturnsAProposalToItsReviewer() throws {
+        let team = try ReleaseTeam()
+        try team.admin.run("environment put acme/production --approvals 2")
+        let id = try team.ana.run("flag rollout pay 90 --propose")["proposal"]
+        try team.ben.run("proposal approve \(id)")
+        #expect(try team.warnings("member remove eva").contains("too few members remain"))
+        #expect(try team.ben.run("proposal list --inbox")["proposals"] == [])
+        try team.admin.requireApproval()
+        #expect(try team.ben.run("proposal list --inbox")["proposals"].single()["id"] == id)
     }
 
     @Test func theMarkEndsWithItsCause() throws {
@@ -66,6 +79,13 @@ struct MandateTests {
         let later = try admin.schedule([.enabling("cart")])
         let answer = try admin.updateFlag("pay", ["rollout_percentage": 20])
         #expect(answer["warnings"].description.contains("this stops change set \(later)"))
+    }
+
+    @Test func aStoppedScheduleTakesThoseThatWereReviewedOnIt() throws {
+        let team = try ReleaseTeam()
+        try team.ana.run("flag rollout pay 1 --at 1h")
+        let later = try team.ana.run("flag update pay --target-plans PRO --propose --at 2h")["id"]
+        #expect(try team.warnings("flag rollout pay 50").contains("this stops change set \(later)"))
     }
 
     @Test func aSegmentNamesTheProposedReleaseThatItOutdates() throws {

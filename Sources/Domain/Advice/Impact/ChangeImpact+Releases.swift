@@ -70,6 +70,9 @@ extension ChangeImpact {
                     }
                 }
                 self.add(notes)
+                if stretch.number == stretches.last?.number {
+                    self.eventualGains += impacts.filter { $0.gain != .nobody }
+                }
                 self.addTargeting(openedBy: impacts, in: source)
             }
         }

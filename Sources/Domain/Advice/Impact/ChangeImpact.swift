@@ -29,6 +29,8 @@ package struct ChangeImpact: Hashable, Sendable {
 
     /// The edited flags first, then those that depend on what was edited.
     package private(set) var impacts: [FlagImpact] = []
+    /// The gains that follow at the end of releases, also those of prerequisites.
+    var eventualGains: [FlagImpact] = []
     /// Whether it includes steps of a release that follow the change at once.
     package internal(set) var advancesRelease = false
     private var allNotes: [Note] = []
@@ -108,6 +110,7 @@ package struct ChangeImpact: Hashable, Sendable {
     /// Adds the impact in another environment; its sentences name that, if it is given.
     package mutating func add(_ other: ChangeImpact, in environment: EnvironmentID?) {
         self.impacts += other.impacts
+        self.eventualGains += other.eventualGains
         self.advancesRelease = self.advancesRelease || other.advancesRelease
         self.skippedCount += other.skippedCount
         self.allNotes += other.allNotes.map { note in

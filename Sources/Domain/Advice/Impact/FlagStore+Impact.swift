@@ -135,15 +135,15 @@ extension FlagStore {
             let reached = self.flags(reachedFrom: [.flag(release.flag.rawValue)], in: environment)
             impact.addLaterSteps(of: release, at: self.time, dependents: reached, in: new)
         }
+        guard self.hasOpenExperiments || self.hasWaitingChanges(in: environment.organization) else {
+            return impact
+        }
         let edited =
             flags.map { SegmentUser.flag($0.rawValue) } + edit.segments.map { .segment($0) }
-        for key in self.hasOpenExperiments
-            ? self.flags(reachedFrom: edited, in: environment).prefix(limit) : []
-        {
-            guard let id = new.flag(key)?.phase?.experiment,
-                let stored = self.experiment(id, of: environment.organization)
-            else { continue }
-            impact.addGains(onStopping: stored.experiment, from: old, to: new)
+        for key in self.flags(reachedFrom: edited, in: environment).prefix(
+            min(limit, ChangeImpact.flagsMax)
+        ) {
+            self.addEventualGains(of: key, in: environment, from: old, to: new, into: &impact)
         }
         return impact
     }

@@ -29,7 +29,9 @@ extension FlagStore {
         return gains.flatMap { set, impacts -> [Phrase] in
             let isOwn = set.id > before.applied
             let known =
-                isOwn ? planned.impacts : earlier.first { $0.set.id == set.id }?.impacts ?? []
+                isOwn
+                ? planned.impacts + planned.eventualGains
+                : earlier.first { $0.set.id == set.id }?.impacts ?? []
             return impacts.filter { !known.contains(where: $0.gainsNoMore) }.flatMap {
                 $0.notes(through: nil)
             }.filter { $0.kind == .gain }.map {
@@ -63,7 +65,9 @@ extension FlagStore {
                     at: at,
                     limit: Self.gainingSchedulesMax
                 )
-                return (stored.set, impact.impacts.filter { $0.gain != .nobody })
+                return (
+                    stored.set, impact.impacts.filter { $0.gain != .nobody } + impact.eventualGains
+                )
             }
     }
 }

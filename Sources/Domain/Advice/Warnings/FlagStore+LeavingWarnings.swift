@@ -50,6 +50,7 @@ extension FlagStore {
                 (.heldApprovals, held.approvals.map(\.description)),
                 (.heldReleases, held.releases),
                 (.ownedFlags, held.flags),
+                (.tooFewReviewersLeft, self.environments(needing: held.members)),
             ]
         }
         lists.append((.derivedTokens, held.derivedTokens.map(\.id)))
@@ -58,6 +59,18 @@ extension FlagStore {
             let rest = items.count - Self.holdingsNamedMax
             return entry(rest > 0 ? "\(named), … (+\(rest))" : named)
         }
+    }
+
+    /// The environments in which an author who may release would lack reviewers without some members.
+    private func environments(needing leavers: [TeamMember]) -> [String] {
+        guard let organization = leavers.first?.organization else { return [] }
+        let members = self.members(of: organization)
+        return self.environments(of: organization).map(\.id).filter { id in
+            let mayRelease = { (member: TeamMember) in member.authority.permits(.release, in: id) }
+            let needed = self.approvals(of: id)
+            return needed > 0 && leavers.contains(where: mayRelease)
+                && members.count(where: mayRelease) - leavers.count(where: mayRelease) <= needed
+        }.map(\.environment)
     }
 
     /// The administrator to whom a command gives a lower role.
@@ -124,6 +137,12 @@ extension Phrase {
     fileprivate static let heldReleases = Phrase(
         en: "unfinished releases that this person started or approved: {0}",
         es: "lanzamientos en curso que inició o aprobó esta persona: {0}"
+    )
+    fileprivate static let tooFewReviewersLeft = Phrase(
+        en:
+            "too few members remain to approve each other's changes; add a release_manager for: {0}",
+        es:
+            "quedan muy pocos miembros para aprobarse los cambios; añade un release_manager para: {0}"
     )
     fileprivate static let ownedFlags = Phrase(
         en: "these flags need a new owner: {0}",

@@ -57,7 +57,7 @@ extension FlagStore {
             guard change.obstacles[id] == nil, let stored = self.changeSet(id, of: organization)
             else { return nil }
             let set = stored.set
-            let name = set.name(show: show)
+            var name: Phrase { stored.set.name(show: show) }
             if let mine = change.at, let theirs = set.at {
 
                 guard let object = own.sharedObject(with: claims, among: FlagPatch.lists) else {

@@ -78,10 +78,11 @@ extension FlagStore {
         of organization: String,
         until time: Timestamp = FlagsLimits.timestampMax
     ) -> [StoredChangeSet] {
+        // Sets are large values, so only their keys are sorted.
         (self.changeSets.claims[organization] ?? [:]).keys
-            .compactMap { self.changeSets[organization, $0] }
-            .filter { $0.set.at.map { $0 <= time } ?? false }
-            .sorted { $0.set.runsBefore($1.set) }
+            .compactMap { id in self.changeSets[organization, id]?.set.at.map { (at: $0, id: id) } }
+            .filter { $0.at <= time }.sorted(by: <)
+            .compactMap { self.changeSets[organization, $0.id] }
     }
 
     /// The state that some parts of a waiting set start from.

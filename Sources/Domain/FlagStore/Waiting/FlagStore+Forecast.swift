@@ -13,12 +13,7 @@ extension FlagStore {
 
     /// Whether a proposal or a schedule changes or names an object.
     package func hasWaitingChanges(in organization: String, about object: ChangedObject) -> Bool {
-        let objects: Set = [object]
-        if self.changeSets.claims[organization]?.values.contains(where: { $0.usesAny(of: objects) })
-            == true
-        {
-            return true
-        }
+        if self.hasSets(in: organization, using: [object]) { return true }
         guard let proposals = self.tenants[organization]?.proposals, proposals.hasUnended else {
             return false
         }
@@ -73,8 +68,10 @@ extension FlagStore {
         guard let objects = effects.objectsConcerned else { return added(about: nil) }
         let found = added(about: objects)
         // Schedules of other objects can build on one that no longer runs.
-        let stopsSchedule = before.schedules(of: organization).contains {
-            found[$0.set.id] != nil || self.changeSets.claims[organization]?[$0.set.id] == nil
+        let waiting = self.changeSets.claims[organization] ?? [:]
+        let stopsSchedule = (before.changeSets.claims[organization] ?? [:]).keys.contains {
+            (found[$0] != nil || waiting[$0] == nil)
+                && before.changeSets[organization, $0]?.set.at != nil
         }
         return stopsSchedule ? added(about: nil) : found
     }
@@ -88,6 +85,10 @@ extension FlagStore {
         )
         stamp.reserved = ChangeSetLimits.partsMax
         return stamp
+    }
+
+    private func hasSets(in organization: String, using objects: Set<ChangedObject>) -> Bool {
+        self.changeSets.claims[organization]?.values.contains { $0.usesAny(of: objects) } == true
     }
 
     private func tryProposals(
@@ -141,7 +142,17 @@ extension FlagStore {
     ) {
         var future = self
         var budget = ChangeSetLimits.forecastPartsMax
-        for id in self.schedules(of: organization, about: objects) {
+        let ids = self.schedules(of: organization, about: objects)
+        guard !ids.isEmpty else { return }
+        // A set with a conflict will end, and stop those that were reviewed on its results.
+        let stopped = self.changeSets.unfinished(of: organization).filter {
+            $0.set.conflict != nil && $0.set.at != nil
+        }
+        for stored in stopped.sorted(by: { $0.set.id > $1.set.id }) where budget > 0 {
+            budget -= 1 + (self.changeSets.claims[organization]?.count ?? 0) / 10
+            _ = future.stopDependents(of: stored.set, self.nextStamp)
+        }
+        for id in ids {
             guard var stored = future.changeSets[organization, id], let at = stored.set.at else {
                 continue
             }
@@ -177,6 +188,7 @@ extension FlagStore {
         of organization: String,
         about objects: Set<ChangedObject>?
     ) -> [Revision] {
+        if let objects, !self.hasSets(in: organization, using: objects) { return [] }
         let all = self.schedules(of: organization)
         guard var objects else { return all.map(\.set.id) }
         return all.reversed().filter { stored in

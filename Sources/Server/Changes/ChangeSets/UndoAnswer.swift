@@ -1,5 +1,6 @@
 internal import Advice
 package import BanderaClientProtocol
+internal import BanderaReleases
 package import BanderaWire
 internal import FlagStore
 internal import Flags
@@ -233,6 +234,13 @@ private struct Undoing {
             return
         }
         guard present.release == nil else { throw change.refusal(.undoRelease) }
+        if let id = later.release,
+            self.context.store.release(id, of: self.organization)?.step ?? 0 > 0
+        {
+            self.warnings.append(
+                .laterStepsStay(change.object.phrase, change.revisions.lowerBound.rawValue - 1)
+            )
+        }
         if earlier.release != nil { self.warnings.append(.releaseStaysEnded(change.object.phrase)) }
     }
 

@@ -26,7 +26,7 @@ extension ChangePlan {
             }
             guard !effects.isEmpty else { continue }
             for case .release(let release) in effects where release.id <= context.store.applied {
-                if let cause = store.obstacle(to: release) {
+                if case .controlRelease = command, let cause = store.obstacle(to: release) {
                     self.warn([.releaseStaysBlocked(cause)])
                 }
             }
@@ -41,7 +41,9 @@ extension ChangePlan {
             if let set = context.store.changeSet(approvedBy: command), set.at != nil,
                 let obstacle = store.obstacles(in: set.organization, at: context.now)[set.id]
             {
-                self.warn([.scheduleStaysBlocked(obstacle.cause(for: context.caller.authority))])
+                self.warn([
+                    .scheduleStaysBlocked(set.id, obstacle.cause(for: context.caller.authority))
+                ])
             }
             if write.isProposal,
                 let id = context.store.proposal(repeatedBy: command, effects, stamp)

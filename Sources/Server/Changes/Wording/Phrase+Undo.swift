@@ -68,6 +68,12 @@ extension Phrase {
         en: "{0} cannot become a draft again, so it is turned off instead",
         es: "{0} no puede volver a ser un borrador, así que se apaga"
     )
+    static let laterStepsStay = Phrase(
+        en:
+            "this does not undo the later steps of the release of {0}: for that, roll it back to revision {1}",
+        es:
+            "esto no deshace los pasos posteriores del lanzamiento de {0}: para eso, haz un rollback a la revisión {1}"
+    )
     static let releaseStaysEnded = Phrase(
         en: "the release of {0} does not start again",
         es: "el lanzamiento para {0} no se reinicia"

@@ -31,12 +31,14 @@ extension Phrase {
             "esto cancela el conjunto de cambios aprobado {0}: su reemplazo solo se ejecuta con nuevas aprobaciones"
     )
     static let scheduleStaysBlocked = Phrase(
-        en: "as things stand, it will not run: {0}",
-        es: "tal como están las cosas, no se ejecutará: {0}"
+        en: "as things stand, change set {0} will not run: {1}",
+        es: "tal como están las cosas, el conjunto de cambios {0} no se ejecutará: {1}"
     )
     static let releaseStaysBlocked = Phrase(
-        en: "the next step does not start: {0}; resume the release to take it over",
-        es: "el siguiente paso no comienza: {0}; reanuda el lanzamiento para asumirlo"
+        en:
+            "the next step does not start: {0}; a new author or reviewer must resume the release to take it over",
+        es:
+            "el siguiente paso no comienza: {0}; un nuevo autor o revisor debe reanudar el lanzamiento para asumirlo"
     )
     static let outdatedStays = Phrase(
         en: "change {0} is outdated, and would overwrite a later change: make a new one",

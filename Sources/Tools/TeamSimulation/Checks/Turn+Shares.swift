@@ -17,7 +17,7 @@ extension Turn {
         // "Having the feature" is only clear while the off value stays.
         guard off != true, self.before.offValue(id) ?? off == off else { return }
         let others = FlagID.environments.filter { $0 != id.name }.map { "/\($0): " }
-        let later = [" at step ", " at the stop ", " from 2", " for a moment"]
+        let later = [" at step ", " at the stop ", " at the end ", " from 2", " for a moment"]
         lazy var sides = Array(zip(Self.holders(id, self.before), Self.holders(id, self.after)))
         for effect in answer.effects(on: id) {
             let text = effect["message"].text

@@ -4,7 +4,7 @@ internal import Flags
 internal import Markup
 internal import Views
 
-/// The alerts, approvals, paused releases and expiring tokens that wait for a person.
+/// The alerts, approvals, blocked changes, paused releases and expiring tokens that wait for a person.
 struct AttentionList: PanelView {
     let context: PanelContext
     /// Not acknowledged.
@@ -55,6 +55,7 @@ struct AttentionList: PanelView {
             hidden += all.count - shown.count
         }
         add(self.alerts, self.alert)
+        add(self.blockedChanges, self.blocked)
         add(self.unapproved, self.release)
         add(self.proposals, self.proposal)
         add(self.releases.filter { $0.state == .paused }, self.release)
@@ -64,6 +65,37 @@ struct AttentionList: PanelView {
             <ol class="todo">\(items.isEmpty ? [self.nothing] : items)</ol>
             \(if: hidden > 0, "<p class=\"after\">\(self.more(hidden))</p>")</section>
             """
+    }
+
+    private typealias Blocked = (id: Revision, name: String, cause: Phrase)
+
+    /// The schedules and running releases that will not go on; the others are listed anyway.
+    private var blockedChanges: [Blocked] {
+        let problems = self.store.problems(in: self.environment)
+        guard !problems.isEmpty else { return [] }
+        let sets = self.store.changeSets(in: self.environment).filter { $0.state == .scheduled }
+            .compactMap { set -> Blocked? in
+                problems[set.id].map {
+                    (set.id, ChangeSetView(context: self.context, set: set).title, $0)
+                }
+            }
+        return sets
+            + self.releases.filter { $0.state == .running }.compactMap { release -> Blocked? in
+                self.store.problem(of: release).map { (release.id, release.flag.rawValue, $0) }
+            }
+    }
+
+    private func blocked(_ change: Blocked) -> HTML {
+        self.item(
+            "blocked-\(change.id)",
+            .warn,
+            self.say(
+                "A change of \(change.name) is blocked",
+                "Un cambio de \(change.name) está bloqueado"
+            ),
+            "\(self.clusterMessage(change.cause)).",
+            self.open(.releases, self.say("Review", "Revisar"))
+        )
     }
 
     private var expiringTokens: [(id: String, left: Int64)] {

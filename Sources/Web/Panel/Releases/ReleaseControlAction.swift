@@ -84,7 +84,10 @@ struct ReleaseControlAction: PanelAction {
         case .resume where self.store.problem(of: release) != nil:
             (
                 .play, self.say("Take over", "Asumir"),
-                self.say("it continues in your name", "continúa a tu nombre")
+                self.say(
+                    "as its missing author or reviewer",
+                    "como el autor o revisor que le falta"
+                )
             )
         case .resume:
             (
