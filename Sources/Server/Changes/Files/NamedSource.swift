@@ -47,13 +47,21 @@ struct NamedSource: Sendable {
             sets.filter { $0.state == .applied && $0.at == nil }.map { ($0.environments, $0.id) },
             uniquingKeysWith: max
         )
+        // Files for a later time build on the schedules before it.
+        let earlier = (time.map { store.schedules(of: owner, until: $0.time) } ?? [])
+            .filter { !hasSameTime($0.set) }
+        let anticipated = Set(earlier.map(\.set.id))
         self.name = request.sourceName
         self.owner = owner
         var merge = SourceMerge(
             plan,
             records: store.resources(Resource.sourceKind, of: owner),
             protected: protected
-        ) { id, object, field in
+        ) { id, hasValue in
+            guard let state = store.changeSet(id, of: owner)?.set.state else { return true }
+            // A set that was taken over or moved runs under another ID.
+            return state == .applied || state == .cancelled && hasValue || anticipated.contains(id)
+        } isOwed: { id, object, field in
             guard let set = store.changeSet(id, of: owner)?.set else { return false }
             // A rejected proposal is reviewed again, but a cancelled schedule must not return.
             return (set.at == nil ? id > lastApplied[set.environments] ?? .zero : set.isWaiting)
@@ -68,12 +76,10 @@ struct NamedSource: Sendable {
                     && environments.isSuperset(of: set.environments)
                     && !(set.environments.isEmpty && files.tenants.isEmpty)
             }?.id
-        // Files for a later time build on a schedule instead.
         let schedules = store.schedules(of: owner).filter { stored in
             let set = stored.set
-            guard set.sourceName == request.sourceName, set.id != replaced else { return false }
-            guard let time, let at = set.at else { return true }
-            return time.time < at || hasSameTime(set)
+            return set.sourceName == request.sourceName && set.id != replaced
+                && !anticipated.contains(set.id)
         }
         do throws(FlagsError) {
             self.amendments = try merge.amend(schedules, hasSameTime: hasSameTime)

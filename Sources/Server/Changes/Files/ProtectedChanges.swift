@@ -38,7 +38,7 @@ struct ProtectedChanges: Sendable {
                 wanted: wanted,
                 exported: change.revision,
                 isArchived: change.before[Flag.Field.archived.rawValue] == true,
-                open: wanted.differing(from: ObjectFields(change.before))
+                open: ObjectFields(change.before).written(by: wanted)
             )
         }
         guard !self.searches.isEmpty else { return }
@@ -77,9 +77,9 @@ struct ProtectedChanges: Sendable {
             }
         }
         return searches.compactMapValues { search in
-            if search.isArchived, !search.open.isEmpty {
-                return [ObjectFields.existence: .archived]
-            }
+            let whole = ObjectFields.existence
+            if search.isArchived, search.open.contains(whole) { return [whole: .archived] }
+            if let cause = search.causes[whole] { return [whole: cause] }
             return search.causes.isEmpty ? nil : search.causes
         }
     }
@@ -133,10 +133,8 @@ private struct Search {
             if let revision = self.takenBack[name] {
                 if before[name] == self.wanted[name] { self.decide(name, .rollback(revision)) }
             } else {
-                self.decide(
-                    name,
-                    self.isArchived && row.source != FilePlan.source ? .archived : nil
-                )
+                let isByHand = name == ObjectFields.existence && row.source != FilePlan.source
+                self.decide(name, self.isArchived && isByHand ? .archived : nil)
             }
         }
     }

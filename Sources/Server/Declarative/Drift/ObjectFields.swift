@@ -53,7 +53,17 @@ package struct ObjectFields: Sendable {
     /// The units that differ; only the existence, if that does.
     package func differing(from other: ObjectFields) -> Set<String> {
         guard self[Self.existence] == other[Self.existence] else { return [Self.existence] }
-        return Set(self.values.keys).union(other.values.keys).filter { self[$0] != other[$0] }
+        return self.units(differingFrom: other)
+    }
+
+    /// The units that a file with `wanted` writes; a flag that leaves the archive still has its fields.
+    package func written(by wanted: ObjectFields) -> Set<String> {
+        self.values.isEmpty || wanted[Self.existence] == nil
+            ? self.differing(from: wanted) : self.units(differingFrom: wanted)
+    }
+
+    private func units(differingFrom other: ObjectFields) -> Set<String> {
+        Set(self.values.keys).union(other.values.keys).filter { self[$0] != other[$0] }
     }
 
     /// The name of an override, such as `overrides/company/globex`.

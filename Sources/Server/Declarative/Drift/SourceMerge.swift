@@ -6,6 +6,8 @@ package import Flags
 package struct SourceMerge: Sendable {
     /// Whether a field that the source sent in a change set must be sent again.
     package typealias IsOwed = (_ set: Revision, ChangedObject, Flag.Field?) -> Bool
+    /// Whether a change set has made its changes, given whether the cluster has one of its values.
+    package typealias HasRun = (_ set: Revision, _ hasValue: Bool) -> Bool
 
     /// The differences that are not written.
     package private(set) var causes: DriftCauses = [:]
@@ -30,6 +32,7 @@ package struct SourceMerge: Sendable {
         _ plan: FilePlan,
         records: [Resource],
         protected: DriftCauses,
+        hasRun: HasRun,
         isOwed: IsOwed
     ) {
         self.request = plan.request
@@ -39,11 +42,17 @@ package struct SourceMerge: Sendable {
             plan.desired.objects
             + plan.steps.filter(\.isRemoval).map { ($0.change.object, ObjectFields(.null)) }
         for (object, fields) in objects {
-            self.merge(object, fields, changes[object], protected[object] ?? [:], isOwed)
+            self.merge(object, fields, changes[object], protected[object] ?? [:], hasRun, isOwed)
         }
         for item in plan.desired.flags { self.noteIgnoredEdits(of: item, in: plan.current) }
         guard self.request.prune else { return }
-        let present = Set(objects.map { SourceRecord.name(of: $0.0) })
+        // A pruned flag keeps its record, and so its drift if it returns.
+        let archived = plan.current.flags.flatMap { place, flags in
+            flags.values.filter(\.isArchived).map {
+                ChangedObject(.flag, $0.key.rawValue, in: place.environment)
+            }
+        }
+        let present = Set((objects.map(\.0) + archived).map(SourceRecord.name))
         let folders =
             plan.desired.flagPlaces.map { SourceRecord.folder(.flag, in: $0.environment) }
             + plan.desired.segmentPlaces.map { SourceRecord.folder(.segment, in: $0.environment) }
@@ -89,7 +98,7 @@ package struct SourceMerge: Sendable {
                 let id = SourceRecord.name(of: object)
                 guard self.sent[id] == nil, let edit = self.edited[object] else { continue }
                 var record = SourceRecord(source: self.request.sourceName, edit.file)
-                record.sets = edit.base.sets
+                (record.sets, record.earlier) = (edit.base.sets, edit.base.earlier)
                 self.sent[id] = (record, [])
             }
         }
@@ -119,6 +128,7 @@ package struct SourceMerge: Sendable {
                 guard var record = self.sent[name]?.record ?? self.own(name) else { return nil }
                 record.sets = record.sets.mapValues { successors[$0] ?? $0 }
                 for key in self.sent[name]?.written ?? [] { record.sets[key] = waiting }
+                record.earlier = record.earlier.filter { record.sets[$0.key] != nil }
                 return record == self.stored[name] ? nil : edit(name, record)
             }
     }
@@ -132,6 +142,7 @@ package struct SourceMerge: Sendable {
         _ file: ObjectFields,
         _ change: ObjectChange?,
         _ protected: [String: DriftCause],
+        _ hasRun: HasRun,
         _ isOwed: IsOwed
     ) {
         let id = SourceRecord.name(of: object)
@@ -148,11 +159,18 @@ package struct SourceMerge: Sendable {
         let live = ObjectFields(change?.before ?? .null)
         var written: [String] = []
         var contested: [String] = []
-        for name in live.differing(from: ObjectFields(change?.after ?? .null)).sorted() {
+        for name in live.written(by: ObjectFields(change?.after ?? .null)).sorted() {
             let key = SourceRecord.key(name)
             let isWhole = name == ObjectFields.existence
             let field = ObjectFields.field(of: name)
             var cause = protected[name]
+            let present = SourceRecord.hash(of: name, in: live)
+            // The last value of the source that took effect.
+            var settled = base.map { $0.hashes[key] } ?? present
+            if let base, let set = base.sets[key], !hasRun(set, base.hashes[key] == present) {
+                settled = base.earlier[key]
+            }
+            record.earlier[key] = settled
             if let base {
                 if isWhole ? base.hashes == record.hashes : base.matches(name, in: file) {
                     if let set = base.sets[key], isOwed(set, object, field) {
@@ -161,12 +179,13 @@ package struct SourceMerge: Sendable {
                         cause = .unchanged
                     }
                     record.sets[key] = base.sets[key]
+                } else if !isWhole, record.hashes[key] == settled {
+                    // A revert only withdraws an edit that never took effect.
+                    cause = cause ?? .unchanged
                 } else if !isWhole {
                     // A new value is a decision after a rollback; one that is scheduled only anticipates the schedule.
                     if cause?.isSchedule != true { cause = nil }
-                    if cause == nil, base.sets[key] == nil, !base.matches(name, in: live) {
-                        contested.append(name)
-                    }
+                    if cause == nil, present != settled { contested.append(name) }
                 }
             } else if file[name] == nil, isWhole || field == .overrides {
                 // A source removes only the objects and overrides that it has sent.

@@ -83,6 +83,14 @@ extension Turn {
         guard edited.contains(.plans), !isScheduled, !old.isArchived, old.release == nil else {
             return
         }
+        guard !base.earlierPlans.contains(entry.plans) else {
+            return self.expect(
+                !base.isPending || new.audience == old.audience
+                    || Set(old.audience.plans) == base.entry.plans,
+                .source,
+                "git reverted plans of \(id) that never took effect, and others were overwritten"
+            )
+        }
         self.expect(
             Set(new.audience.plans) == entry.plans,
             .source,
@@ -127,8 +135,4 @@ extension StoredChangeSet {
             }
         }.last.map(Set.init)
     }
-}
-
-extension Value {
-    fileprivate var plans: Set<String> { Set(self["target_plans"].items.map(\.text)) }
 }

@@ -8,6 +8,28 @@ struct FileJournal {
         let entry: Value
         /// The last proposal that can have each field.
         var proposed: [Flag.Field: Revision]
+        /// The plans before each edit of them, while all those edits were proposed or scheduled.
+        var earlierPlans: [Set<String>] = []
+        /// Whether there is one such edit, and it certainly has not taken effect.
+        var isPending = false
+
+        /// Follows the plans from the last entry, `old`, to this one.
+        mutating func notePlans(of id: FlagID, since old: Base?, _ turn: Turn) {
+            let present = turn.before.flag(id).map { Set($0.audience.plans) }
+            if let old, old.entry.plans == self.entry.plans {
+                (self.earlierPlans, self.isPending) = (old.earlierPlans, old.isPending)
+            } else if turn.done == nil, let last = old?.entry.plans ?? present {
+                self.earlierPlans = (old?.earlierPlans ?? []) + [last]
+                self.isPending =
+                    self.earlierPlans.count == 1 && turn.answer?.body["drift"].items == []
+                    && turn.answer?.body["state"] != "unchanged"
+            }
+            if present ?? self.entry.plans == self.entry.plans
+                || turn.done != nil && turn.edited.contains(id)
+            {
+                self.isPending = false
+            }
+        }
     }
 
     /// The last entry for each flag that git or an import has sent, and its change set.
@@ -31,6 +53,7 @@ struct FileJournal {
             }
         }
         self.bases = self.bases.filter { turn.after.store.environment($0.key.environment) != nil }
+        for id in self.bases.keys where !turn.ran.isEmpty { self.bases[id]?.isPending = false }
         guard let call = turn.call, let answer = turn.answer, answer.isSuccess else { return }
         let set = UInt64(answer.body["id"].text).map { Revision($0) }
         for (id, entry) in call.entries {
@@ -50,6 +73,7 @@ struct FileJournal {
                 entry: entry,
                 proposed: old?.proposed.filter { !turn.before.hasRun($0.value) } ?? [:]
             )
+            base.notePlans(of: id, since: old, turn)
             if !call.isScheduled {
                 let edited =
                     call.query.contains("overwrite")
@@ -70,6 +94,9 @@ struct FileJournal {
 }
 
 extension Value {
+    /// The plans in an entry of a file.
+    var plans: Set<String> { Set(self["target_plans"].items.map(\.text)) }
+
     /// The fields in which two entries of a file differ.
     func flagFields(differingFrom other: Value) -> [Flag.Field] {
         Flag.Field.inOrder.filter { self[$0.rawValue] != other[$0.rawValue] }

@@ -7,6 +7,9 @@ extension Team {
             return self.any(of: self.world.journal.exports.suffix(2)).map(self.application)
         }
         if self.chance(15) { return self.revertedSchedule() }
+        if self.chance(15) {
+            return self.chance(50) ? self.overtakenEdit() : self.revertedPruning()
+        }
         let call = self.chance(30) ? self.importing() : self.merge()
         if self.chance(15) { self.queue.append(call) }
         return call
@@ -41,23 +44,52 @@ extension Team {
 
     /// Applies the file, then schedules edits of both flags, and reverts one of them.
     private func revertedSchedule() -> Call {
-        let source = "source_name=git"
         self.edit("cart")
-        let first = self.application().adding(source)
+        let first = self.applicationOfSource()
         let cart = self.repository["cart"]
         self.edit("cart")
         self.edit("text")
-        self.queue.append(self.application().adding(source).adding("at=3h"))
+        self.queue.append(self.applicationOfSource().adding("at=3h"))
         self.repository["cart"] = cart
-        self.queue.append(self.application().adding(source))
+        self.queue.append(self.applicationOfSource())
         return first
     }
+
+    /// Applies the file, proposes or schedules an edit, and reverts that after a change by hand.
+    private func overtakenEdit() -> Call {
+        self.revert {
+            self.edit("cart")
+            return [self.applicationOfSource().adding(self.pick(["proposal", "at=3h"])), $0]
+        }
+    }
+
+    /// Applies the file, prunes a flag after a change by hand, and reverts that.
+    private func revertedPruning() -> Call {
+        self.revert {
+            self.repository["cart"] = nil
+            return [$0, self.applicationOfSource().adding("prune")]
+        }
+    }
+
+    /// - Parameter commit: changes the flag `cart` in git, and places a change by hand among its calls.
+    private func revert(_ commit: (Call) -> [Call]) -> Call {
+        self.edit("cart")
+        let (first, cart) = (self.applicationOfSource(), self.repository["cart"])
+        let id = FlagID(name: "production", key: "cart")
+        self.queue += commit(
+            Call(.updateFlag, "PATCH", id.path, ["target_plans": ["FREE"]], flag: id)
+        )
+        self.repository["cart"] = cart
+        self.queue.append(first)
+        return first
+    }
+
+    private func applicationOfSource() -> Call { self.application().adding("source_name=git") }
 
     /// Edits one flag in git, and applies the whole file.
     private func merge() -> Call {
         self.edit(self.pick(["cart", "text"]))
-        var call = self.application()
-        if self.chance(60) { call.query.append("source_name=git") }
+        let call = self.chance(60) ? self.applicationOfSource() : self.application()
         return self.chance(5) ? call.adding("overwrite") : call
     }
 
