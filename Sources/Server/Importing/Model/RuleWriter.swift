@@ -33,6 +33,9 @@ struct RuleWriter {
             self.definition.rollout = RolloutPercentage(thousandths: share.to) ?? .all
             if share.to > 0 { self.definition.targeting.hashing = share.hashing }
         }
+        if self.definition.targeting.hashing.isEmpty {
+            self.definition.targeting.hashing = flag.hashing
+        }
     }
 
     private static func isFinal(_ outcome: SourceFlag.Outcome) -> Bool {

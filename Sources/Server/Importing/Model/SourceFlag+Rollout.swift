@@ -30,6 +30,7 @@ extension SourceFlag {
         let others = self.steps.indices.dropLast().filter { $0 != chosen.index }
         guard !others.contains(where: { self.steps[$0].condition.isAlways }) else { return nil }
         var flag = self
+        flag.hashing = chosen.share?.hashing ?? Hashing()
         let fallback = flag.steps.removeLast()
         flag.steps.remove(at: chosen.index)
         if !chosen.conditions.isEmpty {

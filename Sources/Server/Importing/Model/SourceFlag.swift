@@ -53,6 +53,8 @@ struct SourceFlag {
     var steps: [Step] = []
     /// The users who get the outcome of the step that always holds; `nil` for all.
     var rollout: PositionRange?
+    /// The hashing of its percentage, which a rollout that begins at 0 % or 100 % needs later.
+    var hashing = Hashing()
     var exceptions: [Phrase] = []
     /// The source's names of variations, where prerequisites refer to them.
     var sourceNames: [String: String] = [:]

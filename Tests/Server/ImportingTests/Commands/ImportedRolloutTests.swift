@@ -104,6 +104,15 @@ struct ImportedRolloutTests {
         #expect(try self.admin.flag("f")["tags"] == ["new"])
     }
 
+    @Test(arguments: ["unleash", "unleash variants", "launchdarkly"], [0, 100])
+    func theHashingOutlastsAnImportAtEitherEnd(form: String, percent: Int) throws {
+        try self.load(form, 40)
+        let users = try self.users()
+        try self.load(form, percent)
+        try self.admin.updateFlag("f", ["rollout_percentage": 40])
+        #expect(try self.users() == users)
+    }
+
     @Test func aKeptPercentageKeepsItsVariation() throws {
         for (place, coverage): (String, JSON) in [("staging", .null), ("production", 0.2)] {
             let rules: JSON = [
