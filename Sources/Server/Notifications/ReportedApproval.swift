@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaChecksum
 internal import BanderaReleases
 internal import FlagStore
@@ -49,6 +50,8 @@ package struct ReportedApproval: Hashable, Sendable {
         case .create: break
         case .complete: self.decision = .approved
         case .revoke where Principal(proposal.finishedBy).isCluster: self.decision = .cancelled
+        case .revoke where Phrase(stored: row.reason, among: [.replacedBy]).id != nil:
+            self.decision = .cancelled
         case .revoke: self.decision = proposal.finishedBy == self.author ? .withdrawn : .rejected
         default: return nil
         }

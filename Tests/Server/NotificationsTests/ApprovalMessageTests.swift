@@ -56,6 +56,13 @@ struct ApprovalMessageTests {
         #expect(self.admin.cluster.requests(to: self.hook).count == 6)
     }
 
+    @Test func aProposalThatIsTakenOverIsNotRejected() throws {
+        let id = try self.ana.run("flag rollout pay 50 --propose")["proposal"]
+        try self.event("requested", ["proposal": id])
+        try self.eva.run("proposal take-over \(id)")
+        #expect(try self.event("decided", ["proposal": id])["data"]["decision"] == "cancelled")
+    }
+
     @Test func aSetReachesTheChannelsOfEachOfItsEnvironments() throws {
         let staging = Inbox(name: "staging")
         try self.admin.send("PUT", Acme.staging, [:])
