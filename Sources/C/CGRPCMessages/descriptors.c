@@ -8067,7 +8067,7 @@ static const cgrpc_file files[] = {
         "bandera.flags.v1.ChangeTally "
         "bandera.flags.v1.ChangeConflict ",
         "\012"
-        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\360\006\012"
+        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\241\007\012"
         "\011ChangeSet\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022\042\012"
         "\014organization\030\002 \001(\011R\014organization\0226\012"
@@ -8098,7 +8098,8 @@ static const cgrpc_file files[] = {
         "\010approved\030\026 \001(\010B\000R\010approved\022@\012"
         "\011approvals\030\027 \003(\0132 .bandera.flags.v1.ChangeApprovalB\000R\011approvals\022!\012"
         "\013source_name\030\030 \001(\011B\000R\012"
-        "sourceName:\000B\013\012"
+        "sourceName\022/\012"
+        "\023first_created_at_ms\030\031 \001(\003B\000R\020firstCreatedAtMs:\000B\013\012"
         "\011scheduledB\012"
         "\012"
         "\010finished\042Y\012"
@@ -8127,7 +8128,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\356\031\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\206\033\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8229,6 +8230,10 @@ static const cgrpc_file files[] = {
         "l\012"
         "\004\004\000\002\027\022\003\000\000\000\032_ The name of the files that it applies, such as that of a repository; empty if they have none.\012"
         "\012"
+        "\225\001\012"
+        "\004\004\000\002\030\022\003\000\000\000\032\207\001 If it has taken over or moved a schedule, the time at which those changes were first submitted.\012"
+        " Unit: milliseconds since 1970 (UTC).\012"
+        "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
         "\012"
@@ -8279,7 +8284,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004\003\002\006\022\003\000\000\000\032\035 The revision of the change.\012"
         "b\006proto3",
-        4987,
+        5188,
     },
     {
         "bandera/client/v1/changes.proto",

@@ -54,8 +54,8 @@ extension FlagStore {
     ///
     /// One that the trial has started has its approvals by the time that it runs.
     package func canGoOn(_ release: Release, since before: FlagStore) -> Bool {
-        before.flag(release.environment, release.flag)?.flag.release != release.id
-            || self.obstacle(to: release) == nil
+        let isNew = before.flag(release.environment, release.flag)?.flag.release != release.id
+        return isNew || self.obstacle(to: release) == nil
     }
 
     /// Begins the steps of releases that the leader would begin a moment after a trial's effects.
@@ -66,7 +66,7 @@ extension FlagStore {
             let organization = written.environment.organization
             let stamp = self.nextStamp
             guard let release = self.release(written.id, of: organization),
-                self.canGoOn(release, since: before),
+                self.canGoOn(release, since: before), self.closedPrerequisite(of: release) == nil,
                 let step = try? self.advance(self.current(release), from: release.step, stamp)
             else { continue }
             self.follow(step, of: organization)

@@ -72,7 +72,7 @@ extension FlagStore {
         }
         let evaluations = self.evaluations(of: key, in: environment)
         var after = self.current(before)
-        if action == .resume, self.obstacle(to: before) != nil {
+        if action == .resume, self.lapse(of: before) != nil {
             try self.renewMandate(of: &after, stamp)
         }
         let effect = try Refusal.releasing { () throws(ReleasesError) in

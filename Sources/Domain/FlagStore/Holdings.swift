@@ -49,7 +49,6 @@ extension FlagStore {
             if !token.member.isEmpty, self.isSameName(token.member, name) {
                 held.endingTokens.append(token)
             } else if token.isValid(at: self.time), isOwn(self.person(behind: token.createdBy)) {
-
                 if self.rules.completesRemovals, token.managesAccess, token.id != used {
                     held.endingTokens.append(token)
                 } else {
@@ -70,17 +69,17 @@ extension FlagStore {
         held.schedules = scheduled.filter { isOwn($0.author) }.map(\.id).sorted()
         let open = tenant.proposals.sorted.filter { $0.state == .open }
         held.proposals = open.filter { isOwn($0.proposedBy) }.map(\.id)
-        held.approvals = open.filter { $0.approvals.map(\.actor).contains(where: isOwn) }.map(\.id)
-        held.approvals += scheduled.filter { $0.approvals.map(\.actor).contains(where: isOwn) }.map(
-            \.id
-        )
+        // A token without a member approves as the person who created it.
+        let include = { (actors: [String]) in
+            actors.map(self.person(behind:)).contains(where: isOwn)
+        }
+        held.approvals = open.filter { include($0.approvals.map(\.actor)) }.map(\.id)
+        held.approvals += scheduled.filter { include($0.approvals.map(\.actor)) }.map(\.id)
         held.approvals.sort()
         for release in tenant.releases.sorted.map(\.release) where release.isUnfinished {
             guard
                 isOwn(release.startedBy)
-                    || (release.startApprovals + release.approvals).contains(where: {
-                        isOwn($0.actor)
-                    })
+                    || include((release.startApprovals + release.approvals).map(\.actor))
             else { continue }
             held.releases.append("\(release.environment.environment)/\(release.flag)")
         }

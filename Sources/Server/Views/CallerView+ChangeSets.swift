@@ -80,6 +80,11 @@ extension CallerView {
         self.store(.readReleases, in: release.environment)?.obstacle(to: release)
     }
 
+    /// Whether a release needs another author or reviewer.
+    package func needsTakeOver(_ release: Release) -> Bool {
+        self.store(.readReleases, in: release.environment)?.lapse(of: release) != nil
+    }
+
     /// The number of approvals that a proposal needs.
     package func approvalsNeeded(for proposal: Proposal) -> Int {
         self.store(.readReleases, in: proposal.environment)?.approvalsNeeded(for: proposal) ?? 1

@@ -33,7 +33,7 @@ struct ReleaseMandateTests {
         #expect(try team.rollout(afterHours: 2) == 20)
         #expect(
             try team.ben.run("alert list")["alerts"][0]["message"].string.contains(
-                "Resume it to take it over"
+                "when somebody resumes it"
             )
         )
         try team.ben.run("release resume pay")

@@ -62,6 +62,7 @@ extension ChangeImpact {
                     var undated = impact
                     undated.from = nil
                     undated.until = nil
+                    undated.rollouts = []
                     if impact.loss == .possibly, !stretch.narrows, !hasOpposite {
                         undated.loss = .nobody
                     }
@@ -80,7 +81,6 @@ extension ChangeImpact {
 }
 
 extension Release {
-
     /// Joins the later steps that widen the release, up to the first approval and after it.
     fileprivate func stretches(from flag: Flag, at time: Timestamp) -> [Stretch] {
         let gate = self.gate(evaluations: self.evaluationsBefore)

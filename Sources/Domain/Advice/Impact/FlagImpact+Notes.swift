@@ -33,7 +33,7 @@ extension FlagImpact {
         switch self.reach?.kept {
         case .nobody where self.loss != .percentage(.all): return .nobodyKeeps(text)
         case .percentage(let part): return .shareKeeps(text, part)
-        default: return text
+        default: return self.loss == .some ? self.sizing(text, if: >) : text
         }
     }
 
@@ -52,8 +52,19 @@ extension FlagImpact {
         switch (self.reach?.before, result) {
         case (.percentage(let part), _): return .shareBefore(text, part)
         case (UserShare.some?, .percentage), (.possibly, .percentage): return .someBefore(text)
-        default: return text
+        default: return result == .some ? self.sizing(text, if: <) : text
         }
+    }
+
+    /// Adds the move of the rollout to a sentence that has no figure, because other targeting decides too.
+    private func sizing(
+        _ text: Phrase,
+        if explains: (RolloutPercentage, RolloutPercentage) -> Bool
+    ) -> Phrase {
+        guard let old = self.rollouts.first, let new = self.rollouts.last, explains(old, new) else {
+            return text
+        }
+        return .rolloutMoves(text, old, new)
     }
 
     private var changeText: Phrase? {

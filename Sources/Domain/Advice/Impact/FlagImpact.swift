@@ -20,6 +20,8 @@ package struct FlagImpact: Hashable, Sendable {
     var values: [ServedChange: [Value]] = [:]
     /// Whether the overrides, targets and rules of an existing flag decided for nobody before, and do now.
     var opensTargeting = false
+    /// The rollout of a flag that is on, before and after; empty if it stays.
+    var rollouts: [RolloutPercentage] = []
 
     struct Reach: Hashable, Sendable {
         let before: UserShare
@@ -32,7 +34,6 @@ package struct FlagImpact: Hashable, Sendable {
 }
 
 extension FlagImpact {
-
     /// The periods between start and end dates that are compared.
     private static let periodsMax = 6
 
@@ -138,15 +139,16 @@ extension FlagImpact {
         }
         let isPlain = after.flag?.offValue == false
         var values: [ServedChange: [Value]] = [:]
+        func served(to users: DecisionDiagram.Node) -> [Value] {
+            let outcomes = space.diagram.when(users, new)
+            return space.diagram.results(of: outcomes)
+                .compactMap { Self.value($0, after.flag) }
+                .reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+        }
         func share(_ difference: ServedChange) -> UserShare {
             let users = space.diagram.test(differences) { $0 == difference.rawValue }
             guard users != .no else { return .nobody }
-            if !isPlain || difference == .change {
-                let served = space.diagram.when(users, new)
-                let outcomes = space.diagram.results(of: served)
-                values[difference] = outcomes.compactMap { Self.value($0, after.flag) }
-                    .reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
-            }
+            if !isPlain || difference == .change { values[difference] = served(to: users) }
             return space.share(of: users)
         }
         self.loss = share(.loss)
@@ -160,8 +162,13 @@ extension FlagImpact {
         guard self.loss != .nobody || self.gain != .nobody, let first = before.flag,
             let last = after.flag, first.offValue == last.offValue
         else { return }
+        if first.rollout != last.rollout, !closed.contains(old), !closed.contains(new) {
+            self.rollouts = [first.rollout, last.rollout]
+        }
         let had = space.diagram.test(old) { first.givesFeature(Self.value($0, first)) }
         let has = space.diagram.test(new) { last.givesFeature(Self.value($0, last)) }
+        // The sentence about a gain is about all who then have the feature.
+        if values[.gain] != nil { self.values[.gain] = served(to: has) }
         self.reach = Reach(
             before: space.share(of: had),
             after: space.share(of: has),

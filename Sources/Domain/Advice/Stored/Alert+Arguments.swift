@@ -11,7 +11,9 @@ extension Alert {
             case .releaseStopped:
                 self.isAboutSchedule ? [.changeSetFailed] : [.alertReleaseEnded, .releaseHeld]
             }
-        return Phrase(stored: self.message, among: entries)
+        let phrase = Phrase(stored: self.message, among: entries)
+        guard let held = phrase.arguments(if: .releaseHeld) else { return phrase }
+        return .releaseHeld(held[0], Phrase.failure(held[1].english, in: self.environment))
     }
 
     /// The start of the reason for an emergency rollback; empty for other alerts.

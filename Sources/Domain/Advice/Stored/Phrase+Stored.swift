@@ -7,8 +7,8 @@ package import Flags
 extension Phrase {
     /// The usual causes of a failed change set, and their parts; an entry comes before those that it resembles.
     private static let causes: [Phrase] = [
-        .inPart, .notApprovedInTime, .authorLostRight, .approvalsLapsed, .conflictRollback,
-        .conflictFields,
+        .inPart, .notApprovedInTime, .authorLostRight, .approvalsLapsed, .prerequisiteIsOff,
+        .conflictRollback, .conflictFields,
         .conflictObject, .changeMustBeProposed, .oneApproval, .approvalCount, .flagArchived,
         .flagExistsArchived, .flagExists, .flagNotArchived, .missingIn, .objectIn, .flag, .segment,
         .plan, .company, .environment, .organization,

@@ -14,6 +14,8 @@ package struct IntendedChange: Sendable {
     package var source = ""
     /// The obstacles that it adds to waiting changes, by their IDs.
     package var obstacles: [Revision: Obstacle] = [:]
+    /// The obstacles that it ends.
+    package var endedObstacles: [Revision: Obstacle] = [:]
 
     package init(_ parts: [ChangePart], effects: [Effect]) {
         self.parts = parts
@@ -31,16 +33,20 @@ extension FlagStore {
         to reader: Authority,
         show: (Timestamp) -> Phrase
     ) -> [Phrase] {
-        let blocked = change.obstacles.sorted { $0.key < $1.key }.map { id, obstacle -> Phrase in
-            let name: Phrase =
-                switch obstacle.subject {
-                case .proposal: .proposedSet(id, obstacle.author)
-                case .schedule(let time): .scheduledSet(id, obstacle.author, show(time))
-                case .release(let key): .nextStepOf(key)
-                }
-            return .blocks(name, obstacle.cause(for: reader))
+        func name(_ id: Revision, _ obstacle: Obstacle) -> Phrase {
+            switch obstacle.subject {
+            case .proposal: .proposedSet(id, obstacle.author)
+            case .schedule(let time): .scheduledSet(id, obstacle.author, show(time))
+            case .release(let key): .nextStepOf(key)
+            }
         }
-        return blocked + self.overlapWarnings(about: change, in: organization, show: show)
+        let blocked = change.obstacles.sorted { $0.key < $1.key }.map {
+            Phrase.blocks(name($0, $1), $1.cause(for: reader))
+        }
+        let freed = change.endedObstacles.sorted { $0.key < $1.key }.map {
+            Phrase.unblocks(name($0, $1))
+        }
+        return blocked + freed + self.overlapWarnings(about: change, in: organization, show: show)
     }
 
     private func overlapWarnings(
@@ -59,7 +65,6 @@ extension FlagStore {
             let set = stored.set
             var name: Phrase { stored.set.name(show: show) }
             if let mine = change.at, let theirs = set.at {
-
                 guard let object = own.sharedObject(with: claims, among: FlagPatch.lists) else {
                     return nil
                 }
@@ -126,6 +131,7 @@ extension ChangeSet {
 
 extension Phrase {
     fileprivate static let blocks = Phrase(en: "this stops {0}: {1}", es: "esto detiene {0}: {1}")
+    fileprivate static let unblocks = Phrase(en: "this unblocks {0}", es: "esto desbloquea {0}")
     fileprivate static let nextStepOf = Phrase(
         en: "the next step of the release of {0}",
         es: "el siguiente paso del lanzamiento de {0}"

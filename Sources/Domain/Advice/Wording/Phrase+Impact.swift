@@ -36,6 +36,10 @@ extension Phrase {
     static let someBefore = Phrase(en: "{0} (before: some)", es: "{0} (antes: algunos)")
     static let shareKeeps = Phrase(en: "{0} ({1} % keep it)", es: "{0} ({1} % lo conserva)")
     static let nobodyKeeps = Phrase(en: "{0} (nobody keeps it)", es: "{0} (nadie lo conserva)")
+    static let rolloutMoves = Phrase(
+        en: "{0} (its rollout goes from {1} % to {2} %)",
+        es: "{0} (su rollout pasa de {1} % a {2} %)"
+    )
     static let namedUsers = Phrase(en: "named users ({0})", es: "usuarios nombrados ({0})")
     static let liveRule = Phrase(
         en: "rule {0} of flag {1} goes live and serves {2}, regardless of the rollout, to: {3}",

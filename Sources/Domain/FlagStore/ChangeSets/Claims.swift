@@ -5,6 +5,8 @@ package struct Claims: Sendable {
     /// The claim on one object; only flags have fields.
     package struct Claim: Sendable {
         package var fields: FieldSet<Flag.Field> = []
+        /// Those of `fields` that it gives a value; a release or an experiment takes most as it finds them.
+        var stated: FieldSet<Flag.Field> = []
         var overrides: Set<Override.Place> = []
         /// Whether the author edited a revision of a flag or a segment, instead of stating its values.
         package var isEdit = false
@@ -29,34 +31,38 @@ package struct Claims: Sendable {
         }
         for part in singles {
             var claim = self.objects.removeValue(forKey: part.object) ?? Claim()
-
             claim.endsOff = false
             switch part.command {
             case .updateFlag(_, _, let patch):
-                claim.fields = claim.fields.union(patch.fields).union([.archived])
-
+                claim.stated = claim.stated.union(patch.fields).union([.archived])
                 claim.endsOff = patch.enabled == false || patch.status == .paused
             case .setOverride(_, _, let override):
-                claim.fields.insert(.archived)
+                claim.stated.insert(.archived)
                 claim.overrides.insert(override.place)
             case .removeOverride(_, _, let level, let subject):
-                claim.fields.insert(.archived)
+                claim.stated.insert(.archived)
                 claim.overrides.insert(Override.Place(level: level, subject: subject))
-            case .createFlag, .restoreFlag:
-                claim.fields = FieldSet(Flag.Field.inOrder)
-
+            case .createFlag, .restoreFlag: claim.stated = FieldSet(Flag.Field.inOrder)
             case .putSegment: break
             case .archiveFlag:
-                claim.fields = claim.fields.union(Flag.evaluatedFields)
+                claim.stated = claim.stated.union(Flag.evaluatedFields)
                 claim.endsOff = true
-            default: claim.fields = claim.fields.union(Self.reach)
+            default:
+                claim.fields = claim.fields.union(Self.reach)
+                // Neither starts on a flag that is off.
+                claim.stated = claim.stated.union([.archived, .enabled, .status])
+                if case .startRelease(_, _, let plan) = part.command,
+                    plan.steps.first?.rollout != nil
+                {
+                    claim.stated.insert(.rollout)
+                }
             }
+            claim.fields = claim.fields.union(claim.stated)
             if part.basedOn != nil, [.flag, .segment].contains(part.object.kind) {
                 claim.isEdit = true
             }
             self.objects[part.object] = claim
             self.used.formUnion(part.objectsRead.dropFirst())
-
         }
     }
 
@@ -91,17 +97,21 @@ package struct Claims: Sendable {
     }
 
     /// An object whose state an earlier set prepares, and whether that decides who gets it afterwards.
-    func reliance(on earlier: Claims) -> (object: ChangedObject, isShaped: Bool)? {
+    func reliance(
+        on earlier: Claims,
+        under rules: FormatRules
+    ) -> (object: ChangedObject, isShaped: Bool)? {
         let found = earlier.objects.compactMap { object, theirs -> (ChangedObject, Bool)? in
             guard object.kind == .flag else {
                 let isRead = self.objects[object] != nil || self.used.contains(object)
                 return isRead ? (object, self.used.contains(object)) : nil
             }
             guard let mine = self.objects[object] else { return nil }
+            let replaced = rules.stopsExactDependents ? mine.stated : mine.fields
             let isShaped =
                 !theirs.overrides.isSubset(of: mine.overrides)
                 || theirs.fields.inOrder.contains {
-                    Flag.evaluatedFields.contains($0) && !mine.fields.contains($0)
+                    Flag.evaluatedFields.contains($0) && !replaced.contains($0)
                 }
             return (object, isShaped && !mine.endsOff)
         }

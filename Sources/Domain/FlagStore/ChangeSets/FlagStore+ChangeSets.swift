@@ -91,17 +91,23 @@ extension FlagStore {
         guard submission.replaces != .zero, submission.replaces != answer else {
             return try self.accept(stored, endingWith: submission.portion, as: answer, stamp)
         }
+        let keepsDependents = self.keepsDependents(
+            of: submission.replaces,
+            in: stored.set.organization,
+            with: stored.parts,
+            at: submission.at
+        )
+        if keepsDependents,
+            let replaced = self.changeSets[stored.set.organization, submission.replaces]?.set
+        {
+            stored.set.firstCreatedAt = replaced.firstCreatedAt ?? replaced.createdAt
+        }
         var store = self
         let withdrawn = try store.withdraw(
             submission.replaces,
             of: stored.set.organization,
             for: answer,
-            keepsDependents: self.keepsDependents(
-                of: submission.replaces,
-                in: stored.set.organization,
-                with: stored.parts,
-                at: submission.at
-            ),
+            keepsDependents: keepsDependents,
             stamp
         )
         // The discussion goes on where it has the same readers.

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import Flags
 
 /// The state that a schedule starts from: a flag that is activated on Monday can be paused on Tuesday.
@@ -9,6 +10,8 @@ package struct Outlook: Sendable {
     /// A warning for each one that is left out because it would fail: it can become possible again.
     package private(set) var warnings: [Phrase] = []
     private let present: FlagStore
+    /// The parts that have run; each needs a revision of its own, which is also the ID of a release.
+    private var count: UInt64 = 0
 
     /// The present state.
     package init(_ present: FlagStore) { (self.present, self.store) = (present, present) }
@@ -52,7 +55,7 @@ package struct Outlook: Sendable {
 
     /// Runs parts of a set, and returns their effects; `nil` if they would fail.
     package mutating func run(_ parts: [ChangePart], of set: ChangeSet) -> [Effect]? {
-        let next = Revision(self.present.applied.rawValue + 1)
+        let next = Revision(self.present.applied.rawValue + self.count + 1)
         let stamp = CommandStamp(revision: next, time: self.present.time, actor: set.author)
         guard
             let author = try? self.present.stamp(under: Mandate(of: set), reason: set.reason, stamp)
@@ -68,6 +71,7 @@ package struct Outlook: Sendable {
             all += effects
         }
         self.store = run.store
+        self.count += UInt64(parts.count)
         return all
     }
 }
@@ -106,9 +110,23 @@ extension FlagStore {
             guard earlier.set.runsBefore(later.set),
                 earlier.set.conflict.map({ later.set.id < $0.revision }) ?? true,
                 let claims = self.changeSets.claims[organization]?[later.set.id],
-                let (object, isShaped) = claims.reliance(on: own)
+                let (object, isShaped) = claims.reliance(on: own, under: self.rules),
+                self.wasShown(earlier.set, in: later.set)
             else { return nil }
             return (later.set, object, isShaped && later.set.isReviewed)
+        }
+    }
+
+    /// Whether the author or a reviewer of a set can have seen a plan with the results of an earlier one.
+    private func wasShown(_ earlier: ChangeSet, in later: ChangeSet) -> Bool {
+        // Before level 4, approvals have no times.
+        guard self.rules.stopsExactDependents, !later.isApproved || !later.approvals.isEmpty else {
+            return true
+        }
+        let proposal = self.storedProposal(later.id, of: later.organization)
+        let times = later.approvals.map(\.time) + (proposal?.approvals.map(\.time) ?? [])
+        return (times + [later.createdAt]).contains {
+            $0 >= earlier.firstCreatedAt ?? earlier.createdAt
         }
     }
 

@@ -61,6 +61,10 @@ struct FormatRules {
     var checksMandates: Bool { self.level >= FormatLevel.fourth }
     /// A rollback stops the waiting sets that change the prerequisites of the flags that depend on it.
     var protectsRolledBackPrerequisites: Bool { self.level >= FormatLevel.fourth }
+    /// A schedule that ends stops the releases and experiments that were reviewed on it, and no set that was approved before it.
+    var stopsExactDependents: Bool { self.level >= FormatLevel.fourth }
+    /// A release takes no step while a prerequisite of its flag is off.
+    var releasesFollowPrerequisites: Bool { self.level >= FormatLevel.fourth }
     /// A developer can propose what a release manager can change.
     var letsDevelopersPropose: Bool { self.level >= FormatLevel.fourth }
     /// An administrator cannot require more approvals than the other members can give.

@@ -3,7 +3,6 @@ package import Flags
 
 /// Finds the waiting changes that would fail, by running them on a copy of the state.
 extension FlagStore {
-
     /// Whether an organization has a proposal, a schedule or an unfinished release.
     package func hasWaitingChanges(in organization: String) -> Bool {
         self.changeSets.claims[organization] != nil
@@ -38,7 +37,13 @@ extension FlagStore {
         var found: [Revision: Obstacle] = [:]
         present.tryProposals(of: organization, about: objects, into: &found)
         present.trySchedules(of: organization, about: objects, into: &found)
-        guard objects == nil, let releases = self.tenants[organization]?.releases else {
+        // Of all objects, only a flag that is off can hold a release.
+        let concernsReleases = objects?.contains {
+            let place = EnvironmentID(organization: organization, environment: $0.environment)
+            return $0.kind == .flag
+                && self.flag(place, FlagKey($0.subject))?.flag.isServing == false
+        }
+        guard concernsReleases ?? true, let releases = self.tenants[organization]?.releases else {
             return found
         }
         for release in releases.values.lazy.map(\.release) where release.isUnfinished {
@@ -63,7 +68,10 @@ extension FlagStore {
             let found = self.obstacles(in: organization, at: now, about: objects)
             guard !found.isEmpty else { return found }
             let known = before.obstacles(in: organization, at: now, about: objects)
-            return found.filter { known[$0.key] == nil && $0.key <= before.applied }
+            return found.filter { id, _ in
+                known[id] == nil && id <= before.applied
+                    && before.release(id, of: organization).flatMap(before.obstacle) == nil
+            }
         }
         guard let objects = effects.objectsConcerned else { return added(about: nil) }
         let found = added(about: objects)
@@ -74,6 +82,27 @@ extension FlagStore {
                 && before.changeSets[organization, $0]?.set.at != nil
         }
         return stopsSchedule ? added(about: nil) : found
+    }
+
+    /// The obstacles to schedules and running releases that a change has ended.
+    package func obstacles(
+        in organization: String,
+        at now: Timestamp,
+        endedBy effects: [Effect],
+        since before: FlagStore
+    ) -> [Revision: Obstacle] {
+        let objects = effects.objectsConcerned
+        let known = before.obstacles(in: organization, at: now, about: objects).filter { id, _ in
+            guard let set = self.changeSets[organization, id]?.set else {
+                return [self, before].allSatisfy {
+                    $0.release(id, of: organization)?.state == .running
+                } && self.release(id, of: organization).flatMap(self.obstacle) == nil
+            }
+            return set.state == .scheduled && set.conflict == nil
+        }
+        guard !known.isEmpty else { return known }
+        let left = self.obstacles(in: organization, at: now, about: objects)
+        return known.filter { left[$0.key] == nil }
     }
 
     /// The stamp of a trial run, with room for the parts of any set.
@@ -208,7 +237,6 @@ extension [Effect] {
         for effect in self {
             switch effect {
             case .member, .memberRemoved, .token, .environment, .organization: return nil
-
             case .flag(let row):
                 objects.formUnion(
                     ChangePart(.createFlag(row.environment, row.after.definition)).objectsRead

@@ -11,8 +11,12 @@ extension Phrase {
         es: "una aprobación del paso actual ya no es válida"
     )
     package static let releaseHeld = Phrase(
-        en: "The release of {0} is paused: {1}. Resume it to take it over.",
-        es: "El lanzamiento de {0} está en pausa: {1}. Reanúdalo para asumirlo."
+        en: "The release of {0} is paused: {1}. It continues when somebody resumes it.",
+        es: "El lanzamiento de {0} está en pausa: {1}. Continúa cuando alguien lo reanude."
+    )
+    package static let prerequisiteIsOff = Phrase(
+        en: "its prerequisite {0} is off",
+        es: "su prerrequisito {0} está apagado"
     )
     static let stoppedByEarlier = Phrase(
         en: "an earlier schedule changes {0} in a way that conflicts with it",

@@ -1574,6 +1574,9 @@ package struct ChangeSet: Hashable, Sendable {
     /// The name of the files that it applies, such as that of a repository; empty if they have
     /// none.
     package var sourceName: String
+    /// If it has taken over or moved a schedule, the time at which those changes were first
+    /// submitted.
+    package var firstCreatedAt: Timestamp?
 
     package init(
         id: Revision,
@@ -1599,7 +1602,8 @@ package struct ChangeSet: Hashable, Sendable {
         home: String = "",
         isApproved: Bool = false,
         approvals: [ChangeApproval] = [],
-        sourceName: String = ""
+        sourceName: String = "",
+        firstCreatedAt: Timestamp? = nil
     ) {
         self.id = id
         self.organization = organization
@@ -1625,6 +1629,7 @@ package struct ChangeSet: Hashable, Sendable {
         self.isApproved = isApproved
         self.approvals = approvals
         self.sourceName = sourceName
+        self.firstCreatedAt = firstCreatedAt
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1640,13 +1645,14 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.revision == rhs.revision && lhs.undoes == rhs.undoes
             && lhs.home.isSame(as: rhs.home) && lhs.isApproved == rhs.isApproved
             && lhs.approvals == rhs.approvals && lhs.sourceName.isSame(as: rhs.sourceName)
+            && lhs.firstCreatedAt == rhs.firstCreatedAt
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 24 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 25 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
@@ -1661,13 +1667,13 @@ extension ChangeSet: Documented {
         "id", "organization", "state", "source", "reason", "author", "author_token", "created_at",
         "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
-        "source_name",
+        "source_name", "first_created_at",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
     /// `author_token`, `created_at`, `at`, `environments`, `flags`, `counts`, `bytes`,
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
-    /// `undoes`, `home`, `approved`, `approvals`, `source_name`.
+    /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -1682,6 +1688,7 @@ extension ChangeSet: Documented {
             "revision": .whole(self.revision.rawValue), "undoes": .revision(self.undoes),
             "home": .text(self.home), "approved": .ifTrue(self.isApproved),
             "approvals": .documents(self.approvals), "source_name": .text(self.sourceName),
+            "first_created_at": .moment(self.firstCreatedAt),
         ])
     }
 
@@ -1716,7 +1723,8 @@ extension ChangeSet: Documented {
             home: try reader.text("home", default: ""),
             isApproved: try reader.bool("approved", default: false),
             approvals: try reader.items("approvals"),
-            sourceName: try reader.text("source_name", default: "")
+            sourceName: try reader.text("source_name", default: ""),
+            firstCreatedAt: try reader.momentIfAny("first_created_at")
         )
     }
 }

@@ -45,6 +45,7 @@ extension ChangeSet: WireStruct {
         message.n_approvals = self.approvals.count
         message.approvals = arena.messages(self.approvals)
         message.source_name = arena.bytes(self.sourceName)
+        message.first_created_at_ms = self.firstCreatedAt?.milliseconds ?? 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -85,7 +86,9 @@ extension ChangeSet: WireStruct {
                 max: ListMax.changeApproval,
                 "approvals"
             ),
-            sourceName: try raw.source_name.identifier("source name")
+            sourceName: try raw.source_name.identifier("source name"),
+            firstCreatedAt: raw.first_created_at_ms == 0
+                ? nil : Timestamp(milliseconds: raw.first_created_at_ms)
         )
     }
 }

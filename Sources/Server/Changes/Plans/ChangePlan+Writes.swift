@@ -27,7 +27,8 @@ extension ChangePlan {
             guard !effects.isEmpty else { continue }
             for case .release(let release) in effects where release.id <= context.store.applied {
                 if case .controlRelease = command, let cause = store.obstacle(to: release) {
-                    self.warn([.releaseStaysBlocked(cause)])
+                    let hasLapsed = store.lapse(of: release) != nil
+                    self.warn([hasLapsed ? .releaseStaysBlocked(cause) : .releaseStaysHeld(cause)])
                 }
             }
             if let proposal = context.store.proposal(approvedBy: command),

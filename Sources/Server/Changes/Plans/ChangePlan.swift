@@ -205,20 +205,30 @@ extension ChangePlan {
                 since: others
             )
         }
+        // An emergency waits for no further analysis.
+        let isUrgent = asked.contains(where: \.command.isUrgent)
+        if self.at == nil, proposer == nil, !isUrgent {
+            intended.endedObstacles = next.obstacles(
+                in: organization,
+                at: context.now,
+                endedBy: effects,
+                since: others
+            )
+        }
         let reader = context.caller.authority
         let show = { context.scheduledTime($0, of: organization) }
         self.conflicts += others.warnings(about: intended, in: organization, to: reader, show: show)
-        // An emergency waits for no analysis.
-        guard !asked.contains(where: \.command.isUrgent) else { return }
+        guard !isUrgent else { return }
         let ended = asked.compactMap { others.changeSet(endedBy: $0.command) }.flatMap {
             $0.parts.prefix(ChangeImpact.flagsMax)
         }
         let objects = effects.changedObjects + (ended + (self.at == nil ? [] : asked)).map(\.object)
-        self.conflicts += next.laterGainWarnings(
+        self.conflicts += next.laterResultWarnings(
             about: objects,
             in: organization,
             since: others,
             planned: self.impact,
+            except: Set(intended.obstacles.keys),
             to: reader,
             show: show
         )

@@ -40,6 +40,10 @@ extension Phrase {
         es:
             "el siguiente paso no comienza: {0}; un nuevo autor o revisor debe reanudar el lanzamiento para asumirlo"
     )
+    static let releaseStaysHeld = Phrase(
+        en: "the next step does not start: {0}",
+        es: "el siguiente paso no comienza: {0}"
+    )
     static let outdatedStays = Phrase(
         en: "change {0} is outdated, and would overwrite a later change: make a new one",
         es: "el cambio {0} está desactualizado y sobrescribiría uno posterior: crea uno nuevo"

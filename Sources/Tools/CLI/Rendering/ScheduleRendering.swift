@@ -18,7 +18,7 @@ struct ScheduleRendering {
         var result = plan
         (result.state, result.revision, result.at) = (set.state.rawValue, set.revision, set.at)
         // The answer to the approval has them.
-        result.effects = []
+        if set.state == .applied { result.effects = [] }
         let sentence =
             set.state == .proposed
             ? "change set \(set.id) needs more approvals" : self.sentence(result)

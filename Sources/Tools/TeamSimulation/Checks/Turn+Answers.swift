@@ -69,6 +69,9 @@ extension Turn {
             let last = release.plan.steps.last?.rollout
         else { return }
         flag.rollout = last
+        // A step that sets an audience can take back what the percentage gives.
+        guard release.plan.steps.dropFirst(Int(release.step) + 1).allSatisfy({ $0.audience == nil })
+        else { return }
         guard self.after.values(of: CompiledFlag(flag), id) != self.after[id] else { return }
         let isTold = answer.effects(on: id).contains {
             $0["kind"] == "gain" && $0["message"].text.contains("step")

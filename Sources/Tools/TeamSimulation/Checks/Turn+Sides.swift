@@ -46,6 +46,18 @@ extension Turn {
 
     /// Promise 4: nobody changes side by the way.
     func checkSides() {
+        for release in self.advanced where self.ran.isEmpty && self.call?.name != "skip" {
+            let name = release.environment.environment
+            let id = FlagID(name: name, key: release.flag.rawValue)
+            let isIdle = self.before.flag(id)?.targeting.prerequisites.contains {
+                self.before.flag(FlagID(name: name, key: $0.flag.rawValue))?.isServing == false
+            }
+            self.expect(
+                isIdle != true || Int(release.step) + 1 == release.plan.steps.count,
+                .idleSteps,
+                "the release of \(id) went on while its prerequisite was off"
+            )
+        }
         guard let call = self.done else { return }
         if call.operation == .updateFlag, call.body.fields.count == 1, let id = call.flag,
             let old = self.before.flag(id), let new = self.after.flag(id),
@@ -108,5 +120,4 @@ extension Turn {
             )
         }
     }
-
 }

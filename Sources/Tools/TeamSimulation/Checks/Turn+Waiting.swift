@@ -40,10 +40,17 @@ extension Turn {
             guard self.before.offValue(id) == off, off != true,
                 self.moves(of: id).contains(where: { $0.old == off && $0.new != .null })
             else { continue }
+            let hasShare = self.journal.announced[ran[0].id]?[id.key]
             self.expect(
-                self.journal.announced[ran[0].id]?.contains(id.key) == true,
+                hasShare != nil,
                 .laterGains,
                 "users gained \(id) by step \(ran[0].request.step), and no answer said so"
+            )
+            guard ran[0].request.call.isProposal, let flag = self.after.flag(id) else { continue }
+            self.expect(
+                hasShare != false || !flag.audience.isEverybody || !flag.targeting.isEmpty,
+                .laterGains,
+                "step \(ran[0].request.step) was reviewed for some users, and gave \(id) to a share of all"
             )
         }
     }

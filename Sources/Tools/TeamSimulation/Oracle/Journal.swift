@@ -20,8 +20,8 @@ struct Journal {
     private(set) var stepApprovers: [Revision: [UInt32: [String]]] = [:]
     /// The calls that started or took over releases, with their approvals.
     private(set) var releases: [Revision: Request] = [:]
-    /// The flags whose gain by a waiting change some answer has named, by its ID.
-    private(set) var announced: [Revision: Set<String>] = [:]
+    /// The flags whose gain by a waiting change some answer has named, by its ID, and whether one gave a share.
+    private(set) var announced: [Revision: [String: Bool]] = [:]
     /// The steps that changed each flag at once.
     private(set) var changes: [FlagID: [Int]] = [:]
     /// The states of flags, by their revisions.
@@ -65,7 +65,8 @@ struct Journal {
         for key in FlagID.keys {
             for text in texts where text.contains("get flag \(key)") {
                 for id in self.waiting.keys where id == own || text.contains("set \(id),") {
-                    self.announced[id, default: []].insert(key)
+                    let hadShare = self.announced[id]?[key] == true
+                    self.announced[id, default: [:]][key] = hadShare || !text.contains("some users")
                 }
             }
         }

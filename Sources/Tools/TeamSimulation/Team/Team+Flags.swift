@@ -48,7 +48,6 @@ extension Team {
             ["off_variation": self.pick(["off", "off", "on"])],
             ["owner": .string(self.pick(Self.people))],
             self.pick([
-
                 ["target_companies": self.pick([[], ["bank", "shop"]])],
                 ["on_variation": self.variation()],
             ]),

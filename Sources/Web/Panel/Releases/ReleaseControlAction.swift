@@ -81,7 +81,7 @@ struct ReleaseControlAction: PanelAction {
                 .pause, self.say("Pause", "Pausar"),
                 self.say("stays at \(now), clock stops", "se queda en \(now), el reloj se detiene")
             )
-        case .resume where self.store.problem(of: release) != nil:
+        case .resume where self.store.needsTakeOver(release):
             (
                 .play, self.say("Take over", "Asumir"),
                 self.say(

@@ -180,7 +180,7 @@ struct RunningRelease: PanelView {
         let (release, lacksApproval) = (self.release, self.gate.approvalsMissing > 0)
         let actions: [ReleaseAction] =
             (lacksApproval ? [.approve] : [])
-            + (release.state == .paused || self.store.problem(of: release) != nil
+            + (release.state == .paused || self.store.needsTakeOver(release)
                 ? [.resume] : [.skip, .pause]) + [.abort]
         let moves = actions.map { action -> HTML in
             let move = ReleaseControlAction(context: self.context).words(action, release)

@@ -3,19 +3,21 @@ package import Flags
 
 /// A change can make a schedule reach users that its own review did not show: "enable" today, after "100 % on Monday".
 extension FlagStore {
-    /// The schedules whose gains are compared.
-    private static let gainingSchedulesMax = 10
+    /// The schedules whose results are compared.
+    private static let comparedSchedulesMax = 10
 
-    /// Warnings about the users who gain a flag by a schedule in this state, and did not in `before`.
+    /// Warnings about the users who gain or lose a flag by a schedule in this state, and did not in `before`.
     ///
     /// - Parameters:
     ///   - objects: those that the change writes.
     ///   - planned: the impact that the plan of the change shows, in case that it is itself a schedule.
-    package func laterGainWarnings(
+    ///   - blocked: the schedules that the change blocks.
+    package func laterResultWarnings(
         about objects: [ChangedObject],
         in organization: String,
         since before: FlagStore,
         planned: ChangeImpact,
+        except blocked: Set<Revision>,
         to reader: Authority,
         show: (Timestamp) -> Phrase
     ) -> [Phrase] {
@@ -23,31 +25,32 @@ extension FlagStore {
         let written = Array(objects.prefix(ChangeImpact.flagsMax))
         let flags = self.flags(dependingOn: written, in: organization).prefix(ChangeImpact.flagsMax)
         let related = self.objects(usedBy: written + flags, in: organization)
-        let gains = self.scheduledGains(about: related, in: organization, for: reader)
-        guard gains.contains(where: { !$0.impacts.isEmpty }) else { return [] }
-        let earlier = before.scheduledGains(about: related, in: organization, for: reader)
-        return gains.flatMap { set, impacts -> [Phrase] in
-            let isOwn = set.id > before.applied
-            let known =
-                isOwn
-                ? planned.impacts + planned.eventualGains
-                : earlier.first { $0.set.id == set.id }?.impacts ?? []
-            return impacts.filter { !known.contains(where: $0.gainsNoMore) }.flatMap {
-                $0.notes(through: nil)
-            }.filter { $0.kind == .gain }.map {
-                isOwn ? .afterEarlierSchedules($0.text) : .laterGain(set.name(show: show), $0.text)
+        let results = self.scheduledImpacts(about: related, in: organization, for: reader)
+        guard !results.isEmpty else { return [] }
+        let earlier = before.scheduledImpacts(about: related, in: organization, for: reader)
+        return results.filter { !blocked.contains($0.set.id) }.flatMap { set, impacts -> [Phrase] in
+            guard set.id > before.applied else {
+                let known = earlier.first { $0.set.id == set.id }?.impacts ?? []
+                return impacts.texts(beyond: known).map { .laterResult(set.name(show: show), $0) }
             }
+            var texts = impacts.texts(beyond: planned.impacts + planned.eventualGains)
+            if planned.impacts.count <= Self.comparedSchedulesMax, results.count > 1 {
+                texts += planned.impacts.filter { own in
+                    own.gain != .nobody && !impacts.contains { $0.flag == own.flag }
+                }.map { .sameValues($0.flag) }
+            }
+            return texts.map { .afterEarlierSchedules($0) }
         }
     }
 
-    /// The first schedules that change or use some objects, each with the gains that it brings after those before it.
-    private func scheduledGains(
+    /// The first schedules that change or use some objects, each with its impacts after those before it.
+    private func scheduledImpacts(
         about objects: Set<ChangedObject>,
         in organization: String,
         for reader: Authority
     ) -> [(set: ChangeSet, impacts: [FlagImpact])] {
         var outlook = Outlook(self)
-        return self.schedules(of: organization, about: objects).prefix(Self.gainingSchedulesMax)
+        return self.schedules(of: organization, about: objects).prefix(Self.comparedSchedulesMax)
             .compactMap { id in
                 guard let stored = self.changeSet(id, of: organization), let at = stored.set.at,
                     stored.set.count <= ChangeSetLimits.forecastPartsMax
@@ -63,12 +66,25 @@ extension FlagStore {
                     of: effects,
                     since: start,
                     at: at,
-                    limit: Self.gainingSchedulesMax
+                    limit: Self.comparedSchedulesMax
                 )
-                return (
-                    stored.set, impact.impacts.filter { $0.gain != .nobody } + impact.eventualGains
-                )
+                return (stored.set, impact.impacts + impact.eventualGains)
             }
+    }
+}
+
+extension [FlagImpact] {
+    /// The sentences about greater gains than the known ones, and about flags that nobody was to lose.
+    fileprivate func texts(beyond known: [FlagImpact]) -> [Phrase] {
+        self.flatMap { impact in
+            impact.notes(through: nil).filter { note in
+                switch note.kind {
+                case .gain: !known.contains(where: impact.gainsNoMore)
+                case .loss: !known.contains { $0.flag == impact.flag && $0.loss != .nobody }
+                default: false
+                }
+            }.map(\.text)
+        }
     }
 }
 
@@ -88,7 +104,7 @@ extension FlagImpact {
 }
 
 extension Phrase {
-    fileprivate static let laterGain = Phrase(
+    fileprivate static let laterResult = Phrase(
         en: "this changes the result of {0}: {1}",
         es: "esto cambia el resultado de {0}: {1}"
     )
