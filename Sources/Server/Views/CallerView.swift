@@ -285,6 +285,13 @@ extension CallerView {
         self.store(.readFlags, in: environment)?.flags(affectedBy: changes, in: environment) ?? []
     }
 
+    /// The other flags that require a flag, directly or not.
+    package func dependents(of key: FlagKey, in environment: EnvironmentID) -> [FlagKey] {
+        let store = self.store(.readFlags, in: environment)
+        return (store?.flags(reachedFrom: [.flag(key.rawValue)], in: environment) ?? [])
+            .filter { $0 != key }
+    }
+
     /// Whether restoring a revision undoes the completion of a flag.
     package var undoesCompletion: Bool { self.store.undoesCompletion }
 

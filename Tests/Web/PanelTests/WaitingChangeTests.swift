@@ -30,6 +30,26 @@ struct WaitingChangeTests {
         #expect(try ben.page("releases").text.contains("Move…"))
     }
 
+    @Test func aRollbackNamesAllThatItStopped() throws {
+        let admin = try Acme.start()
+        try admin.createFlag("pay")
+        try admin.createFlag("cart", ["prerequisites": [["flag": "pay", "variations": ["on"]]]])
+        let id = try admin.run("flag rollout pay 50 --at 2d")["id"]
+        let alert = try admin.run("flag emergency-rollback pay --reason errors")["revision"]
+        let page = try admin.addMember("ben").visitor().page("alerts/\(alert)").text
+        #expect(page.contains("off too: cart.") && page.contains("change sets: \(id)."))
+    }
+
+    @Test func aProposalSaysWhatItLacksAfterALowerRule() throws {
+        let admin = try Acme.start()
+        try admin.createFlag("pay")
+        try admin.send("PUT", Acme.production, ["approvals": 2])
+        let id = try admin.addMember("ana").run("flag rollout pay 50 --propose")["proposal"]
+        try admin.addMember("ben").run("proposal approve \(id)")
+        try admin.requireApproval()
+        #expect(try admin.addMember("eva").visitor().page("releases").text.contains("once more"))
+    }
+
     @Test func aReleaseIsRetried() throws {
         let admin = try Acme.start()
         try admin.createFlag("pay", ["rollout_percentage": 0])

@@ -47,7 +47,7 @@ struct AlertPage: PanelPage {
             "<a class=\"button\" href=\"\(self.link(.flags, self.alert.flag.rawValue))#history\">\(self.say("History of the flag", "Historial del flag"))</a>"
         return """
             <section class="now \(self.words.tone)">\(icon: self.words.icon)<div><h1>\(self.title)</h1>
-            <p>\(self.words.origin), \(self.format.revision(self.alert.id))\(self.explanation)</p>\(self.result)</div>
+            <p>\(self.words.origin), \(self.format.revision(self.alert.id))\(self.explanation)</p>\(self.result)\(self.stoppedChanges)</div>
             <div class="acts">\(if: self.store.flag(self.environment, self.alert.flag) != nil, history)
             \(self.words.acknowledgement)</div></section>
             \(self.notices(self.flag?.definition.inversionWarning.map { [$0] } ?? []))
@@ -60,9 +60,31 @@ struct AlertPage: PanelPage {
         guard self.alert.kind.isRollback, let flag, !flag.isOn, !flag.isArchived,
             let value = flag.offValue?.excerpt
         else { return "" }
+        let dependents = self.store.dependents(of: flag.key, in: self.environment).filter {
+            self.store.flag(self.environment, $0)?.isOn == true
+        }
+        let names = self.flagWords.some(dependents.map(\.rawValue), max: PanelLimits.differencesMax)
+        let others = self.say(
+            " Flags that require it are off too: \(names).",
+            " También están apagados los flags que lo requieren: \(names)."
+        )
+        let isStillOff = self.store.flag(self.environment, flag.key)?.isOn == false
+        let rest = isStillOff && !dependents.isEmpty ? others : ""
         return self.tell(
-            "<p>Result: all users get <code>\(value)</code>.</p>",
-            "<p>Resultado: todos los usuarios reciben <code>\(value)</code>.</p>"
+            "<p>Result: all users get <code>\(value)</code>.\(rest)</p>",
+            "<p>Resultado: todos los usuarios reciben <code>\(value)</code>.\(rest)</p>"
+        )
+    }
+
+    /// The proposed and scheduled change sets that a rollback has stopped.
+    private var stoppedChanges: HTML {
+        let ids = self.store.changeSets(in: self.environment)
+            .filter { $0.conflict?.revision == self.alert.id }.map(\.id.description)
+        guard !ids.isEmpty else { return "" }
+        let names = self.flagWords.some(ids, max: PanelLimits.differencesMax)
+        return self.tell(
+            "<p>It stopped these waiting change sets: \(names).</p>",
+            "<p>Detuvo estos conjuntos de cambios en espera: \(names).</p>"
         )
     }
 

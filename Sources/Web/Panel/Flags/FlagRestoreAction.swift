@@ -25,16 +25,14 @@ struct FlagRestoreAction: PanelAction {
         // A restore that waits for approval is neither urgent nor the cause of an alert.
         let isDirect = self.store.environment(self.environment)?.approvals ?? 0 == 0
         let direct = self.say(
-            "It goes ahead of other changes, ends a running release, and raises an alert.",
-            "Pasa antes que otros cambios, termina un lanzamiento en curso y genera una alerta."
+            "It goes ahead of other changes, and raises an alert.",
+            "Pasa antes que otros cambios y genera una alerta."
         )
         return PanelChange(
             title: self.say("Restore \(flag.key) to \(name)", "Restaurar \(flag.key) a \(name)"),
             verb: self.here("Restore", "Restaurar"),
             writes: [WriteRequest(command: command, basedOn: flag.revision)],
-            effect: isDirect
-                ? direct
-                : self.say("It ends a running release.", "Termina un lanzamiento en curso.")
+            effect: isDirect ? direct : ""
         )
     }
 }

@@ -183,6 +183,12 @@ struct ProposalsView: PanelView {
             isBlocked: problem != nil
         )
         let isOwn = proposal.proposedBy == self.context.caller.actor
+        let isLowered =
+            proposal.state == .open && problem == nil && proposal.approvals.count >= needed
+        let confirm = self.say(
+            " It takes effect when a reviewer approves it once more.",
+            " Se aplica cuando un revisor la apruebe una vez más."
+        )
         let approvers = ApproversView(context: self.context)
         let obstacle = self.store.obstacle(toApproving: proposal)
         // A tooltip is out of reach on a phone.
@@ -193,7 +199,7 @@ struct ProposalsView: PanelView {
         return """
             <li id="proposal-\(proposal.id.description)">\(icon: .people)<div><p><b>\(self.subject(of: proposal)) \(place)</b>\(self.person(proposal.proposedBy)), \
             \(self.format.time(proposal.proposedAt))\(if: !proposal.reason.isEmpty, ": “\(proposal.reason)”"). \
-            \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(UInt32(needed))).</p>\(self.details(proposal, isDetailed: isDetailed))\
+            \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(UInt32(needed))).\(isLowered ? confirm : "")</p>\(self.details(proposal, isDetailed: isDetailed))\
             \(if: proposal.state == .outdated, .notice(.warn, conflict ?? outdated))\
             \(self.notice(ofProblem: problem))\(if: problem != nil || proposal.state == .open && time != nil, takeOver)\(if: isDetailed && problem == nil, approvers.html(proposal))\(if: reason != nil, "<p class=\"any\">\(reason ?? "")</p>")\
             \(ProposalCommentAction(context: self.context).html(proposal))</div>
