@@ -115,6 +115,12 @@ struct Journal {
             rest.query.removeAll { $0 == "proposal" || $0.hasPrefix("at=") }
             rest.query += ["at=\(at.rfc3339)"] + (set.isReviewed ? ["proposal"] : [])
             self.waiting[set.id] = Request(step: turn.step, call: rest)
+            for (old, gains) in self.announced
+            where turn.before.changeSet(old)?.at == at
+                && turn.after.changeSet(old)?.isWaiting == false
+            {
+                self.announced[set.id, default: [:]].merge(gains) { $0 || $1 }
+            }
         }
         self.noteAnnouncements(in: answer, to: call.isImmediate ? nil : id)
         if call.isApproval, let id = call.id { self.waiting[id]?.approvers.append(call.token) }
