@@ -110,7 +110,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         ),
         library(
             "Importing",
-            "BanderaClientProtocol BanderaCrypto BanderaPatterns Declarative Flags"
+            "Advice BanderaClientProtocol BanderaCrypto BanderaPatterns Declarative Flags"
         ),
         library(
             "Events",
@@ -318,9 +318,9 @@ let layers: KeyValuePairs<String, [Target]> = [
         program(
             "bandera-fuzz",
             """
-            Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire Declarative
-            Experiments FlagStore Flags GRPCProtocol Gateway Importing Ledger Linearizability MCP
-            Panel PeerProtocol Raft RaftStorage Replica Simulation
+            Advice Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire
+            Declarative Experiments FlagStore Flags GRPCProtocol Gateway Importing Ledger
+            Linearizability MCP Panel PeerProtocol Raft RaftStorage Replica Simulation
             """
         ),
     ],
@@ -439,7 +439,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "ChangesTests",
             """
             BanderaClientProtocol BanderaTLS BanderaValues BanderaWire Changes ClusterTestKit
-            FlagStore Flags LocalCluster VirtualCluster
+            FlagStore Flags LocalCluster RepositoryTestKit VirtualCluster
             """
         ),
         tests(

@@ -23,6 +23,22 @@ EXPORTED: Schema = {
     "required": ["revision"],
     "additionalProperties": False,
 }
+CONDITION = TEXT | {"description": "A condition, such as `plan in PREMIUM, ENTERPRISE`."}
+RULE = TEXT | {"description": "A rule, such as `plan in PREMIUM, ENTERPRISE -> on`."}
+NAMED_RULE: Schema = {
+    "type": "object",
+    "description": "The ID of a rule, and its text.",
+    "minProperties": 1,
+    "maxProperties": 1,
+    "propertyNames": {"not": {"enum": ["id", "description", "clauses", "serve"]}},
+    "additionalProperties": TEXT,
+}
+
+
+def with_items(owner: Schema, *forms: Schema) -> Schema:
+    """The schema of an object's rules, which also takes other forms."""
+    rules: Schema = owner["properties"]["rules"]
+    return rules | {"items": {"anyOf": [rules["items"], *forms]}}
 
 
 def write(contract: Contract) -> str:
@@ -41,8 +57,8 @@ def write(contract: Contract) -> str:
             flag["properties"][name] = DATE
         elif "properties" in resolved(member, document.schemas):
             flag["properties"][name] = {"anyOf": [member, {"type": "null"}]}
-    flag["properties"] |= {"environment": PLACE, "ignore": ignore}
-    segment["properties"] = segment["properties"] | {"environment": PLACE}
+    flag["properties"] |= {"environment": PLACE, "ignore": ignore, "rules": with_items(flag, RULE, NAMED_RULE)}
+    segment["properties"] = segment["properties"] | {"environment": PLACE, "rules": with_items(segment, CONDITION)}
     top = {"$schema": TEXT, "exported": EXPORTED, "organization": TEXT, "environment": PLACE, "ignore": ignore}
     schema = {
         "$schema": "http://json-schema.org/draft-07/schema#",

@@ -18,7 +18,11 @@ Schema = TypedDict(
         "anyOf": list["Schema"],
         "properties": dict[str, "Schema"],
         "required": list[str],
-        "additionalProperties": bool,
+        "additionalProperties": "bool | Schema",
+        "minProperties": int,
+        "maxProperties": int,
+        "propertyNames": "Schema",
+        "not": "Schema",
     },
     total=False,
 )

@@ -48,6 +48,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("grpc") { GRPCFuzz.run($0) },
         FuzzTarget("mcp") { MCPFuzz.run($0) },
         FuzzTarget("guardrail") { GuardrailFuzz.run($0) },
+        FuzzTarget("rule") { RuleFuzz.run($0) },
         FuzzTarget("form") { FormFuzz.run($0) },
         FuzzTarget("import", bytesMax: 16 << 10) { ImportFuzz.run($0) },
         FuzzTarget("pattern", bytesMax: 1_024) { PatternFuzz.run($0) },

@@ -42,7 +42,7 @@ extension Phrase {
     /// The clauses of a rule, and the rules of a segment, that a sentence names.
     fileprivate static let conditionsMax = 6
 
-    fileprivate static func condition(_ clauses: [Clause]) -> Phrase {
+    static func condition(_ clauses: [Clause]) -> Phrase {
         var texts = clauses.prefix(Self.conditionsMax).map { $0.formula.cut(to: 160) }
         if clauses.count > texts.count { texts.append("…") }
         guard let first = texts.first else { return .allUsers }
@@ -54,39 +54,6 @@ extension Phrase {
             return .namedUsers(units.count)
         }
         return .verbatim("\(attribute) \(units.shortList { $0 })".cut(to: 160))
-    }
-}
-
-extension Clause {
-    /// The clause in one line, such as `device in "ios", "android"`.
-    package var formula: String {
-        let parts = [
-            self.isNegated ? "not" : "", self.attribute, self.comparison.rawValue,
-            self.values.shortList { PositionRange($0)?.formula ?? $0.json },
-            self.isLenient ? "(lenient)" : "",
-        ]
-        return parts.filter { !$0.isEmpty }.joined(separator: " ")
-    }
-}
-
-extension Serve {
-    /// The variation, or the weights and their hashing.
-    package var formula: String {
-        switch self {
-        case .variation(let name): name
-        case .split(let split):
-            split.weights.formula + (split.hashing.isEmpty ? "" : " by \(split.hashing.formula)")
-        }
-    }
-}
-
-extension [WeightedVariation] {
-    /// The weights in one line, such as `on 20 %, off 80 %`.
-    package var formula: String {
-        self.map { part in
-            let share = RolloutPercentage(thousandths: part.weight).map { "\($0) %" }
-            return "\(part.variation) \(share ?? String(part.weight))"
-        }.joined(separator: ", ")
     }
 }
 

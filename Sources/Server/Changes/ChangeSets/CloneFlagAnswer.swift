@@ -1,3 +1,4 @@
+internal import Advice
 package import BanderaClientProtocol
 package import BanderaWire
 internal import Declarative

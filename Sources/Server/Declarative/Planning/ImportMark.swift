@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaCrypto
 package import Flags
 

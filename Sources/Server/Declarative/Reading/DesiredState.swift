@@ -221,7 +221,7 @@ private struct Reader {
         _ node: FileNode
     ) throws(FileFailure) {
         let (environment, rest) = try reader.placed(node)
-        let definition = try reader.item(rest, as: SegmentDefinition.self) {
+        let definition = try reader.item(rest.expandingSegmentRules, as: SegmentDefinition.self) {
             (definition) throws(FlagsError) in
             try definition.validate()
             try definition.checkPatterns()
@@ -241,7 +241,7 @@ private struct Reader {
             failure: reader.failure
         )
         if dependsOnZone { reader.state.zoned.insert(environment.organization) }
-        let definition = try reader.item(rest, as: FlagDefinition.self) {
+        let definition = try reader.item(rest.expandingFlagRules, as: FlagDefinition.self) {
             (definition) throws(FlagsError) in
             _ = try definition.validatedInAnyStatus()
             try definition.checkPatterns()

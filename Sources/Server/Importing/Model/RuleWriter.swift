@@ -1,3 +1,4 @@
+internal import Advice
 internal import Declarative
 internal import Flags
 

@@ -1,6 +1,6 @@
 package import Flags
 
-/// The rules with which an import writes a percentage.
+/// The rules with which imports and the switch say of whom a rollout is a percentage.
 extension Rule {
     /// The end of the ID of a rule that keeps users out of the flag's rollout.
     package static let rolloutConditionSuffix = "-outside-rollout"

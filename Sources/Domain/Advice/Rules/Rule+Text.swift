@@ -1,0 +1,90 @@
+package import Flags
+
+/// Rules as people read and type them. `text` can be read back; `formula` shortens long lists and hashings.
+extension Rule {
+    /// Such as `staff: email ends_with "@acme.com" → on`.
+    package var text: String { "\(self.id): \(self.clauses.text) → \(self.serve.text)" }
+
+    /// The same, shortened.
+    package var formula: String { "\(self.id): \(self.clauses.formula) → \(self.serve.formula)" }
+}
+
+extension [Clause] {
+    /// Such as `plan in PREMIUM, ENTERPRISE and age number_greater 17`.
+    package var text: String { self.joining(\.text) }
+
+    /// The same, shortened.
+    package var formula: String { self.joining(\.formula) }
+
+    private func joining(_ text: (Clause) -> String) -> String {
+        self.isEmpty ? "everybody" : self.map(text).joined(separator: " and ")
+    }
+}
+
+extension Clause {
+    /// The clause in words, or its JSON if words would be read as another one.
+    var text: String {
+        let isUsual =
+            self.comparison.isKnown && self.attribute.isEmpty == (self.comparison == .segment)
+            && self.values.isEmpty == (self.comparison == .exists)
+            && self.values.allSatisfy { value in
+                switch value {
+                case .string, .object: true
+                default: RuleSyntax.value(value.json, in: self) == value
+                }
+            }
+        guard isUsual else { return self.document.json }
+        return self.words(around: self.values.map(self.word).joined(separator: ", "))
+    }
+
+    /// The clause in one short line.
+    package var formula: String {
+        self.words(around: self.values.shortList { PositionRange($0)?.formula ?? self.word($0) })
+    }
+
+    private func word(_ value: Value) -> String {
+        guard case .string(let text) = value, RuleSyntax.value(text, in: self) == value else {
+            return value.json
+        }
+        return RuleSyntax.quoting(text)
+    }
+
+    private func words(around values: String) -> String {
+        let subject =
+            self.attribute == Flag.targetingKeyName
+            ? RuleSyntax.user : self.attribute.isEmpty ? "" : RuleSyntax.quoting(self.attribute)
+        let options =
+            (self.ignoresCase ? ["ignore_case"] : []) + (self.isLenient ? ["lenient"] : [])
+        return [
+            subject, self.isNegated ? "not" : "", self.comparison.rawValue, values,
+            options.isEmpty ? "" : "(\(options.joined(separator: ", ")))",
+        ].filter { !$0.isEmpty }.joined(separator: " ")
+    }
+}
+
+extension Serve {
+    fileprivate var text: String { self.words { $0.document.json } }
+
+    /// The variation, or the weights with their unit and their hashing.
+    package var formula: String { self.words(\.formula) }
+
+    private func words(_ hashing: (Hashing) -> String) -> String {
+        switch self {
+        case .variation(let name): RuleSyntax.quoting(name)
+        case .split(let split):
+            split.weights.formula
+                + (split.bucketBy.isEmpty ? "" : " by \(RuleSyntax.quoting(split.bucketBy))")
+                + (split.hashing.isEmpty ? "" : " hashing \(hashing(split.hashing))")
+        }
+    }
+}
+
+extension [WeightedVariation] {
+    /// The weights in one line, such as `on 20 %, off 80 %`.
+    package var formula: String {
+        self.map { part in
+            let share = RolloutPercentage(thousandths: part.weight).map { "\($0) %" }
+            return "\(RuleSyntax.quoting(part.variation)) \(share ?? String(part.weight))"
+        }.joined(separator: ", ")
+    }
+}

@@ -1,0 +1,190 @@
+package import Flags
+
+extension Rule {
+    /// Reads `[ID:] CONDITION [→ RESULT]`, as `text` writes it; without a result, the rule serves `on`.
+    package init(text: String) throws(FlagsError) {
+        var reader = try RuleReader(text)
+        let id = reader.id()
+        self.init(if: try reader.condition(), serve: try reader.serve() ?? .variation("on"))
+        try reader.finish()
+        self.id = id ?? self.id
+    }
+
+    /// Creates a rule whose ID follows from its condition, so that it replaces a rule with the same one.
+    package init(if clauses: [Clause], serve: Serve) {
+        let hash = clauses.text.utf8.reduce(UInt32(0x811C_9DC5)) {
+            ($0 ^ UInt32($1)) &* 0x0100_0193
+        }
+        let subject = clauses.first.map { $0.comparison == .segment ? "segment" : $0.attribute }
+        let name = (subject ?? "").utf8.filter(TextRules.Alphabet.identifier.has).prefix(32)
+        let start = name.isEmpty ? "rule" : String(decoding: name, as: UTF8.self)
+        self.init(id: "\(start)-\(String(hash, radix: 16))", clauses: clauses, serve: serve)
+    }
+}
+
+extension [Clause] {
+    /// Reads a condition, such as `email ends_with "@acme.com" and plan in PREMIUM, ENTERPRISE`.
+    package init(text: String) throws(FlagsError) {
+        var reader = try RuleReader(text)
+        self = try reader.condition()
+        try reader.finish()
+    }
+}
+
+/// Parses the text of a rule; the cluster validates the result like any other rule.
+private struct RuleReader {
+    private var tokens: ArraySlice<RuleToken>
+
+    init(_ text: String) throws(FlagsError) { self.tokens = try RuleToken.all(in: text)[...] }
+
+    mutating func id() -> String? {
+        guard let first = self.tokens.first, first.kind == .word, first.text.utf8.last == 0x3A
+        else {
+            return nil
+        }
+        self.tokens.removeFirst()
+        return String(first.text.unicodeScalars.dropLast())
+    }
+
+    mutating func condition() throws(FlagsError) -> [Clause] {
+        guard !self.skip("everybody") else { return [] }
+        var clauses = [try self.clause()]
+        while self.skip("and", "&&") { clauses.append(try self.clause()) }
+        return clauses
+    }
+
+    mutating func serve() throws(FlagsError) -> Serve? {
+        guard self.skip("→", "->", "=>") else { return nil }
+        var name = try self.name(.expectedVariation)
+        guard !self.tokens.isEmpty else { return .variation(name) }
+        var split = Split(weights: [WeightedVariation(variation: name, weight: try self.weight())])
+        while self.skip(",") {
+            name = try self.name(.expectedVariation)
+            split.weights.append(WeightedVariation(variation: name, weight: try self.weight()))
+        }
+        if self.skip("by") { split.bucketBy = try self.name(.expectedAttribute) }
+        if self.skip("hashing") { split.hashing = try self.object() }
+        return .split(split)
+    }
+
+    func finish() throws(FlagsError) {
+        guard let next = self.tokens.first else { return }
+        throw next.failure(["or", "||"].contains(next.keyword) ? .noAlternatives : .expectedAnd)
+    }
+
+    private mutating func clause() throws(FlagsError) -> Clause {
+        guard self.tokens.first?.kind != .object else { return try self.object() }
+        var clause = Clause(attribute: "", .segment, isNegated: self.skip("not"))
+        if self.skip("segment") || self.skip(phrase: "in", "segment") {
+            _ = self.skip("in", "is", "=", "==")
+        } else {
+            let isUser = self.skip(RuleSyntax.user)
+            clause.attribute = isUser ? Flag.targetingKeyName : try self.name(.expectedAttribute)
+            try self.readOperator(into: &clause)
+            if isUser, clause.comparison == .isIn, self.skip("segment") {
+                (clause.attribute, clause.comparison) = ("", .segment)
+            }
+        }
+        if clause.comparison != .exists { clause.values = try self.values(of: clause) }
+        guard self.skip("(") else { return clause }
+        repeat {
+            if self.skip("lenient") {
+                clause.isLenient = true
+            } else {
+                try self.expect("ignore_case", .expectedOption)
+                clause.ignoresCase = true
+            }
+        } while self.skip(",")
+        try self.expect(")", .expectedBracket)
+        return clause
+    }
+
+    private mutating func readOperator(into clause: inout Clause) throws(FlagsError) {
+        let isStated = self.skip("is")
+        let isUnequal = self.skip("!=")
+        if isUnequal || self.skip("not") { clause.isNegated.toggle() }
+        clause.comparison = .isIn
+        guard !isUnequal else { return }
+        // After `is`, any other word is a value.
+        guard !isStated else {
+            _ = self.skip("in")
+            return
+        }
+        guard let token = self.tokens.popFirst() else { throw self.failure(.expectedOperator) }
+        let word = token.keyword + (self.skip("with") ? "_with" : "")
+        guard let found = RuleSyntax.comparison(word, before: self.tokens.first?.text ?? "") else {
+            var nearest = NearestName(to: word)
+            for known in ClauseOperator.known { nearest.consider(known.rawValue) }
+            throw token.failure(nearest.found.map { .expectedLike($0) } ?? .expectedOperator)
+        }
+        clause.comparison = found
+    }
+
+    private mutating func values(of clause: Clause) throws(FlagsError) -> [Value] {
+        let closing = self.skip("(") ? ")" : self.skip("[") ? "]" : nil
+        var values: [Value] = []
+        repeat {
+            let kind = self.tokens.first?.kind
+            if kind == .object {
+                values.append(try self.json())
+            } else {
+                let text = try self.name(.expectedValue)
+                values.append(kind == .word ? RuleSyntax.value(text, in: clause) : .string(text))
+            }
+        } while self.skip(",")
+        if let closing { try self.expect(closing, .expectedBracket) }
+        return values
+    }
+
+    private mutating func weight() throws(FlagsError) -> UInt32 {
+        let word = self.tokens.first.map { $0.kind == .word ? $0.text : "" } ?? ""
+        let number = word.hasSuffix("%") ? String(word.dropLast()) : word
+        guard let share = try? RolloutPercentage(parsing: number) else {
+            throw self.failure(.expectedWeight)
+        }
+        self.tokens.removeFirst()
+        _ = self.skip("%")
+        return share.thousandths
+    }
+
+    /// A quoted text, or a word that joins no clauses.
+    private mutating func name(_ expected: Phrase) throws(FlagsError) -> String {
+        guard let token = self.tokens.first, [.word, .quoted].contains(token.kind),
+            token.keyword != "and"
+        else { throw self.failure(expected) }
+        self.tokens.removeFirst()
+        return token.text
+    }
+
+    private mutating func json() throws(FlagsError) -> Value {
+        guard let token = self.tokens.first, token.kind == .object,
+            let value = try? JSONReader.value(token.text)
+        else { throw self.failure(.expectedObject) }
+        self.tokens.removeFirst()
+        return value
+    }
+
+    private mutating func object<Item: Documented>() throws(FlagsError) -> Item {
+        try Item(document: try self.json())
+    }
+
+    private mutating func skip(_ keywords: String...) -> Bool {
+        guard let next = self.tokens.first, keywords.contains(next.keyword) else { return false }
+        self.tokens.removeFirst()
+        return true
+    }
+
+    private mutating func skip(phrase keywords: String...) -> Bool {
+        guard self.tokens.lazy.map(\.keyword).starts(with: keywords) else { return false }
+        self.tokens.removeFirst(keywords.count)
+        return true
+    }
+
+    private mutating func expect(_ keyword: String, _ expected: Phrase) throws(FlagsError) {
+        guard self.skip(keyword) else { throw self.failure(expected) }
+    }
+
+    private func failure(_ expected: Phrase) -> FlagsError {
+        self.tokens.first?.failure(expected) ?? FlagsError(.invalidTargeting, .atEnd(expected))
+    }
+}

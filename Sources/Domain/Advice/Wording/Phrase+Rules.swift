@@ -1,0 +1,63 @@
+internal import Flags
+
+/// Errors in the text of a rule.
+extension Phrase {
+    static let atWord = Phrase(
+        en: "at '{1}' (character {2}): {0}",
+        es: "en '{1}' (carácter {2}): {0}"
+    )
+    static let atEnd = Phrase(en: "at the end: {0}", es: "al final: {0}")
+    static let ruleTooLong = Phrase(
+        en: "the text of a rule can have at most {0} KiB; put long lists into a segment",
+        es: "el texto de una regla admite como máximo {0} KiB; pon las listas largas en un segmento"
+    )
+    static let notClosed = Phrase(
+        en: "this quote or brace is not closed",
+        es: "estas comillas o esta llave no se cierran"
+    )
+    static let badEscape = Phrase(
+        en: "double quotes take the escapes of JSON; single quotes take a text as it is",
+        es: "las comillas dobles usan los escapes de JSON; las simples toman el texto tal cual"
+    )
+    static let expectedAttribute = Phrase(
+        en: "expected an attribute, such as email or plan",
+        es: "se esperaba un atributo, como email o plan"
+    )
+    static let expectedOperator = Phrase(
+        en: "expected an operator, such as in, ends_with, contains, matches, > or exists",
+        es: "se esperaba un operador, como in, ends_with, contains, matches, > o exists"
+    )
+    static let expectedLike = Phrase(
+        en: "expected an operator; did you mean {0}?",
+        es: "se esperaba un operador; ¿quisiste decir {0}?"
+    )
+    static let expectedValue = Phrase(en: "expected a value", es: "se esperaba un valor")
+    static let expectedVariation = Phrase(
+        en: "expected the name of a variation",
+        es: "se esperaba el nombre de una variación"
+    )
+    static let expectedWeight = Phrase(
+        en: "expected a percentage, as in 'on 20 %, off 80 %'",
+        es: "se esperaba un porcentaje, como en 'on 20 %, off 80 %'"
+    )
+    static let expectedOption = Phrase(
+        en: "expected ignore_case or lenient; a value with brackets needs quotes",
+        es: "se esperaba ignore_case o lenient; un valor con paréntesis necesita comillas"
+    )
+    static let expectedBracket = Phrase(
+        en: "expected a comma or a closing bracket",
+        es: "se esperaba una coma o un paréntesis de cierre"
+    )
+    static let expectedObject = Phrase(
+        en: "expected a JSON object",
+        es: "se esperaba un objeto JSON"
+    )
+    static let expectedAnd = Phrase(
+        en: "expected 'and' or a comma; a value with spaces or symbols needs quotes",
+        es: "se esperaba 'and' o una coma; un valor con espacios o símbolos necesita comillas"
+    )
+    static let noAlternatives = Phrase(
+        en: "a rule has no 'or': list the values with commas, or add a second rule",
+        es: "una regla no admite 'or': separa los valores con comas o agrega otra regla"
+    )
+}

@@ -1,0 +1,102 @@
+import Advice
+import Flags
+import PropertyTestKit
+import Testing
+
+struct RuleTextTests {
+    @Test(arguments: [
+        #"email ends_with "@acme.com" and plan in PREMIUM, ENTERPRISE"#: nil,
+        "email ends with @acme.com": #"email ends_with "@acme.com""#,
+        "email ENDSWITH “@acme.com”": #"email ends_with "@acme.com""#,
+        "plan=PREMIUM && role != GUEST": "plan in PREMIUM and role not in GUEST",
+        "plan is not FREE": "plan not in FREE", "not plan in (A, 'b c')": #"plan not in A, "b c""#,
+        "country in [MX,CO]": "country in MX, CO", "user = 42": "user in 42",
+        "orders >= 10": "orders number_greater_or_equal 10", "v < 2.1.0": "v semver_less 2.1.0",
+        "seen > 2027-01-01T00:00:00Z": #"seen after "2027-01-01T00:00:00Z""#,
+        "in segment beta": "segment beta", "user not in segment beta": "not segment beta",
+        "segment in beta": "segment beta", #""segment" in beta"#: nil, "/device/os not exists": nil,
+        "city contains lima (ignore_case, lenient)": nil,
+        #"id matches '^\d+$'"#: #"id matches "^\\d+$""#,
+        "name = o'hara": #"name in "o'hara""#, "everybody": nil,
+    ])
+    func aConditionIsReadAsPeopleTypeIt(typed: String, printed: String?) throws {
+        #expect(try [Clause](text: typed).text == printed ?? typed)
+    }
+
+    @Test func aWordHasTheTypeThatItsClauseCompares() throws {
+        #expect(
+            try [Clause](text: "a in 42, true, 007, 1.10, \"42\"")[0].values == [
+                42, true, "007", "1.10", "42",
+            ]
+        )
+        #expect(try [Clause](text: "company in 42")[0].values == ["42"])
+        #expect(try [Clause](text: "a starts_with 42")[0].values == ["42"])
+    }
+
+    @Test(arguments: [
+        "email end_with x":
+            "at 'end_with' (character 7): expected an operator; did you mean ends_with?",
+        "plan in A or plan in B": "at 'or' (character 11): a rule has no 'or'",
+        "city = New York": "at 'York' (character 12): expected 'and' or a comma",
+        "plan in": "at the end: expected a value", "plan in and a = 1": "at 'and' (character 9)",
+        "": "at the end: expected an attribute", "a = \"b": "(character 5): this quote",
+        #"a matches "\d""#: "single quotes take a text as it is",
+        "a = 1 -> on 20 %, off": "at the end: expected a percentage",
+        String(repeating: "a", count: 300_000): "at most 256 KiB",
+    ])
+    func anErrorPointsAtItsWord(typed: String, message: String) {
+        let error = #expect(throws: FlagsError.self) { try Rule(text: typed) }
+        #expect(error?.message.contains(message) == true, "\(error?.message ?? "")")
+    }
+
+    @Test func aRuleWithoutAnIDGetsThatOfItsCondition() throws {
+        let rule = try Rule(text: "plan = A")
+        #expect(rule.serve == .variation("on") && rule.id.hasPrefix("plan-"))
+        #expect(try Rule(text: "plan in A -> off").id == rule.id)
+        #expect(try Rule(text: "plan in B").id != rule.id)
+    }
+
+    @Test func everyRuleIsReadAsItIsPrinted() throws {
+        var random = SeededGenerator(seed: PropertyCases.seed("rule texts"))
+        let words = [
+            "and", "NOT", "user", "segment", "in", "with", "a b", "a:", "a-", "12", "true", "", "é",
+            "→",
+        ]
+        func text() -> String {
+            random.isOne(in: 2) ? random.pick(words) : RandomValues.text(&random)
+        }
+        func clause() -> Clause {
+            let comparison = random.pick(ClauseOperator.known + [ClauseOperator("later")])
+            let attribute = random.pick(["plan", "targetingKey", "/a/b", text()])
+            let values = (0..<(comparison == .exists ? 0 : 1 + random.below(3))).map { _ in
+                random.pick(
+                    [.string(text()), .string(text()), 1.5, -3, true, ["from": 1], [1]] as [Value]
+                )
+            }
+            return Clause(
+                attribute: comparison == .segment ? "" : attribute,
+                comparison,
+                values,
+                isNegated: random.isOne(in: 3),
+                ignoresCase: random.isOne(in: 4),
+                isLenient: random.isOne(in: 4)
+            )
+        }
+        for _ in 0..<PropertyCases.count(5_000) {
+            let split = Split(
+                weights: [
+                    .init(variation: text(), weight: 12_345),
+                    .init(variation: text(), weight: 87_655),
+                ],
+                bucketBy: text(),
+                hashing: random.pick([Hashing(), Hashing(algorithm: "sha1", prefix: "}\"")])
+            )
+            let rule = Rule(
+                id: "r.1",
+                clauses: (0..<random.below(4)).map { _ in clause() },
+                serve: random.pick([.variation(text()), .split(split)])
+            )
+            try #require((try? Rule(text: rule.text)) == rule, "\(rule.text)")
+        }
+    }
+}
