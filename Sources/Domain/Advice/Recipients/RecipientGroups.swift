@@ -1,0 +1,116 @@
+internal import FlagStore
+internal import Flags
+
+/// The groups to which a flag gives the feature while it is on, and those that it excludes before.
+struct RecipientGroups {
+    /// More rules are only counted.
+    private static let rulesMax = 2
+    private static let namesMax = 3
+
+    private(set) var granted: [Phrase] = []
+    private(set) var excepted: [Phrase] = []
+
+    init(of flag: Flag, names: Recipients.Naming) {
+        let broad = flag.targeting.overrides.filter { $0.level < .plan }
+        let general = broad.first(where: \.isLocked) ?? broad.last
+        var lists = flag.targeting.overrides.filter { $0.level >= .plan }.map {
+            Target(variation: $0.variation, attribute: $0.level.rawValue, values: [$0.subject])
+        }
+        if general?.isLocked == true { lists = [] }
+        if general == nil { lists += flag.targeting.targets }
+        var isForAll = general.map { flag.givesFeature(variation: $0.variation) } ?? false
+        var rules: (granted: [Phrase], excepted: [Phrase]) = ([], [])
+        if general == nil {
+            let (earlier, share, condition) = flag.steps
+            isForAll = share == .all && condition.isEmpty
+            if share > .none { self.granted = [Self.users(share, where: condition)] }
+            for rule in earlier {
+                let own = flag.share(of: rule.serve)
+                if own > .none, !isForAll {
+                    rules.granted.append(
+                        Self.users(own, where: flag.audience.clauses + rule.clauses)
+                    )
+                } else if own < .all {
+                    let rest = RolloutPercentage(
+                        thousandths: WeightedVariation.total - own.thousandths
+                    )
+                    rules.excepted.append(Self.users(rest ?? .all, where: rule.clauses))
+                }
+            }
+        }
+        if isForAll {
+            self.granted = [.everybodyGets]
+        } else {
+            self.granted += Self.groups(
+                lists.filter { flag.givesFeature(variation: $0.variation) },
+                names
+            )
+            self.granted += Self.counting(rules.granted)
+        }
+        self.excepted = Self.groups(
+            lists.filter { !flag.givesFeature(variation: $0.variation) },
+            names
+        )
+        self.excepted += Self.counting(rules.excepted)
+    }
+
+    private static func users(_ share: RolloutPercentage, where clauses: [Clause]) -> Phrase {
+        guard !clauses.isEmpty else {
+            return share == .all ? .everybodyGets : .percentOfUsers(share)
+        }
+        let condition = Phrase.condition(clauses)
+        return share == .all ? .usersWhere(condition) : .shareWhere(share, condition)
+    }
+
+    private static func counting(_ rules: [Phrase]) -> [Phrase] {
+        rules.count > Self.rulesMax ? [.usersOfRules(rules.count)] : rules
+    }
+
+    /// One phrase for each attribute of some lists.
+    private static func groups(_ lists: [Target], _ names: Recipients.Naming) -> [Phrase] {
+        let byAttribute = Dictionary(grouping: lists.filter { !$0.values.isEmpty }) {
+            ["", Flag.targetingKeyName].contains($0.attribute) ? RuleSyntax.user : $0.attribute
+        }
+        return byAttribute.sorted { $0.key < $1.key }.map { attribute, lists in
+            let count = lists.reduce(0) { $0 + $1.values.count }
+            let first = Array(lists.lazy.flatMap(\.values).prefix(Self.namesMax))
+            let shown = names(attribute, first).joined(separator: ", ")
+            let noun = Phrase.contextNouns[attribute] ?? .verbatim(attribute)
+            let group = Phrase.namedGroup(noun, shown)
+            return count > first.count ? .andMoreNames(group, count - first.count) : group
+        }
+    }
+}
+
+extension Flag {
+    /// The rules that users can reach, and the share of the remaining users who get the feature, with their condition.
+    fileprivate var steps: (rules: [Rule], share: RolloutPercentage, condition: [Clause]) {
+        var rules = Array(self.targeting.rules.prefix { !$0.clauses.isEmpty })
+        if let last = self.targeting.rules.dropFirst(rules.count).first {
+            return (rules, self.share(of: last.serve), self.audience.clauses)
+        }
+        var condition: [Clause] = []
+        while let last = rules.last, last.isRolloutCondition || last.isRolloutFallback,
+            last.clauses.count == 1, self.share(of: last.serve) == .none
+        {
+            rules.removeLast()
+            guard last.isRolloutCondition else { continue }
+            var clause = last.clauses[0]
+            clause.isNegated.toggle()
+            condition.insert(clause, at: 0)
+        }
+        // A comparison implies that its attribute exists.
+        let compared = Set(condition.filter { $0.comparison != .exists }.map(\.attribute))
+        condition.removeAll { $0.comparison == .exists && compared.contains($0.attribute) }
+        let weights = self.targeting.weights
+        let inside = self.share(
+            of: weights.isEmpty ? .variation(self.onVariation) : .split(Split(weights: weights))
+        )
+        let (rollout, total) = (UInt64(self.rollout.thousandths), UInt64(WeightedVariation.total))
+        let share = (rollout * UInt64(inside.thousandths) + total - 1) / total
+        return (
+            rules, RolloutPercentage(thousandths: UInt32(share)) ?? .all,
+            self.audience.clauses + condition
+        )
+    }
+}

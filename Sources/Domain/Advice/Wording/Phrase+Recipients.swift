@@ -1,0 +1,36 @@
+internal import Flags
+
+/// The users who get a flag.
+extension Phrase {
+    static let nobodyGets = Phrase(en: "nobody", es: "nadie")
+    static let everybodyGets = Phrase(en: "everybody", es: "todos")
+    static let usersWhere = Phrase(en: "users where {0}", es: "los usuarios con {0}")
+    static let shareWhere = Phrase(
+        en: "{0} % of users where {1}",
+        es: "{0} % de los usuarios con {1}"
+    )
+    static let usersOfRules = Phrase(en: "users of {0} rules", es: "los usuarios de {0} reglas")
+    static let namedGroup = Phrase(en: "{0} {1}", es: "{0} {1}")
+    static let contextNouns = [
+        "user": Phrase(en: "user", es: "usuario"), "company": Phrase(en: "company", es: "empresa"),
+        "role": Phrase(en: "role", es: "rol"), "region": Phrase(en: "region", es: "región"),
+    ]
+    static let andMoreNames = Phrase(en: "{0} and {1} more", es: "{0} y {1} más")
+    static let exceptUsers = Phrase(en: "{0}; except {1}", es: "{0}; excepto {1}")
+    static let flagServes = Phrase(en: "{0} is {1}", es: "{0} es {1}")
+    static let onlyIf = Phrase(en: "{0}; only if {1}", es: "{0}; solo si {1}")
+    static let isArchivedFlag = Phrase(en: "it is archived", es: "está archivado")
+    static let isSwitchedOff = Phrase(en: "it is off", es: "está apagado")
+    static let needsOffFlag = Phrase(
+        en: "it needs {0}, which is off",
+        es: "requiere {0}, que está apagado"
+    )
+    static let needsEmptyFlag = Phrase(
+        en: "it needs {0}, which nobody gets",
+        es: "requiere {0}, que nadie recibe"
+    )
+    static let othersGetTrue = Phrase(
+        en: "{0} (inverted: all others get true)",
+        es: "{0} (invertido: los demás reciben true)"
+    )
+}
