@@ -126,6 +126,21 @@ WRITTEN = [
     ),
     written(
         "POST",
+        "/environments/{environment}/flags/{key}/switch",
+        "switch_flag",
+        "Turn a flag on or off, for all or for some users. In production this only proposes it.",
+        ["environment", "key", "on"],
+        {
+            "environment": ENVIRONMENT,
+            "key": TEXT,
+            "on": {"type": "boolean"},
+            "rollout_percentage": {"type": "number"},
+            **dict.fromkeys(["users", "companies", "plans"], TEXTS),
+            "condition": TEXT | {"description": "Such as: country in MX, CO"},
+        },
+    ),
+    written(
+        "POST",
         "/organizations/{organization}/promotions",
         "promote_flags",
         "Copy definitions and rules to another environment, with what they need. In production this only proposes it.",

@@ -27,6 +27,7 @@ extension ChangeSetMessage {
 }
 
 extension ChangeRequest: ChangeSetMessage {}
+extension SwitchFlagRequest: ChangeSetMessage {}
 extension PromoteRequest: ChangeSetMessage {}
 extension CloneFlagRequest: ChangeSetMessage {}
 extension UndoRequest: ChangeSetMessage {}
@@ -86,7 +87,7 @@ extension ClientMethod {
     package var isTransferred: Bool {
         switch self {
         case .change, .promote, .cloneFlag, .undo, .compareEnvironments, .changeSets: true
-        case .resubmit, .retryRelease, .apply, .exportFile: true
+        case .switchFlag, .resubmit, .retryRelease, .apply, .exportFile: true
         default: false
         }
     }

@@ -34,6 +34,7 @@ package struct ChangesFeature: Feature {
         methods.add(ChangeRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(PromoteRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(CloneFlagRequest.self, readsState: false) { try await self.answer($0, in: $1) }
+        methods.add(SwitchFlagRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(UndoRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(ResubmitRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(RetryReleaseRequest.self, readsState: false) {

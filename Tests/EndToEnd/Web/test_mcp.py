@@ -76,7 +76,7 @@ def test_the_tools_are_those_of_the_page_and_all_reads_work(team, transport, mod
         tools = assistant.tools()
         table = "".join(re.findall(r"^\| `.*", PAGE, re.M))
         assert {tool.name for tool in tools} == set(re.findall(r"`(\w+)`", table))
-        assert sum(len(tool.model_dump_json(exclude_none=True)) for tool in tools) < 24_500
+        assert sum(len(tool.model_dump_json(exclude_none=True)) for tool in tools) < 25_000
         for tool in tools:
             jsonschema.Draft202012Validator.check_schema(tool.input_schema)
             if tool.annotations.read_only_hint:
@@ -142,6 +142,7 @@ def test_sets_are_made_in_staging_and_proposed_in_production(team, assistant):
     assert [one["object"] for one in compared["differences"]] == ["flag/a", "flag/b"]
     promotion = {"from": "staging", "to": "production", "flags": ["a"]}
     assert assistant.data("promote_flags", **terms, **promotion)["outcome"] == "proposed"
+    assert assistant.data("switch_flag", **team.flag, reason="trial", on=True, users=["ana"])["outcome"] == "proposed"
     mixed = [changes[0] | {"key": "c"}, {"operation": "updateFlag", **team.flag, "rollout_percentage": 50}]
     assert assistant.data("change_flags", **terms, changes=mixed)["outcome"] == "proposed"
     for operation in ("deleteFlag", "update_flag"):

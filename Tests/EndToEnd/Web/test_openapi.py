@@ -89,6 +89,8 @@ def visit_flags(call):
 def visit_changes(call):
     call("makeChanges", dry_run=True)
     call("undo", id=call("makeChanges")["id"])
+    call("undoLast", dry_run=True)
+    call("switchFlag", {"on": True, "users": ["ana"]}, dry_run=True)
     call("compareEnvironments", other="staging")
     call("promoteFlags")
     call("cloneFlag", {"new_key": "old_menu"})

@@ -441,6 +441,7 @@ extension ChangeResponse: JSONAnswer {
         if self.approvals != 0 { json.member("approvals", self.approvals) }
         if self.digest != "" { json.member("digest", self.digest) }
         if self.drift != [] { json.member("drift", self.drift) }
+        if self.summary != "" { json.member("summary", self.summary) }
         json.endObject()
     }
 }

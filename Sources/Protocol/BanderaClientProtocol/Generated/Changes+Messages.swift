@@ -4,6 +4,159 @@ package import BanderaWire
 package import CServiceMessages
 package import Flags
 
+/// A flag to turn on or off, and for whom.
+///
+/// Listed users are added by themselves; the other lists and the condition must all hold.
+/// Without any of them, `on` brings back the users who last had the flag, or else means
+/// everybody.
+package struct SwitchFlagRequest: Hashable, Sendable {
+    /// The organization.
+    package var organization: String
+    /// The environment of the flag, without the organization.
+    package var environment: String
+    /// The key of the flag.
+    package var key: FlagKey
+    /// Whether to turn it on.
+    package var isOn: Bool
+    /// The share of the users who get it.
+    package var rollout: RolloutPercentage?
+    /// Targeting keys.
+    package var users: [String]
+    /// Companies, by ID or name.
+    package var companies: [String]
+    /// Plans, by ID or name.
+    package var plans: [String]
+    /// Roles.
+    package var roles: [String]
+    /// The regions of users.
+    package var regions: [String]
+    /// A condition, such as `email ends_with "@acme.com"` or `segment beta`.
+    package var condition: String
+    /// End the limits of the rollout to some plans, roles, companies or regions.
+    package var isForEverybody: Bool
+    /// Take the flag from all other users.
+    package var isExclusive: Bool
+    /// Turn it on although it was rolled back.
+    package var isAfterRollback: Bool
+    /// The options.
+    package var terms: ChangeTerms
+
+    package init(
+        organization: String,
+        environment: String,
+        key: FlagKey,
+        isOn: Bool,
+        rollout: RolloutPercentage? = nil,
+        users: [String] = [],
+        companies: [String] = [],
+        plans: [String] = [],
+        roles: [String] = [],
+        regions: [String] = [],
+        condition: String = "",
+        isForEverybody: Bool = false,
+        isExclusive: Bool = false,
+        isAfterRollback: Bool = false,
+        terms: ChangeTerms
+    ) {
+        self.organization = organization
+        self.environment = environment
+        self.key = key
+        self.isOn = isOn
+        self.rollout = rollout
+        self.users = users
+        self.companies = companies
+        self.plans = plans
+        self.roles = roles
+        self.regions = regions
+        self.condition = condition
+        self.isForEverybody = isForEverybody
+        self.isExclusive = isExclusive
+        self.isAfterRollback = isAfterRollback
+        self.terms = terms
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.environment.isSame(as: rhs.environment)
+            && lhs.key == rhs.key && lhs.isOn == rhs.isOn && lhs.rollout == rhs.rollout
+            && lhs.users.isSame(as: rhs.users) && lhs.companies.isSame(as: rhs.companies)
+            && lhs.plans.isSame(as: rhs.plans) && lhs.roles.isSame(as: rhs.roles)
+            && lhs.regions.isSame(as: rhs.regions) && lhs.condition.isSame(as: rhs.condition)
+            && lhs.isForEverybody == rhs.isForEverybody && lhs.isExclusive == rhs.isExclusive
+            && lhs.isAfterRollback == rhs.isAfterRollback && lhs.terms == rhs.terms
+    }
+}
+
+extension SwitchFlagRequest: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__SwitchFlagRequest>?)
+    {
+        bandera__v1__switch_flag_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__SwitchFlagRequest, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.environment = arena.bytes(self.environment)
+        message.key = arena.bytes(self.key.rawValue)
+        message.on = self.isOn ? 1 : 0
+        if let rollout = self.rollout {
+            message.set_rollout_case = BANDERA__V1__SWITCH_FLAG_REQUEST__SET_ROLLOUT_ROLLOUT
+            message.rollout = rollout.thousandths
+        }
+        message.n_users = self.users.count
+        message.users = arena.strings(self.users)
+        message.n_companies = self.companies.count
+        message.companies = arena.strings(self.companies)
+        message.n_plans = self.plans.count
+        message.plans = arena.strings(self.plans)
+        message.n_roles = self.roles.count
+        message.roles = arena.strings(self.roles)
+        message.n_regions = self.regions.count
+        message.regions = arena.strings(self.regions)
+        message.condition = arena.bytes(self.condition)
+        message.everybody = self.isForEverybody ? 1 : 0
+        message.only = self.isExclusive ? 1 : 0
+        message.after_rollback = self.isAfterRollback ? 1 : 0
+        message.terms = self.terms.build(in: arena)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__SwitchFlagRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            environment: try raw.environment.identifier("environment"),
+            key: try FlagKey(raw.key.identifier("key")),
+            isOn: raw.on != 0,
+            rollout: raw.set_rollout_case == BANDERA__V1__SWITCH_FLAG_REQUEST__SET_ROLLOUT_ROLLOUT
+                ? try RolloutPercentage(received: raw.rollout) : nil,
+            users: try readIdentifiers(raw.n_users, raw.users, max: 16384, "users"),
+            companies: try readIdentifiers(raw.n_companies, raw.companies, max: 4096, "companies"),
+            plans: try readIdentifiers(raw.n_plans, raw.plans, max: 4096, "plans"),
+            roles: try readIdentifiers(raw.n_roles, raw.roles, max: 4096, "roles"),
+            regions: try readIdentifiers(raw.n_regions, raw.regions, max: 4096, "regions"),
+            condition: try raw.condition.text("condition"),
+            isForEverybody: raw.everybody != 0,
+            isExclusive: raw.only != 0,
+            isAfterRollback: raw.after_rollback != 0,
+            terms: try readMessage(raw.terms, "terms")
+        )
+    }
+}
+
+extension SwitchFlagRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> SwitchFlagRequest {
+        try arena.unpack(bytes, with: bandera__v1__switch_flag_request__unpack) {
+            (message) throws(WireError) -> SwitchFlagRequest in try SwitchFlagRequest(message)
+        }
+    }
+}
+
 /// Flags to bring to another environment.
 package struct PromoteRequest: Hashable, Sendable {
     /// The organization.
@@ -194,16 +347,20 @@ package struct UndoRequest: Hashable, Sendable {
     package var id: Revision
     /// The options.
     package var terms: ChangeTerms
+    /// Undo the caller's last change instead.
+    package var isLast: Bool
 
-    package init(organization: String, id: Revision, terms: ChangeTerms) {
+    package init(organization: String, id: Revision, terms: ChangeTerms, isLast: Bool = false) {
         self.organization = organization
         self.id = id
         self.terms = terms
+        self.isLast = isLast
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.id == rhs.id && lhs.terms == rhs.terms
+            && lhs.isLast == rhs.isLast
     }
 }
 
@@ -216,6 +373,7 @@ extension UndoRequest: WireStruct {
         message.organization = arena.bytes(self.organization)
         message.id = self.id.rawValue
         message.terms = self.terms.build(in: arena)
+        message.last = self.isLast ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__UndoRequest>) throws(WireError) {
@@ -223,7 +381,8 @@ extension UndoRequest: WireStruct {
         self.init(
             organization: try raw.organization.identifier("organization"),
             id: Revision(raw.id),
-            terms: try readMessage(raw.terms, "terms")
+            terms: try readMessage(raw.terms, "terms"),
+            isLast: raw.last != 0
         )
     }
 }
@@ -1576,6 +1735,8 @@ package struct ChangeResponse: Hashable, Sendable {
     package var subject: String
     /// For `Apply`: the first differences that are not written.
     package var drift: [FileDrift]
+    /// After turning a flag on or off, a sentence that says who gets it.
+    package var summary: String
 
     package init(
         revision: Revision,
@@ -1591,7 +1752,8 @@ package struct ChangeResponse: Hashable, Sendable {
         approvals: UInt32 = 0,
         digest: String = "",
         subject: String = "",
-        drift: [FileDrift] = []
+        drift: [FileDrift] = [],
+        summary: String = ""
     ) {
         self.revision = revision
         self.state = state
@@ -1607,6 +1769,7 @@ package struct ChangeResponse: Hashable, Sendable {
         self.digest = digest
         self.subject = subject
         self.drift = drift
+        self.summary = summary
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1617,6 +1780,7 @@ package struct ChangeResponse: Hashable, Sendable {
             && lhs.effects == rhs.effects && lhs.rights == rhs.rights
             && lhs.approvals == rhs.approvals && lhs.digest.isSame(as: rhs.digest)
             && lhs.subject.isSame(as: rhs.subject) && lhs.drift == rhs.drift
+            && lhs.summary.isSame(as: rhs.summary)
     }
 }
 
@@ -1649,6 +1813,7 @@ extension ChangeResponse: WireStruct {
         message.subject = arena.bytes(self.subject)
         message.n_drift = self.drift.count
         message.drift = arena.messages(self.drift)
+        message.summary = arena.bytes(self.summary)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ChangeResponse>) throws(WireError) {
@@ -1678,7 +1843,8 @@ extension ChangeResponse: WireStruct {
             approvals: raw.approvals,
             digest: try raw.digest.identifier("digest"),
             subject: try raw.subject.text("subject"),
-            drift: try readMessages(raw.n_drift, raw.drift, max: ListMax.fileDrift, "drift")
+            drift: try readMessages(raw.n_drift, raw.drift, max: ListMax.fileDrift, "drift"),
+            summary: try raw.summary.text("summary")
         )
     }
 }

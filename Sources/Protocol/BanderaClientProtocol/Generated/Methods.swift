@@ -48,6 +48,7 @@ extension ClientMethod {
         case .metrics: MetricsRequest.self
         case .overview: OverviewRequest.self
         case .change: ChangeRequest.self
+        case .switchFlag: SwitchFlagRequest.self
         case .promote: PromoteRequest.self
         case .cloneFlag: CloneFlagRequest.self
         case .undo: UndoRequest.self
@@ -94,9 +95,9 @@ extension ClientMethod {
     /// Whether it changes something: it is not simply asked again.
     package var isWrite: Bool {
         switch self {
-        case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .resubmit,
-            .retryRelease, .apply, .testNotification, .putChannel, .removeChannel, .testChannel,
-            .putEventSettings, .eraseEvents, .saveMetric, .removeMetric, .invite,
+        case .write, .administer, .inject, .change, .switchFlag, .promote, .cloneFlag, .undo,
+            .resubmit, .retryRelease, .apply, .testNotification, .putChannel, .removeChannel,
+            .testChannel, .putEventSettings, .eraseEvents, .saveMetric, .removeMetric, .invite,
             .withdrawInvitation, .saveReleasePlan, .removeReleasePlan:
             true
         default: false
@@ -219,6 +220,8 @@ package enum MethodCall: Hashable, Sendable {
     case overview(OverviewRequest)
     /// Make a list of changes, all or none.
     case change(ChangeRequest)
+    /// Turn a flag on or off, for everybody, for a percentage, or for some users.
+    case switchFlag(SwitchFlagRequest)
     /// Copy flags to another environment, with the segments and prerequisites that they need.
     case promote(PromoteRequest)
     /// Create a draft with the definition of another flag.
@@ -384,6 +387,7 @@ package enum MethodCall: Hashable, Sendable {
         case .metrics: self = .metrics(try MetricsRequest.decode(body))
         case .overview: self = .overview(try OverviewRequest.decode(body))
         case .change: self = .change(try ChangeRequest.decode(body))
+        case .switchFlag: self = .switchFlag(try SwitchFlagRequest.decode(body))
         case .promote: self = .promote(try PromoteRequest.decode(body))
         case .cloneFlag: self = .cloneFlag(try CloneFlagRequest.decode(body))
         case .undo: self = .undo(try UndoRequest.decode(body))
@@ -473,6 +477,7 @@ package enum MethodCall: Hashable, Sendable {
         case .metrics(let request): request
         case .overview(let request): request
         case .change(let request): request
+        case .switchFlag(let request): request
         case .promote(let request): request
         case .cloneFlag(let request): request
         case .undo(let request): request
@@ -560,6 +565,7 @@ package enum MethodCall: Hashable, Sendable {
         case .metrics(let request): request.question(own: own)
         case .overview(let request): request.question(own: own)
         case .change(let request): request.question(own: own)
+        case .switchFlag(let request): request.question(own: own)
         case .promote(let request): request.question(own: own)
         case .cloneFlag(let request): request.question(own: own)
         case .undo(let request): request.question(own: own)
@@ -1256,6 +1262,13 @@ extension ChangeRequest: MethodRequest {
 }
 
 extension ChangeRequest: JSONRequest {}
+
+extension SwitchFlagRequest: MethodRequest {
+    package typealias Answer = ChangeResponse
+    package static let method = ClientMethod.switchFlag
+}
+
+extension SwitchFlagRequest: JSONRequest {}
 
 extension PromoteRequest: MethodRequest {
     package typealias Answer = ChangeResponse

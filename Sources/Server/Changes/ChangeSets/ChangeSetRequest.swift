@@ -89,6 +89,8 @@ package struct ChangeDraft: Sendable {
     /// As in `ChangeSet`.
     package var source: String
     package var warnings: [Phrase] = []
+    /// As in `ChangeResponse`.
+    package var summary: Phrase?
     /// As in `ChangeSet`.
     package var undoes = Revision.zero
     /// As in `ChangeSet`.

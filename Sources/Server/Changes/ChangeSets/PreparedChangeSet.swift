@@ -148,8 +148,8 @@ extension ChangeResponse {
             warnings: plan.warnings.map(\.english),
             effects: (terms.isProposal ? plan.impact.onceApproved : plan.impact).effects,
             rights: plan.requiredRights,
-            approvals: UInt32(plan.approvals)
+            approvals: UInt32(plan.approvals),
+            summary: plan.summary?.english ?? ""
         )
     }
-
 }

@@ -1,4 +1,5 @@
 internal import Advice
+internal import BanderaChecksum
 package import BanderaClientProtocol
 internal import BanderaReleases
 package import BanderaWire
@@ -19,16 +20,17 @@ extension UndoRequest: ChangeSetRequest {
             .readHistory,
             in: EnvironmentID(organization: self.organization, environment: own)
         )
-        let nothing = Status(Refusal(code: .notFound, message: .nothingToUndo(self.id)))
-        guard let ledger = context.ledger, self.id > .zero, self.id <= context.store.applied else {
+        let asked = self.isLast ? try self.lastChange(in: context) : self.id
+        let nothing = Status(Refusal(code: .notFound, message: .nothingToUndo(asked)))
+        guard let ledger = context.ledger, asked > .zero, asked <= context.store.applied else {
             throw nothing
         }
-        if let set = context.store.changeSet(self.id, of: self.organization)?.set,
+        if let set = context.store.changeSet(asked, of: self.organization)?.set,
             set.state != .applied
         {
             throw .notApplied(set)
         }
-        let id = context.store.revision(applying: self.id, of: self.organization) ?? self.id
+        let id = context.store.revision(applying: asked, of: self.organization) ?? asked
         let changes = try PastChange.all(of: id, in: self.organization, ledger)
         guard changes.contains(where: { ![.organization, .environment].contains($0.object.kind) })
         else { throw nothing }
@@ -38,6 +40,26 @@ extension UndoRequest: ChangeSetRequest {
         draft.warnings = undoing.warnings
         draft.undoes = id
         return draft
+    }
+
+    /// The ID of the caller's last change, even if it cannot be undone: an earlier one would be a surprise.
+    private func lastChange(in context: PlanningContext) throws(Status) -> Revision {
+        var selection = AuditSelection(
+            organization: self.organization,
+            environment: context.caller.authority.environment,
+            limit: ServiceLimits.listedChanges
+        )
+        selection.actor = context.caller.actor
+        selection.isNewestFirst = true
+        let page = try Status.reading { () throws(LedgerError) in
+            try context.ledger?.audit(selection)
+        }
+        guard
+            let row = page?.rows.lazy.map(\.link).first(where: {
+                Principal($0.actor).actor == context.caller.actor
+            })
+        else { throw Status(Refusal(code: .notFound, message: .noOwnChange(self.organization))) }
+        return Revision((row.kind == ChangeSet.kind ? UInt64(row.subject) : nil) ?? row.revision)
     }
 }
 

@@ -41,6 +41,7 @@ extension ChangePlan {
         self.undoes = draft.undoes
         self.sourceName = draft.sourceName
         self.replaces = draft.replaces
+        self.summary = draft.summary
         self.conflicts = stopped
         self.at = schedule?.time
         self.warn(draft.warnings)

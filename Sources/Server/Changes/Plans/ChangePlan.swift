@@ -17,6 +17,7 @@ package struct ChangePlan: Sendable {
     var sourceName = ""
     /// As in `ChangeDraft`.
     var replaces = Revision.zero
+    var summary: Phrase?
     /// Whether the changes are one change set.
     package internal(set) var isAtomic = false
     /// The time for which they are scheduled.

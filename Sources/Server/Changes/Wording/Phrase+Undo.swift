@@ -68,6 +68,10 @@ extension Phrase {
         en: "{0} cannot become a draft again, so it is turned off instead",
         es: "{0} no puede volver a ser un borrador, así que se apaga"
     )
+    static let noOwnChange = Phrase(
+        en: "the history of {0} has no change of yours; name the change to undo",
+        es: "el historial de {0} no tiene cambios tuyos; indica el cambio que quieres deshacer"
+    )
     static let laterStepsStay = Phrase(
         en:
             "this does not undo the later steps of the release of {0}: for that, roll it back to revision {1}",

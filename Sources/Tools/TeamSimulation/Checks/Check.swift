@@ -19,6 +19,7 @@ package enum Check: String, CaseIterable, Sendable {
     case staysOff = "stays-off"
     case earlyLaunch = "early-launch"
     case widening
+    case bystanders
     case idleSteps = "idle-steps"
     case promotion
     case imported
@@ -41,7 +42,8 @@ package enum Check: String, CaseIterable, Sendable {
             1
         case .role, .approval, .lapsedApproval, .lock, .unexplained: 2
         case .rollback, .staysOff, .earlyLaunch: 3
-        case .widening, .idleSteps, .promotion, .imported, .repetition, .source, .undo: 4
+        case .widening, .bystanders, .idleSteps, .promotion, .imported, .repetition, .source, .undo:
+            4
         case .schedule, .inbox, .blocked: 5
         case .leaver, .erasure, .audit: 6
         }

@@ -59,6 +59,9 @@ extension Turn {
             )
         }
         guard let call = self.done else { return }
+        if call.operation == .switchFlag, let id = call.flag {
+            self.checkBystanders(of: id, call.body)
+        }
         if call.operation == .updateFlag, call.body.fields.count == 1, let id = call.flag,
             let old = self.before.flag(id), let new = self.after.flag(id),
             call.body["rollout_percentage"] != .null
@@ -119,5 +122,26 @@ extension Turn {
                 "an immediate undo did not restore the values of \(missed)"
             )
         }
+    }
+
+    /// A switch that names users moves no others.
+    private func checkBystanders(of id: FlagID, _ body: Value) {
+        let lists = [("users", Flag.targetingKeyName), ("companies", "company"), ("plans", "plan")]
+        var named = lists.map { (values: body[$0].items, attribute: $1) }.filter {
+            !$0.values.isEmpty
+        }
+        if body["condition"] != .null { named.append((["phone"], "device")) }
+        // With listed users, a percentage is that of the rollout.
+        guard let group = named.first, body["only"] == .null, self.advanced.isEmpty,
+            body["users"] == .null || body["rollout_percentage"] == .null
+        else { return }
+        let others = self.moves(of: id).filter {
+            !group.values.contains($0.user[group.attribute] ?? .null)
+        }
+        self.expect(
+            others.isEmpty,
+            .bystanders,
+            "\(others.count) other users of \(id) changed side"
+        )
     }
 }

@@ -92,6 +92,6 @@ struct Turn {
     /// Whether the step is a rollback or an undo of a flag.
     func takesBack(_ id: FlagID) -> Bool {
         guard let call = self.done, self.before.flag(id)?.isArchived == false else { return false }
-        return [.emergencyRollback, .restoreFlag, .undo].contains(call.operation)
+        return [.emergencyRollback, .restoreFlag, .undo, .undoLast].contains(call.operation)
     }
 }

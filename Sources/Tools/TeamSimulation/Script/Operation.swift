@@ -7,7 +7,7 @@ package enum Operation: String, CaseIterable, Sendable {
     case makeChanges, promoteFlags, applyFile, exportFile, undo
     case decideProposal, commentOnProposal, cancelChangeSet, acknowledgeAlert
     case putMember, removeMember, erasePerson, createToken, revokeToken, invite, withdrawInvitation
-    case signOutMember, resubmit, retryRelease
+    case signOutMember, resubmit, retryRelease, switchFlag, undoLast
     case putOrganization, putEnvironment, updateEnvironment, removeEnvironment
     case putPlan, removePlan, putCompany, removeCompany
     case putChannel, removeChannel, testChannel, saveReleasePlan, removeReleasePlan
@@ -17,7 +17,7 @@ package enum Operation: String, CaseIterable, Sendable {
     var weight: Int {
         switch self {
         case .updateFlag, .decideProposal: 80
-        case .applyFile, .controlRelease: 40
+        case .applyFile, .controlRelease, .switchFlag: 40
         case .createFlag, .startRelease, .retryRelease, .setOverride: 20
         case .restoreFlag, .promoteFlags, .undo, .makeChanges, .putSegment, .createToken,
             .putMember, .stopExperiment:
@@ -26,7 +26,7 @@ package enum Operation: String, CaseIterable, Sendable {
             .removeMember, .erasePerson, .updateEnvironment:
             6
         case .startExperiment, .cancelChangeSet, .resubmit, .revokeToken, .putFlag,
-            .cloneFlag:
+            .cloneFlag, .undoLast:
             4
         default: 1
         }
@@ -39,7 +39,7 @@ package enum Operation: String, CaseIterable, Sendable {
             .restoreFlag, .setOverride, .removeOverride,
             .putSegment, .removeSegment, .startRelease, .startExperiment, .stopExperiment,
             .makeChanges, .promoteFlags,
-            .applyFile, .undo, .updateEnvironment, .retryRelease:
+            .applyFile, .undo, .updateEnvironment, .retryRelease, .switchFlag, .undoLast:
             true
         default: false
         }

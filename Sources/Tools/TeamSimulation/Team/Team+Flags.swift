@@ -71,6 +71,17 @@ extension Team {
         )
     }
 
+    func switching() -> Value {
+        var body: Value = self.pick([
+            [:], [:], ["users": self.users()], ["companies": ["bank"]], ["plans": ["PRO"]],
+            ["plans": ["FREE"]], ["condition": "device = phone"],
+        ])
+        guard self.chance(75) else { return body.setting("on", to: false) }
+        if self.chance(30) { body = body.setting("rollout_percentage", to: self.percentage()) }
+        if self.chance(10) { body = body.setting("only", to: true) }
+        return body.setting("on", to: true).setting("after_rollback", to: .bool(self.chance(70)))
+    }
+
     func override() -> Value {
         let subject: Value = self.pick([
             ["level": "company", "subject": "bank"], ["level": "plan", "subject": "PRO"],

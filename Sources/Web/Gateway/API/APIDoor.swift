@@ -174,7 +174,7 @@ package struct APIDoor: WebDoor {
                 set.changes[index].command = set.changes[index].command.replacing(in: store)
             }
             request = set
-        case .promote, .cloneFlag, .undo, .resubmit, .retryRelease, .apply:
+        case .switchFlag, .promote, .cloneFlag, .undo, .resubmit, .retryRelease, .apply:
             request = found.asked.request
         case .putChannel, .removeChannel: request = found.asked.request
         case _ where found.asked.request is any ResourceWrite: request = found.asked.request

@@ -7,7 +7,7 @@ internal import Service
 extension APIRoute {
     static let ofChangeSets: [APIRoute] = [
         .makeChanges, .getChangeSet, .undo, .promoteFlags, .cloneFlag, .compareEnvironments,
-        .resubmit, .retryRelease,
+        .resubmit, .retryRelease, .switchFlag, .undoLast,
     ]
 
     static let terms = ["reason", "dry_run", "proposal", "at", "digest", "listed"]
@@ -61,6 +61,21 @@ extension APIRoute {
         return .read(request, MethodCall.undo)
     }
 
+    private static let undoLast = APIRoute(
+        .post,
+        [.word("organizations"), .name("organization"), .word("undo")],
+        body: .members,
+        names: ["organization"] + Self.terms
+    ) { reader throws(FlagsError) in
+        let request = UndoRequest(
+            organization: try reader.text("organization"),
+            id: .zero,
+            terms: try ChangeTerms(reading: reader),
+            isLast: true
+        )
+        return .read(request, MethodCall.undo)
+    }
+
     private static let resubmit = APIRoute(
         .post,
         Self.sets + [.name("id"), .word("resubmit")],
@@ -92,6 +107,52 @@ extension APIRoute {
             terms: try ChangeTerms(reading: reader)
         )
         return .read(request, MethodCall.retryRelease)
+    }
+
+    private static let switchFlag = APIRoute(
+        .post,
+        [
+            .word("environments"), .pair("environment"), .word("flags"), .name("key"),
+            .word("switch"),
+        ],
+        body: .members,
+        names: [
+            "environment", "key", "on", "rollout_percentage", "users", "companies", "plans",
+            "roles",
+            "regions", "condition", "everybody", "only", "after_rollback",
+        ] + Self.terms
+    ) { reader throws(FlagsError) in
+        let environment = try reader.environment("environment")
+        guard reader.has("on") else {
+            throw FlagsError(.invalidDocument, "on must be true or false", member: "on")
+        }
+        let request = SwitchFlagRequest(
+            organization: environment.organization,
+            environment: environment.environment,
+            key: FlagKey(try reader.text("key")),
+            isOn: try reader.bool("on", default: false),
+            rollout: try reader.percentageIfAny("rollout_percentage"),
+            users: try reader.texts("users"),
+            companies: try reader.texts("companies"),
+            plans: try reader.texts("plans"),
+            roles: try reader.texts("roles"),
+            regions: try reader.texts("regions"),
+            condition: try reader.text("condition", default: ""),
+            isForEverybody: try reader.bool("everybody", default: false),
+            isExclusive: try reader.bool("only", default: false),
+            isAfterRollback: try reader.bool("after_rollback", default: false),
+            terms: try ChangeTerms(reading: reader)
+        )
+        // An empty list from a script must not mean everybody.
+        for name in ["users", "companies", "plans", "roles", "regions", "condition"]
+        where [[], ""].contains(reader.value(name)) {
+            throw FlagsError(
+                .invalidDocument,
+                "\(name) is empty: name somebody, or omit it",
+                member: name
+            )
+        }
+        return .read(request, MethodCall.switchFlag)
     }
 
     private static let promoteFlags = APIRoute(

@@ -156,6 +156,14 @@ extension Tool {
         ),
         Tool(
             verb: "POST",
+            path: "/environments/{environment}/flags/{key}/switch",
+            switches: [],
+            place: "",
+            listing:
+                #"{"name":"switch_flag","description":"Turn a flag on or off, for all or for some users. In production this only proposes it.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"key":{"type":"string"},"on":{"type":"boolean"},"rollout_percentage":{"type":"number"},"users":{"type":"array","items":{"type":"string"}},"companies":{"type":"array","items":{"type":"string"}},"plans":{"type":"array","items":{"type":"string"}},"condition":{"type":"string","description":"Such as: country in MX, CO"},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"at":{"type":"string","description":"Schedule it, such as 2027-03-01 09:00"}},"required":["environment","key","on","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
+        ),
+        Tool(
+            verb: "POST",
             path: "/organizations/{organization}/promotions",
             switches: [],
             place: "",

@@ -49,6 +49,14 @@ extension ChangeSetMessage {
         if let promotion = self as? PromoteRequest {
             return [EnvironmentID(organization: self.organization, environment: promotion.to)]
         }
+        if let request = self as? SwitchFlagRequest {
+            guard !request.isExclusive, !request.isAfterRollback else {
+                throw ToolFailure("assistants cannot make this change")
+            }
+            return [
+                EnvironmentID(organization: self.organization, environment: request.environment)
+            ]
+        }
         if let file = self as? ApplyRequest {
             return [
                 try ToolFailure.parsing { () throws(FlagsError) in

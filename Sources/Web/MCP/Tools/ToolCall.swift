@@ -93,6 +93,9 @@ package struct ToolCall {
         case .promote(var set):
             (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
             return set
+        case .switchFlag(var set):
+            (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
+            return set
         case .apply(var set):
             (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
             set.files = [FileText(name: "file", content: Array(try reader.text("file").utf8))]

@@ -7,6 +7,51 @@
 #endif
 
 #include "bandera/client/v1/changes.pb-c.h"
+void   bandera__v1__switch_flag_request__init
+                     (Bandera__V1__SwitchFlagRequest         *message)
+{
+  static const Bandera__V1__SwitchFlagRequest init_value = BANDERA__V1__SWITCH_FLAG_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__switch_flag_request__get_packed_size
+                     (const Bandera__V1__SwitchFlagRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__switch_flag_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__switch_flag_request__pack
+                     (const Bandera__V1__SwitchFlagRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__switch_flag_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__switch_flag_request__pack_to_buffer
+                     (const Bandera__V1__SwitchFlagRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__switch_flag_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__SwitchFlagRequest *
+       bandera__v1__switch_flag_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__SwitchFlagRequest *)
+     protobuf_c_message_unpack (&bandera__v1__switch_flag_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__switch_flag_request__free_unpacked
+                     (Bandera__V1__SwitchFlagRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__switch_flag_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__promote_request__init
                      (Bandera__V1__PromoteRequest         *message)
 {
@@ -997,6 +1042,226 @@ void   bandera__v1__object_change__free_unpacked
   assert(message->base.descriptor == &bandera__v1__object_change__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+static const ProtobufCFieldDescriptor bandera__v1__switch_flag_request__field_descriptors[15] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, environment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "on",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, on),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "rollout",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Bandera__V1__SwitchFlagRequest, set_rollout_case),
+    offsetof(Bandera__V1__SwitchFlagRequest, rollout),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "users",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__SwitchFlagRequest, n_users),
+    offsetof(Bandera__V1__SwitchFlagRequest, users),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "companies",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__SwitchFlagRequest, n_companies),
+    offsetof(Bandera__V1__SwitchFlagRequest, companies),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "plans",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__SwitchFlagRequest, n_plans),
+    offsetof(Bandera__V1__SwitchFlagRequest, plans),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "roles",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__SwitchFlagRequest, n_roles),
+    offsetof(Bandera__V1__SwitchFlagRequest, roles),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "regions",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__SwitchFlagRequest, n_regions),
+    offsetof(Bandera__V1__SwitchFlagRequest, regions),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "condition",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, condition),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "everybody",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, everybody),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "only",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "after_rollback",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, after_rollback),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "terms",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, terms),
+    &bandera__v1__change_terms__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__switch_flag_request__field_indices_by_name[] = {
+  13,   /* field[13] = after_rollback */
+  6,   /* field[6] = companies */
+  10,   /* field[10] = condition */
+  1,   /* field[1] = environment */
+  11,   /* field[11] = everybody */
+  2,   /* field[2] = key */
+  3,   /* field[3] = on */
+  12,   /* field[12] = only */
+  0,   /* field[0] = organization */
+  7,   /* field[7] = plans */
+  9,   /* field[9] = regions */
+  8,   /* field[8] = roles */
+  4,   /* field[4] = rollout */
+  14,   /* field[14] = terms */
+  5,   /* field[5] = users */
+};
+static const ProtobufCIntRange bandera__v1__switch_flag_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 15 }
+};
+const ProtobufCMessageDescriptor bandera__v1__switch_flag_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.SwitchFlagRequest",
+  "SwitchFlagRequest",
+  "Bandera__V1__SwitchFlagRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__SwitchFlagRequest),
+  15,
+  bandera__v1__switch_flag_request__field_descriptors,
+  bandera__v1__switch_flag_request__field_indices_by_name,
+  1,  bandera__v1__switch_flag_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__switch_flag_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor bandera__v1__promote_request__field_descriptors[8] =
 {
   {
@@ -1229,7 +1494,7 @@ const ProtobufCMessageDescriptor bandera__v1__clone_flag_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__clone_flag_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__undo_request__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__undo_request__field_descriptors[4] =
 {
   {
     "organization",
@@ -1267,16 +1532,29 @@ static const ProtobufCFieldDescriptor bandera__v1__undo_request__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "last",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UndoRequest, last),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__undo_request__field_indices_by_name[] = {
   1,   /* field[1] = id */
+  3,   /* field[3] = last */
   0,   /* field[0] = organization */
   2,   /* field[2] = terms */
 };
 static const ProtobufCIntRange bandera__v1__undo_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor =
 {
@@ -1286,7 +1564,7 @@ const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor =
   "Bandera__V1__UndoRequest",
   "bandera.v1",
   sizeof(Bandera__V1__UndoRequest),
-  3,
+  4,
   bandera__v1__undo_request__field_descriptors,
   bandera__v1__undo_request__field_indices_by_name,
   1,  bandera__v1__undo_request__number_ranges,
@@ -2876,7 +3154,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descriptors[14] =
+static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descriptors[15] =
 {
   {
     "revision",
@@ -3046,6 +3324,18 @@ static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "summary",
+    21,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeResponse, summary),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__change_response__field_indices_by_name[] = {
   10,   /* field[10] = approvals */
@@ -3061,13 +3351,14 @@ static const unsigned bandera__v1__change_response__field_indices_by_name[] = {
   9,   /* field[9] = rights */
   1,   /* field[1] = state */
   12,   /* field[12] = subject */
+  14,   /* field[14] = summary */
   7,   /* field[7] = warnings */
 };
 static const ProtobufCIntRange bandera__v1__change_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 20, 13 },
-  { 0, 14 }
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor bandera__v1__change_response__descriptor =
 {
@@ -3077,7 +3368,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_response__descriptor =
   "Bandera__V1__ChangeResponse",
   "bandera.v1",
   sizeof(Bandera__V1__ChangeResponse),
-  14,
+  15,
   bandera__v1__change_response__field_descriptors,
   bandera__v1__change_response__field_indices_by_name,
   2,  bandera__v1__change_response__number_ranges,
@@ -3200,9 +3491,10 @@ const ProtobufCMessageDescriptor bandera__v1__object_change__descriptor =
   (ProtobufCMessageInit) bandera__v1__object_change__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[12] =
+static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[13] =
 {
   { "Change", &bandera__v1__change_request__descriptor, &bandera__v1__change_response__descriptor },
+  { "SwitchFlag", &bandera__v1__switch_flag_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Promote", &bandera__v1__promote_request__descriptor, &bandera__v1__change_response__descriptor },
   { "CloneFlag", &bandera__v1__clone_flag_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Undo", &bandera__v1__undo_request__descriptor, &bandera__v1__change_response__descriptor },
@@ -3216,18 +3508,19 @@ static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[
   { "Transfer", &bandera__v1__transfer_request__descriptor, &bandera__v1__transfer_response__descriptor },
 };
 const unsigned bandera__v1__changes__method_indices_by_name[] = {
-  6,        /* Apply */
+  7,        /* Apply */
   0,        /* Change */
-  2,        /* CloneFlag */
-  8,        /* Compare */
-  7,        /* Export */
-  10,        /* Inbox */
-  9,        /* List */
-  1,        /* Promote */
-  4,        /* Resubmit */
-  5,        /* RetryRelease */
-  11,        /* Transfer */
-  3         /* Undo */
+  3,        /* CloneFlag */
+  9,        /* Compare */
+  8,        /* Export */
+  11,        /* Inbox */
+  10,        /* List */
+  2,        /* Promote */
+  5,        /* Resubmit */
+  6,        /* RetryRelease */
+  1,        /* SwitchFlag */
+  12,        /* Transfer */
+  4         /* Undo */
 };
 const ProtobufCServiceDescriptor bandera__v1__changes__descriptor =
 {
@@ -3236,7 +3529,7 @@ const ProtobufCServiceDescriptor bandera__v1__changes__descriptor =
   "Changes",
   "Bandera__V1__Changes",
   "bandera.v1",
-  12,
+  13,
   bandera__v1__changes__method_descriptors,
   bandera__v1__changes__method_indices_by_name
 };
@@ -3248,13 +3541,21 @@ void bandera__v1__changes__change(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__changes__descriptor);
   service->invoke(service, 0, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__changes__switch_flag(ProtobufCService *service,
+                                       const Bandera__V1__SwitchFlagRequest *input,
+                                       Bandera__V1__ChangeResponse_Closure closure,
+                                       void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__changes__descriptor);
+  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__changes__promote(ProtobufCService *service,
                                    const Bandera__V1__PromoteRequest *input,
                                    Bandera__V1__ChangeResponse_Closure closure,
                                    void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__clone_flag(ProtobufCService *service,
                                       const Bandera__V1__CloneFlagRequest *input,
@@ -3262,7 +3563,7 @@ void bandera__v1__changes__clone_flag(ProtobufCService *service,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__undo(ProtobufCService *service,
                                 const Bandera__V1__UndoRequest *input,
@@ -3270,7 +3571,7 @@ void bandera__v1__changes__undo(ProtobufCService *service,
                                 void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__resubmit(ProtobufCService *service,
                                     const Bandera__V1__ResubmitRequest *input,
@@ -3278,7 +3579,7 @@ void bandera__v1__changes__resubmit(ProtobufCService *service,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__retry_release(ProtobufCService *service,
                                          const Bandera__V1__RetryReleaseRequest *input,
@@ -3286,7 +3587,7 @@ void bandera__v1__changes__retry_release(ProtobufCService *service,
                                          void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__apply(ProtobufCService *service,
                                  const Bandera__V1__ApplyRequest *input,
@@ -3294,7 +3595,7 @@ void bandera__v1__changes__apply(ProtobufCService *service,
                                  void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__export(ProtobufCService *service,
                                   const Bandera__V1__ExportRequest *input,
@@ -3302,7 +3603,7 @@ void bandera__v1__changes__export(ProtobufCService *service,
                                   void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__compare(ProtobufCService *service,
                                    const Bandera__V1__CompareRequest *input,
@@ -3310,7 +3611,7 @@ void bandera__v1__changes__compare(ProtobufCService *service,
                                    void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__list(ProtobufCService *service,
                                 const Bandera__V1__ChangeSetsRequest *input,
@@ -3318,7 +3619,7 @@ void bandera__v1__changes__list(ProtobufCService *service,
                                 void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 10, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__inbox(ProtobufCService *service,
                                  const Bandera__V1__InboxRequest *input,
@@ -3326,7 +3627,7 @@ void bandera__v1__changes__inbox(ProtobufCService *service,
                                  void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 10, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 11, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__transfer(ProtobufCService *service,
                                     const Bandera__V1__TransferRequest *input,
@@ -3334,7 +3635,7 @@ void bandera__v1__changes__transfer(ProtobufCService *service,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 11, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 12, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__init (Bandera__V1__Changes_Service *service,
                                  Bandera__V1__Changes_ServiceDestroy destroy)

@@ -19,6 +19,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "bandera/flags/v1/changesets.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"
 
+typedef struct Bandera__V1__SwitchFlagRequest Bandera__V1__SwitchFlagRequest;
 typedef struct Bandera__V1__PromoteRequest Bandera__V1__PromoteRequest;
 typedef struct Bandera__V1__CloneFlagRequest Bandera__V1__CloneFlagRequest;
 typedef struct Bandera__V1__UndoRequest Bandera__V1__UndoRequest;
@@ -47,6 +48,94 @@ typedef struct Bandera__V1__ObjectChange Bandera__V1__ObjectChange;
 
 
 /* --- messages --- */
+
+typedef enum {
+  BANDERA__V1__SWITCH_FLAG_REQUEST__SET_ROLLOUT__NOT_SET = 0,
+  BANDERA__V1__SWITCH_FLAG_REQUEST__SET_ROLLOUT_ROLLOUT = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__SWITCH_FLAG_REQUEST__SET_ROLLOUT__CASE)
+} Bandera__V1__SwitchFlagRequest__SetRolloutCase;
+
+/*
+ * A flag to turn on or off, and for whom. Listed users are added by themselves; the other lists and the condition must
+ * all hold. Without any of them, `on` brings back the users who last had the flag, or else means everybody.
+ */
+struct  Bandera__V1__SwitchFlagRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The organization.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * The environment of the flag, without the organization.
+   */
+  ProtobufCBinaryData environment;
+  /*
+   * The key of the flag.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * Whether to turn it on.
+   */
+  protobuf_c_boolean on;
+  /*
+   * Targeting keys.
+   */
+  size_t n_users;
+  ProtobufCBinaryData *users;
+  /*
+   * Companies, by ID or name.
+   */
+  size_t n_companies;
+  ProtobufCBinaryData *companies;
+  /*
+   * Plans, by ID or name.
+   */
+  size_t n_plans;
+  ProtobufCBinaryData *plans;
+  /*
+   * Roles.
+   */
+  size_t n_roles;
+  ProtobufCBinaryData *roles;
+  /*
+   * The regions of users.
+   */
+  size_t n_regions;
+  ProtobufCBinaryData *regions;
+  /*
+   * A condition, such as `email ends_with "@acme.com"` or `segment beta`.
+   */
+  ProtobufCBinaryData condition;
+  /*
+   * End the limits of the rollout to some plans, roles, companies or regions.
+   */
+  protobuf_c_boolean everybody;
+  /*
+   * Take the flag from all other users.
+   */
+  protobuf_c_boolean only;
+  /*
+   * Turn it on although it was rolled back.
+   */
+  protobuf_c_boolean after_rollback;
+  /*
+   * The options.
+   */
+  Bandera__V1__ChangeTerms *terms;
+  Bandera__V1__SwitchFlagRequest__SetRolloutCase set_rollout_case;
+  union {
+    /*
+     * The share of the users who get it.
+     * Unit: thousandths of a percent, from 0 through 100000 (100 %).
+     */
+    uint32_t rollout;
+  };
+};
+#define BANDERA__V1__SWITCH_FLAG_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__switch_flag_request__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, {0,NULL}, 0, 0, 0, NULL, BANDERA__V1__SWITCH_FLAG_REQUEST__SET_ROLLOUT__NOT_SET, {0} }
+
 
 /*
  * Flags to bring to another environment.
@@ -149,10 +238,14 @@ struct  Bandera__V1__UndoRequest
    * The options.
    */
   Bandera__V1__ChangeTerms *terms;
+  /*
+   * Undo the caller's last change instead.
+   */
+  protobuf_c_boolean last;
 };
 #define BANDERA__V1__UNDO_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__undo_request__descriptor) \
-    , {0,NULL}, 0, NULL }
+    , {0,NULL}, 0, NULL, 0 }
 
 
 /*
@@ -800,6 +893,10 @@ struct  Bandera__V1__ChangeResponse
    */
   size_t n_drift;
   Bandera__V1__FileDrift **drift;
+  /*
+   * After turning a flag on or off, a sentence that says who gets it.
+   */
+  ProtobufCBinaryData summary;
   Bandera__V1__ChangeResponse__ScheduledCase scheduled_case;
   union {
     /*
@@ -811,7 +908,7 @@ struct  Bandera__V1__ChangeResponse
 };
 #define BANDERA__V1__CHANGE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_response__descriptor) \
-    , 0, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, BANDERA__V1__CHANGE_RESPONSE__SCHEDULED__NOT_SET, {0} }
+    , 0, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, BANDERA__V1__CHANGE_RESPONSE__SCHEDULED__NOT_SET, {0} }
 
 
 /*
@@ -854,6 +951,25 @@ struct  Bandera__V1__ObjectChange
     , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0 }
 
 
+/* Bandera__V1__SwitchFlagRequest methods */
+void   bandera__v1__switch_flag_request__init
+                     (Bandera__V1__SwitchFlagRequest         *message);
+size_t bandera__v1__switch_flag_request__get_packed_size
+                     (const Bandera__V1__SwitchFlagRequest   *message);
+size_t bandera__v1__switch_flag_request__pack
+                     (const Bandera__V1__SwitchFlagRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__switch_flag_request__pack_to_buffer
+                     (const Bandera__V1__SwitchFlagRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__SwitchFlagRequest *
+       bandera__v1__switch_flag_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__switch_flag_request__free_unpacked
+                     (Bandera__V1__SwitchFlagRequest *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__PromoteRequest methods */
 void   bandera__v1__promote_request__init
                      (Bandera__V1__PromoteRequest         *message);
@@ -1274,6 +1390,9 @@ void   bandera__v1__object_change__free_unpacked
                       ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
+typedef void (*Bandera__V1__SwitchFlagRequest_Closure)
+                 (const Bandera__V1__SwitchFlagRequest *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__PromoteRequest_Closure)
                  (const Bandera__V1__PromoteRequest *message,
                   void *closure_data);
@@ -1351,6 +1470,10 @@ struct Bandera__V1__Changes_Service
                  const Bandera__V1__ChangeRequest *input,
                  Bandera__V1__ChangeResponse_Closure closure,
                  void *closure_data);
+  void (*switch_flag)(Bandera__V1__Changes_Service *service,
+                      const Bandera__V1__SwitchFlagRequest *input,
+                      Bandera__V1__ChangeResponse_Closure closure,
+                      void *closure_data);
   void (*promote)(Bandera__V1__Changes_Service *service,
                   const Bandera__V1__PromoteRequest *input,
                   Bandera__V1__ChangeResponse_Closure closure,
@@ -1404,6 +1527,7 @@ void bandera__v1__changes__init (Bandera__V1__Changes_Service *service,
 #define BANDERA__V1__CHANGES__INIT(function_prefix__) \
     { BANDERA__V1__CHANGES__BASE_INIT,\
       function_prefix__ ## change,\
+      function_prefix__ ## switch_flag,\
       function_prefix__ ## promote,\
       function_prefix__ ## clone_flag,\
       function_prefix__ ## undo,\
@@ -1419,6 +1543,10 @@ void bandera__v1__changes__change(ProtobufCService *service,
                                   const Bandera__V1__ChangeRequest *input,
                                   Bandera__V1__ChangeResponse_Closure closure,
                                   void *closure_data);
+void bandera__v1__changes__switch_flag(ProtobufCService *service,
+                                       const Bandera__V1__SwitchFlagRequest *input,
+                                       Bandera__V1__ChangeResponse_Closure closure,
+                                       void *closure_data);
 void bandera__v1__changes__promote(ProtobufCService *service,
                                    const Bandera__V1__PromoteRequest *input,
                                    Bandera__V1__ChangeResponse_Closure closure,
@@ -1466,6 +1594,7 @@ void bandera__v1__changes__transfer(ProtobufCService *service,
 
 /* --- descriptors --- */
 
+extern const ProtobufCMessageDescriptor bandera__v1__switch_flag_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__promote_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__clone_flag_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor;
