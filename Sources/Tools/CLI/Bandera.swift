@@ -19,28 +19,101 @@ struct Bandera: AsyncParsableCommand {
             Shell completion: bandera --generate-completion-script bash|zsh|fish
             """,
         version: ProgramVersion.text,
-        subcommands: [
-            NodeCommand.self, RelayCommand.self, DemoCommand.self, CertificatesCommand.self,
-            ClusterCommand.self,
-            NotificationCommand.self,
-            DrillCommand.self, ProbeCommand.self,
-            FlagCommand.self, EvaluateCommand.self, SegmentCommand.self, ReleaseCommand.self,
-            ExperimentCommand.self, ProposalCommand.self, ScheduleCommand.self, UndoCommand.self,
-            AlertCommand.self, OrganizationCommand.self, EnvironmentCommand.self,
-            PlanCommand.self, CompanyCommand.self, MemberCommand.self, TokenCommand.self,
-            WhoAmICommand.self, ApplyCommand.self, DiffCommand.self, ExportCommand.self,
-            ValidateCommand.self, ImportCommand.self,
-            HistoryCommand.self, AuditCommand.self, UsageCommand.self, MetricsCommand.self,
-            EventsCommand.self, MetricCommand.self,
-            OverviewCommand.self, PanelCommand.self, MCPCommand.self,
-            ExampleCommand.self, ExplainCommand.self, ManPagesCommand.self, VersionCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Everyday",
+                subcommands: [
+                    FlagCommand.self, EvaluateCommand.self, SegmentCommand.self,
+                    ReleaseCommand.self,
+                    ProposalCommand.self, ScheduleCommand.self, UndoCommand.self, PanelCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Measure",
+                subcommands: [
+                    MetricsCommand.self, ExperimentCommand.self, EventsCommand.self,
+                    MetricCommand.self, UsageCommand.self, AlertCommand.self, OverviewCommand.self,
+                    AuditCommand.self, HistoryCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "As code",
+                subcommands: [
+                    ApplyCommand.self, DiffCommand.self, ExportCommand.self, ValidateCommand.self,
+                    ImportCommand.self, MCPCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Team",
+                subcommands: [
+                    WhoAmICommand.self, MemberCommand.self, TokenCommand.self,
+                    EnvironmentCommand.self, CompanyCommand.self, PlanCommand.self,
+                    OrganizationCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Operate",
+                subcommands: [
+                    NodeCommand.self, RelayCommand.self, ClusterCommand.self,
+                    CertificatesCommand.self, DrillCommand.self, NotificationCommand.self,
+                    ProbeCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Learn",
+                subcommands: [
+                    DemoCommand.self, ExampleCommand.self, ExplainCommand.self,
+                    ManPagesCommand.self,
+                    VersionCommand.self,
+                ]
+            ),
         ]
     )
 
-    /// Runs a command, and prints its failure.
-    static func run(_ arguments: [String]) async -> ExitStatus {
+    /// The help that fits one screen.
+    static var overview: String {
+        let groups = Self.configuration.groupedSubcommands.map { group in
+            (group.name + String(repeating: " ", count: 10)).prefix(10)
+                + group.subcommands.map { $0._commandName }.joined(separator: " ")
+        }
+        return """
+            Feature flags and safe releases, in every region.
+
+            USAGE: bandera <command> [options]
+
+            \(groups.joined(separator: "\n"))
+
+              bandera flag create dark_mode --on
+              bandera flag on dark_mode 25%
+              bandera cluster status
+
+            One command: bandera help flag on
+            All commands, settings and exit statuses: bandera help --all
+
+            """
+    }
+
+    /// Parses arguments; only those that fail pay for the search for other names of options.
+    private static func command(_ arguments: [String]) throws -> (any ParsableCommand, [String]) {
         do {
-            var command = try Self.parseAsRoot(arguments)
+            return (try Self.parseAsRoot(arguments), arguments)
+        } catch {
+            let rewritten = Synonyms.options(in: arguments)
+            guard rewritten != arguments else { throw error }
+            return (try Self.parseAsRoot(rewritten), rewritten)
+        }
+    }
+
+    /// Runs a command, and prints its failure.
+    static func run(_ typed: [String]) async -> ExitStatus {
+        guard ![[], ["--help"], ["-h"], ["help"]].contains(typed) else {
+            StandardStreams.output(Self.overview)
+            return .success
+        }
+        var arguments = typed == ["help", "--all"] ? ["--help"] : Synonyms.command(in: typed)
+        do {
+            var command: any ParsableCommand
+            (command, arguments) = try Self.command(arguments)
             try RepeatedOptions.check(
                 arguments,
                 of: type(of: command),

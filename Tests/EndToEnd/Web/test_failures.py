@@ -95,7 +95,7 @@ def test_the_code_is_that_of_the_api(shop, command, verb, path, body, headers):
     "command, code, status",
     [
         ("flag list --bogus", "usage", 2),
-        ("flags list", "unknown_command", 2),
+        ("flga list", "unknown_command", 2),
         ("flag rollout pay 101", "invalid_argument", 2),
         ("flag list --timeout soon", "invalid_settings", 2),
         ("flag list --ca missing.pem", "invalid_settings", 2),

@@ -9,9 +9,9 @@ import Testing
 
     @Test(arguments: [
         "flags list": "flag list", "flag show k": "flag get", "flags show k": "flag get",
-        "flag toggle k": "flag enable,flag disable", "flag rm k": "flag archive,flag delete",
+        "flag toggle k": "flag on,flag off", "flag destroy k": "flag archive,flag delete",
         "relase start k": "release start", "release get k": "release show",
-        "enable x": "flag enable", "toggle x": "flag enable,flag disable",
+        "enable x": "flag enable", "toggle x": "flag on,flag off",
         "list flags": "flag list", "create segment beta": "segment put",
         "get flag k": "flag get", "env ls": "environment list", "FLAG LIST": "flag list",
         "certs isue": "certificates issue", "token delete ci": "token revoke",

@@ -120,7 +120,7 @@ import Testing
         )
         #expect(self.refusal("flag", "update", "x", "--end", "tomorrow").contains("tomorrow"))
         #expect(
-            self.refusal("flag", "create", "x", "--variation", "blue=#00f").contains("name=JSON")
+            self.refusal("flag", "create", "x", "--variation", "blue={#00f").contains("name=value")
         )
         #expect(
             self.refusal("flag", "create", "x", "--variation", "a=1", "--variation", "a=2")

@@ -11,6 +11,7 @@ import TimeZones
             FlagRendering.document(Self.found).rendered(.table) == """
                 FIELD          VALUE
                 KEY            crm_advanced_features
+                WHO GETS IT    12.5 % of users where plan in PREMIUM, ENTERPRISE and role in ADMIN and region in CO, MX
                 NAME           CRM advanced features
                 DESCRIPTION    Pipelines and "forecasts"
                 STATUS         active

@@ -19,7 +19,8 @@ import Testing
                 )
                 #expect(RepeatedOptions.find(in: [first, "a", last, "a"], of: command).isEmpty)
                 #expect(
-                    option.spellings.allSatisfy { RepeatedOptions.mayRepeat([first, $0]) },
+                    option.isRepeating
+                        || option.spellings.allSatisfy { RepeatedOptions.mayRepeat([first, $0]) },
                     "\(first)"
                 )
                 count += 1

@@ -243,6 +243,8 @@ struct RoleTableSamples {
         "schedule cancel": Self.decide(false), "schedule move": Self.decide(false),
         "schedule take-over": Self.decide(false),
         "proposal take-over": Self.decide(false),
+        "flag on": Self.patch(Self.draft) { $0.status = .active },
+        "flag off": Self.patch(Self.live) { $0.enabled = false },
         "release retry": Self.patch(Self.draft) { $0.status = .active },
         "proposal comment": Self.tenancy { .commentOnProposal($0, Revision(1), "why?") },
         "flag activate": Self.patch(Self.draft) { $0.status = .active },

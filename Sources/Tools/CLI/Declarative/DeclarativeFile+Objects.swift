@@ -7,7 +7,7 @@ extension DeclarativeFile {
     /// Reads a list of rules, or an object with the list in `rules`.
     func rules() throws(FileFailure) -> [Rule] {
         guard case .object(let members) = self.root.content else {
-            return try self.items(self.root, at: "")
+            return try self.items(self.root.expandingRules, at: "")
         }
         guard let rules = members.first, members.count == 1, rules.name == "rules" else {
             throw self.failure(
@@ -15,7 +15,7 @@ extension DeclarativeFile {
                 "expected a list of rules, or an object with only the member 'rules'"
             )
         }
-        return try self.items(rules.node, at: "rules")
+        return try self.items(rules.node.expandingRules, at: "rules")
     }
 
     /// Reads a release plan: a list of steps, or an object with `steps` and `guardrails`.
@@ -39,7 +39,7 @@ extension DeclarativeFile {
             let node = FileNode(.scalar(.string(key)), line: self.root.line)
             members.append(FileNode.Member(name: "key", line: self.root.line, node: node))
         }
-        let node = FileNode(.object(members), line: self.root.line)
+        let node = FileNode(.object(members), line: self.root.line).expandingSegmentRules
         let definition = try self.item(node, at: "", as: SegmentDefinition.self) {
             (definition) throws(FlagsError) in try definition.validate()
         }
@@ -65,15 +65,15 @@ extension FileNode {
         let expanded = members.map { member in
             var node = member.node
             if member.name == "goal" {
-                node = node.expanding(FlagMetric.init(text:))
+                node = node.expanding(as: FlagMetric.init(text:))
             } else if member.name == "secondary_goals", case .list(let items) = node.content {
                 node = FileNode(
-                    .list(items.map { $0.expanding(FlagMetric.init(text:)) }),
+                    .list(items.map { $0.expanding(as: FlagMetric.init(text:)) }),
                     line: node.line
                 )
             } else if member.name == "guardrails", case .list(let items) = node.content {
                 node = FileNode(
-                    .list(items.map { $0.expanding(Guardrail.init(text:)) }),
+                    .list(items.map { $0.expanding(as: Guardrail.init(text:)) }),
                     line: node.line
                 )
             }
@@ -82,12 +82,7 @@ extension FileNode {
         return FileNode(.object(expanded), line: self.line)
     }
 
-    private func expanding(_ read: (String) throws(FlagsError) -> some Documented) -> FileNode {
-        guard case .scalar(.string(let text)) = self.content else { return self }
-        do {
-            return FileNode(.scalar(try read(text).document), line: self.line)
-        } catch {
-            return FileNode(.invalid(Table.printable(error.message)), line: self.line)
-        }
+    private func expanding(as read: (String) throws(FlagsError) -> some Documented) -> FileNode {
+        self.expanding { (text) throws(FlagsError) in try read(text).document }
     }
 }

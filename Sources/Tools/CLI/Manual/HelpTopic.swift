@@ -5,7 +5,8 @@ struct HelpTopic {
     let text: String
 
     static let all: [HelpTopic] = [
-        .evaluation, .exitStatus, .health, .membership, .quorum, .revisions, .roles, .settings,
+        .evaluation, .exitStatus, .health, .membership, .quorum, .revisions, .roles, .rules,
+        .settings,
     ]
 
     static let settings = HelpTopic(
@@ -134,6 +135,27 @@ struct HelpTopic {
 
             'bandera flag history' lists the revisions of a flag, and
             'bandera flag rollback' restores one.
+            """
+    )
+
+    private static let rules = HelpTopic(
+        name: "rules",
+        summary: "How to write conditions and rules",
+        text: """
+            A condition compares attributes of the user with values:
+              email ends_with "@acme.com" and plan in PREMIUM, ENTERPRISE
+              country not in MX, CO
+              orders >= 10 and app_version >= 2.1.0
+              city contains lima (ignore_case)
+              segment beta
+
+            Operators: in (or =), starts_with, ends_with, contains, matches, <, <=, >,
+            >=, cidr, exists. Put 'not' before any of them. One of several values must
+            match. A missing attribute matches nothing except 'not exists'.
+
+            A rule is a condition with a result, and an ID if you want to name it:
+              staff: email ends_with "@acme.com" -> on
+              plan in FREE -> blue 20 %, red 80 %
             """
     )
 

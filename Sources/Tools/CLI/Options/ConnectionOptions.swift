@@ -90,7 +90,7 @@ struct PlaceOptions: ParsableArguments, ConnectionSource {
     @Option(
         name: [.short, .long],
         help: ArgumentHelp(
-            "The environment, such as acme/production; also BANDERA_ENVIRONMENT.",
+            "The environment, such as acme/production, or staging in the same organization; also BANDERA_ENVIRONMENT.",
             valueName: "organization/environment"
         )
     )
@@ -107,11 +107,11 @@ struct PlaceOptions: ParsableArguments, ConnectionSource {
     @Option(
         name: [.short, .long],
         help: ArgumentHelp(
-            "The output format: table or json (default: table on a terminal, otherwise json); also "
-                + "BANDERA_OUTPUT.",
+            "The output format: table, wide (a table with all details) or json (default: table on a "
+                + "terminal, otherwise json); also BANDERA_OUTPUT.",
             valueName: "format"
         ),
-        completion: .list(OutputFormat.allCases.map(\.rawValue))
+        completion: .list(OutputFormat.allCases.map(\.rawValue) + [OutputFormat.wide])
     )
     var output: String?
 }

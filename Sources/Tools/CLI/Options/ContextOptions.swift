@@ -29,8 +29,8 @@ struct ContextOptions: ParsableArguments {
     @Option(
         name: .customLong("attribute"),
         help: ArgumentHelp(
-            "An additional attribute, such as age=42 or city='\"Lima\"'. May be repeated.",
-            valueName: "name=JSON"
+            "An additional attribute, such as age=42 or city=Lima. May be repeated.",
+            valueName: "name=value"
         )
     )
     var attributes: [String] = []

@@ -85,9 +85,9 @@ struct FlagFieldOptions: ParsableArguments {
     @Option(
         name: .customLong("variation"),
         help: ArgumentHelp(
-            "A variation and its value, such as blue='\"#00f\"'. May be repeated (default: on=true "
-                + "and off=false).",
-            valueName: "name=JSON"
+            "A variation and its value, such as blue=navy or limit=10. May be repeated (default: "
+                + "on=true and off=false).",
+            valueName: "name=value"
         )
     )
     var variations: [String] = []

@@ -38,7 +38,7 @@ struct FlagListOptions: ParsableArguments {
         help: ArgumentHelp(
             "A targeting rule to add after the others, or in place of the one with the same id. "
                 + "May be repeated.",
-            valueName: "JSON"
+            valueName: "rule"
         )
     )
     var addedRules: [String] = []

@@ -1,3 +1,4 @@
+internal import Advice
 internal import ArgumentParser
 internal import Declarative
 internal import Flags
@@ -66,10 +67,10 @@ struct FlagTargetingOptions: ParsableArguments {
     @Option(
         name: .customLong("rule"),
         help: ArgumentHelp(
-            "A targeting rule, in the format of 'flag get -o json', in place of all present rules; "
-                + "'' removes all. May be repeated; the first rule that matches applies. See "
-                + "--add-rule.",
-            valueName: "JSON"
+            "A targeting rule, such as 'plan in PREMIUM -> on', in place of all present rules; '' "
+                + "removes all. May be repeated; the first rule that matches applies. See "
+                + "--add-rule, and 'bandera explain rules'.",
+            valueName: "rule"
         )
     )
     var rules: [String] = []
@@ -175,8 +176,9 @@ extension FlagTargetingOptions {
     }
 
     static func rule(_ text: String) throws(CommandFailure) -> Rule {
-        let document = try JSONText.value(text)
+        let document = JSONText.isStructured(text) ? try JSONText.value(text) : nil
         do throws(FlagsError) {
+            guard let document else { return try Rule(text: text) }
             return try Rule(document: document)
         } catch {
             throw .usage("invalid rule: \(error.message)")

@@ -1,3 +1,4 @@
+internal import Advice
 internal import ArgumentParser
 internal import Flags
 
@@ -37,8 +38,9 @@ struct SegmentFieldOptions: ParsableArguments {
     @Option(
         name: .customLong("rule"),
         help: ArgumentHelp(
-            "A rule: a JSON list of clauses; '' removes all rules. May be repeated.",
-            valueName: "JSON"
+            "A condition, such as 'plan in PREMIUM'; '' removes all. May be repeated. See 'bandera "
+                + "explain rules'.",
+            valueName: "condition"
         )
     )
     var rules: [String] = []
@@ -60,6 +62,11 @@ struct SegmentFieldOptions: ParsableArguments {
     }
 
     private static func clauses(_ text: String) throws(CommandFailure) -> [Clause] {
+        guard JSONText.isStructured(text) else {
+            do throws(FlagsError) { return try [Clause](text: text) } catch {
+                throw .usage("invalid rule: \(error.message)")
+            }
+        }
         guard case .array(let documents) = try JSONText.value(text) else {
             throw .usage(
                 "'\(text)' is not a JSON list of clauses such as "

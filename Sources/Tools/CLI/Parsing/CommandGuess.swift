@@ -6,28 +6,23 @@ struct CommandGuess {
     private static let suggestionsMax = 3
     private static let wordBytesMax = 64
 
-    /// Words of other programs, and the names that commands have here instead.
-    private static let synonyms: [(words: Set<String>, names: [String])] = [
-        (
-            ["get", "show", "describe", "view", "info", "inspect", "status"],
-            ["get", "show", "status"]
-        ),
-        (["get", "show", "ls", "search", "find", "log", "members", "nodes"], ["list"]),
+    /// Words that are no `Synonyms` of a command, and the commands that come close.
+    private static let related: [(words: Set<String>, names: [String])] = [
+        (["get", "show", "describe", "view", "info", "inspect"], ["status", "list"]),
+        (["status"], ["get", "show"]), (["search", "find", "log", "members", "nodes"], ["list"]),
         (["list", "ls", "members", "nodes"], ["status", "export", "query"]),
-        (["create", "add", "new"], ["create", "put", "start", "set", "save", "issue", "add"]),
-        (["update", "edit", "set", "put", "change", "rename"], ["update", "put", "set", "save"]),
+        (["create", "add", "new"], ["create", "add"]),
+        (["put", "change", "rename"], ["update", "put", "set", "save"]),
         (
             ["delete", "remove", "rm", "del", "destroy"],
             ["archive", "delete", "remove", "revoke", "cancel", "abort"]
         ),
-        (["stop", "cancel", "abort", "end"], ["stop", "cancel", "abort", "reject", "disable"]),
-        (["toggle", "switch"], ["enable", "disable"]),
-        (["on"], ["enable"]), (["off"], ["disable"]), (["kill"], ["emergency-rollback"]),
+        (["stop", "cancel", "abort", "end"], ["stop", "cancel", "abort", "reject", "off"]),
+        (["toggle", "switch"], ["on", "off"]), (["kill"], ["emergency-rollback"]),
         (["revert", "restore"], ["rollback", "undo"]), (["copy", "cp"], ["clone", "promote"]),
         (["log", "logs"], ["history", "audit"]), (["accept"], ["approve"]), (["deny"], ["reject"]),
-        (["evaluate", "eval", "why", "test"], ["explain"]), (["compare"], ["diff"]),
-        (["feature", "features"], ["flag"]), (["user", "users"], ["member"]),
-        (["tenant", "project"], ["organization"]), (["companies"], ["company"]),
+        (["evaluate", "eval", "test"], ["explain"]), (["compare"], ["diff"]),
+        (["tenant", "project"], ["organization"]),
         (["server", "serve", "start", "run"], ["node", "demo"]),
         (["ui", "dashboard", "open"], ["panel"]), (["sync"], ["apply"]), (["migrate"], ["import"]),
     ]
@@ -47,11 +42,9 @@ struct CommandGuess {
 
     /// `nil` if the arguments name a command, or only a group.
     init?(_ arguments: [String]) {
-        var words = arguments.dropFirst(arguments.first == "help" ? 1 : 0)
-        var group = CommandPath()
-        while let word = words.first, let child = group.child(word) {
-            (group, words) = (child, words.dropFirst())
-        }
+        let all = arguments.dropFirst(arguments.first == "help" ? 1 : 0)
+        let group = CommandPath(leading: all)
+        let words = all.dropFirst(group.names.count)
         guard let word = words.first, !group.children.isEmpty else { return nil }
         guard !word.hasPrefix("-") else {
             guard words.contains(where: { group.child($0) != nil }) else { return nil }
@@ -120,8 +113,8 @@ struct CommandGuess {
 
     /// The commands of a group with the meaning or the spelling of a word.
     private static func similar(to word: String, in group: CommandPath) -> [CommandPath] {
-        if let child = group.child(word) { return [child] }
-        for (words, names) in self.synonyms where words.contains(word) {
+        if let child = Synonyms.child(word, of: group) { return [child] }
+        for (words, names) in self.related where words.contains(word) {
             let found = group.children.filter { names.contains($0.name) }
             if !found.isEmpty { return found }
         }
@@ -131,33 +124,12 @@ struct CommandGuess {
     /// The commands of a group of which a word is a plural, an abbreviation or a misspelling.
     private static func spelled(like word: String, in group: CommandPath) -> [CommandPath] {
         let stem = word.hasSuffix("s") ? String(word.dropLast()) : word
-        let begun = group.children.filter { stem.count >= 3 && $0.name.hasPrefix(stem) }
+        let begun = group.children.filter {
+            stem.count >= 3 && $0.name.hasPrefix(stem) || $0.name.dropLast() == word
+        }
         guard begun.isEmpty else { return begun }
         var nearest = NearestName(to: word)
         for child in group.children { nearest.consider(child.name) }
         return group.children.filter { $0.name == nearest.found }
-    }
-}
-
-/// A command or a group, with the words that lead to it.
-struct CommandPath {
-    private(set) var command: any ParsableCommand.Type = Bandera.self
-    /// Without the name of the program.
-    private(set) var names: [String] = []
-
-    var name: String { self.names.last ?? "" }
-
-    /// The words as they are typed.
-    var text: String { (["bandera"] + self.names).joined(separator: " ") }
-
-    var children: [CommandPath] {
-        self.command.configuration.subcommands.map {
-            CommandPath(command: $0, names: self.names + [$0._commandName])
-        }
-    }
-
-    /// The subcommand with this name or alias.
-    func child(_ word: String) -> CommandPath? {
-        self.children.first { $0.name == word || $0.command.configuration.aliases.contains(word) }
     }
 }

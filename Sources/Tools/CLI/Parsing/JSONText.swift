@@ -11,7 +11,14 @@ enum JSONText {
         }
     }
 
-    /// Reads the `name=JSON` of an option; in a context, long numbers keep their digits.
+    /// Whether a text is meant as a JSON object or list.
+    static func isStructured(_ text: String) -> Bool {
+        ["{", "["].contains(text.first { !$0.isWhitespace })
+    }
+
+    /// Reads the `name=value` of an option; in a context, long numbers keep their digits.
+    ///
+    /// A value that does not look like JSON is a string.
     static func field(
         _ text: String,
         option: String,
@@ -25,10 +32,16 @@ enum JSONText {
                 return Value.Field(name: String(name), value: value)
             } catch  where error.code == .invalidValue {
                 throw .usage("invalid value '\(text)' for \(option): \(error.message)")
-            } catch {}
+            } catch {
+                if !parts[1].isEmpty, !parts[1].hasPrefix("\""),
+                    !self.isStructured(String(parts[1]))
+                {
+                    return Value.Field(name: String(name), value: .string(String(parts[1])))
+                }
+            }
         }
         throw .usage(
-            "invalid value '\(text)' for \(option): expected name=JSON, such as color='\"blue\"'"
+            "invalid value '\(text)' for \(option): expected name=value with a word or JSON, such as color=blue"
         )
     }
 }

@@ -10,7 +10,7 @@ enum RepeatedOptions {
 
     /// Commands that stop a feature in an emergency, where a refusal does more harm than either value.
     private static let urgent: [any ParsableCommand.Type] = [
-        FlagEmergencyRollbackCommand.self, FlagDisableCommand.self,
+        FlagEmergencyRollbackCommand.self, FlagDisableCommand.self, FlagOffCommand.self,
         FlagStatusCommand<StatusMoves.Pause>.self,
         ReleaseControlCommand<ReleaseControls.Pause>.self,
         ReleaseControlCommand<ReleaseControls.Abort>.self,

@@ -8,11 +8,14 @@ enum FlagRendering {
     /// One flag: name and value in rows, or an object.
     static func document(
         _ response: GetFlagResponse,
-        in zone: TimeZoneRules = .utc
+        among surroundings: FlagSurroundings? = nil
     ) -> Document {
         let flag = response.flag
+        let surroundings = surroundings ?? FlagSurroundings(of: [flag])
+        let zone = surroundings.zone
         var rows: [(String, String)] = [
-            ("KEY", flag.key.rawValue), ("NAME", flag.name),
+            ("KEY", flag.key.rawValue), ("WHO GETS IT", surroundings.recipients(of: flag)),
+            ("NAME", flag.name),
             ("DESCRIPTION", flag.description),
             ("STATUS", self.status(flag)),
             ("ENABLED", self.yesNo(flag.enabled)),
@@ -27,7 +30,7 @@ enum FlagRendering {
             ("ON VARIATION", flag.onVariation),
             ("OFF VARIATION", flag.offVariation),
         ]
-        rows += TargetingRendering.rows(flag)
+        rows += TargetingRendering.rows(flag, rule: \.text)
         let notes =
             [flag.definition.inversionWarning].compactMap(\.self)
             + flag.definition.percentageWarnings
@@ -44,7 +47,30 @@ enum FlagRendering {
         return Document(table: table, json: response)
     }
 
-    /// Several flags, a row each.
+    /// Several flags, each with the users who get it.
+    static func overview(
+        _ response: ListFlagsResponse,
+        among surroundings: FlagSurroundings
+    ) -> Document {
+        let table = Table(
+            [.words("KEY"), .words("CHANGED"), .words("WHO GETS IT")],
+            rows: response.flags.map {
+                [$0.key.rawValue, self.age(of: $0.updatedAt), surroundings.recipients(of: $0)]
+            }
+        )
+        return Document(table: table, json: response)
+    }
+
+    /// Such as `3 days ago`.
+    private static func age(of time: Timestamp) -> String {
+        let minutes = SystemClock.now.milliseconds(since: time) / 60_000
+        let units: [(name: String, minutes: Int64)] = [("day", 1_440), ("hour", 60), ("minute", 1)]
+        guard let unit = units.first(where: { minutes >= $0.minutes }) else { return "just now" }
+        let count = minutes / unit.minutes
+        return "\(count) \(unit.name)\(count == 1 ? "" : "s") ago"
+    }
+
+    /// Several flags, each with its fields.
     static func document(_ response: ListFlagsResponse) -> Document {
         let table = Table(
             [

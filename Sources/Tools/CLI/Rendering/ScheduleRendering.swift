@@ -8,8 +8,18 @@ struct ScheduleRendering {
     let zone: TimeZoneRules
 
     /// The changes, their effects on users, and a sentence about the result.
-    func document(_ response: ChangeResponse) -> Document {
-        let lines = self.lines(of: response) + [self.sentence(response)]
+    ///
+    /// A summary takes the place of the changes and of the effects on their own flag, unless the output is wide.
+    func document(_ response: ChangeResponse, isWide: Bool = false) -> Document {
+        var lines = response.summary.isEmpty ? [] : [Table.printable(response.summary)]
+        if lines.isEmpty || isWide {
+            lines += self.lines(of: response) + [self.sentence(response)]
+        } else {
+            let own = Set(response.changes.map(\.subject))
+            lines += response.effects.filter { !own.isEmpty && !own.contains($0.flag) }.map(\.line)
+            let isApplied = response.state == ChangeSet.State.applied.rawValue
+            lines.append(isApplied ? "take it back: bandera undo" : self.sentence(response))
+        }
         return Document(text: lines.joined(separator: "\n"), json: response)
     }
 

@@ -7,9 +7,7 @@ enum SegmentRendering {
     /// One segment: name and value in rows, or its document.
     static func document(_ segment: Segment) -> Document {
         let definition = segment.definition
-        let rules = definition.rules.map { clauses in
-            clauses.map(\.formula).joined(separator: " and ")
-        }
+        let rules = definition.rules.map(\.text)
         let rows: [(String, String)] = [
             ("KEY", definition.key), ("NAME", definition.name),
             ("DESCRIPTION", definition.description),

@@ -23,7 +23,9 @@ enum TargetingRendering {
     }
 
     /// The targeting fields for the table of a flag, except audience and rollout.
-    static func rows(_ flag: Flag) -> [(String, String)] {
+    ///
+    /// - Parameter rule: writes a rule.
+    static func rows(_ flag: Flag, rule: (Rule) -> String = \.formula) -> [(String, String)] {
         let targeting = flag.targeting
         return [
             ("CLIENT SIDE", FlagRendering.yesNo(flag.clientSide)),
@@ -41,10 +43,7 @@ enum TargetingRendering {
                 "TARGETS",
                 targeting.targets.map(self.text).joined(separator: "; ")
             ),
-            (
-                "RULES",
-                targeting.rules.map { "\($0.id): \(self.text($0))" }.joined(separator: "; ")
-            ),
+            ("RULES", targeting.rules.map(rule).joined(separator: "; ")),
             ("WEIGHTS", targeting.weights.formula),
             ("HASHING", targeting.hashing.isEmpty ? "" : targeting.hashing.formula),
             (
@@ -74,11 +73,5 @@ enum TargetingRendering {
     private static func text(_ target: Target) -> String {
         let attribute = target.attribute.isEmpty ? "" : "\(target.attribute) "
         return "\(target.variation): \(attribute)\(target.values.shortList { $0 })"
-    }
-
-    /// A rule as a sentence: its clauses, and what it gives.
-    static func text(_ rule: Rule) -> String {
-        let clauses = rule.clauses.map(\.formula).joined(separator: " and ")
-        return "\(clauses.isEmpty ? "everybody" : clauses) → \(rule.serve.formula)"
     }
 }

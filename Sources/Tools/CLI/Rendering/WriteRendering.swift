@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaCrypto
 internal import BanderaTLS
@@ -20,6 +21,13 @@ enum WriteRendering {
         let needs =
             approvals == 0 ? "" : "; needs \(approvals) approval\(approvals == 1 ? "" : "s")"
         return "dry run: nothing was changed; checked at revision \(revision)\(time)\(needs)"
+    }
+
+    /// The value of a new flag that is off, and the command that turns it on.
+    static func advice(forNew flag: FlagDefinition) -> String {
+        let value = flag.variations.first { $0.name == flag.offVariation }?.value.excerpt ?? ""
+        return
+            "everybody gets \(Table.printable(value)) until you turn it on: bandera flag on \(flag.key)"
     }
 
     /// A new token and its secret.

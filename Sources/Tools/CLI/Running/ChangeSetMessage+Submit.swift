@@ -31,7 +31,9 @@ extension ChangeSetMessage {
             response.effects.losses.forEach(StandardStreams.warn)
         }
         let zone = response.at == nil ? .utc : await session.displayZone(of: self.organization)
-        session.answer(ScheduleRendering(zone: zone).document(response))
+        session.answer(
+            ScheduleRendering(zone: zone).document(response, isWide: session.settings.isWide)
+        )
         return response
     }
 }

@@ -60,18 +60,24 @@ struct Mutation: Sendable {
     /// Makes the change, or only checks it for a dry run, and prints the result.
     @discardableResult
     func run(in session: ClusterSession, on terms: WriteTerms) async throws -> Revision {
-
         guard !self.needsChangeSet(on: terms) else {
             var terms = terms
             terms.basedOn = terms.basedOn ?? self.basis
             return try await ChangeRequest([self.command], of: self.organization, on: terms)
                 .submit(in: session, on: terms).revision
         }
-        let response = try await self.write(in: session, on: terms)
-        session.answer(WriteRendering.document(self.answer(response, on: terms)))
-        if !terms.isDryRun, !terms.isProposal, session.format == .table {
-            await self.printDifferences(at: response.revision, in: session)
+        var response = try await self.write(in: session, on: terms)
+        let isShown = !terms.isDryRun && !terms.isProposal && session.format == .table
+        guard isShown, !session.settings.isWide, case .createFlag(_, let flag) = self.command else {
+            session.answer(WriteRendering.document(self.answer(response, on: terms)))
+            if isShown { await self.printDifferences(at: response.revision, in: session) }
+            return response.revision
         }
+        // A new flag gets its next step, in place of its fields.
+        let isOff = !flag.enabled || flag.status != .active
+        if isOff { response.effects = [] }
+        session.answer(WriteRendering.document(self.answer(response, on: terms)))
+        if isOff { StandardStreams.output(WriteRendering.advice(forNew: flag) + "\n") }
         return response.revision
     }
 

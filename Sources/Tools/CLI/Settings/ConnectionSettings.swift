@@ -6,6 +6,9 @@ internal import Flags
 enum OutputFormat: String, CaseIterable, Sendable {
     case table
     case json
+
+    /// The name of a table with all details.
+    static let wide = "wide"
 }
 
 /// The subject of a command's answer.
@@ -29,6 +32,8 @@ struct ConnectionSettings: Equatable, Sendable {
     var environment: EnvironmentID?
     /// `nil` means a table on a terminal and JSON otherwise.
     var output: OutputFormat?
+    /// Whether a table has all details.
+    var isWide = false
 
     /// Checks `given`, naming the source of what is wrong.
     init(_ given: GivenSettings) throws(CommandFailure) {
@@ -56,10 +61,11 @@ struct ConnectionSettings: Equatable, Sendable {
             }
         }
         if let text = given.output {
-            guard let output = OutputFormat(rawValue: text.text) else {
+            self.isWide = text.text == OutputFormat.wide
+            guard let output = self.isWide ? .table : OutputFormat(rawValue: text.text) else {
                 throw .setting(
-                    "'\(text.text)' (\(text.source)) is not an output format: expected table or "
-                        + "json"
+                    "'\(text.text)' (\(text.source)) is not an output format: expected table, wide "
+                        + "or json"
                 )
             }
             self.output = output
@@ -85,6 +91,12 @@ struct ConnectionSettings: Equatable, Sendable {
             throw .setting(Texts.noEnvironment, next: Texts.nextNoEnvironment)
         }
         return environment
+    }
+
+    /// An environment, which needs no organization if it has that of these settings.
+    func environment(named text: String) throws(FlagsError) -> EnvironmentID {
+        let owner = text.contains("/") ? nil : self.environment?.organization
+        return try EnvironmentID(parsing: owner.map { "\($0)/\(text)" } ?? text)
     }
 
     /// The configuration of an administration client; throws if a required setting is missing.

@@ -40,6 +40,12 @@ struct GivenSettings: Equatable, Sendable {
         merged.cluster = stronger.cluster ?? self.cluster
         merged.timeout = stronger.timeout ?? self.timeout
         merged.environment = stronger.environment ?? self.environment
+        // `-e staging` stays in the organization of the usual environment.
+        if let own = stronger.environment, !own.text.contains("/"),
+            let usual = self.environment?.text, let slash = usual.firstIndex(of: "/")
+        {
+            merged.environment = Text(text: usual[...slash] + own.text, source: own.source)
+        }
         merged.output = stronger.output ?? self.output
         return merged
     }

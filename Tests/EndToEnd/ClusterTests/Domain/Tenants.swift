@@ -156,6 +156,16 @@ enum EveryMethod {
             _ = try await client.call(
                 ResubmitRequest(organization: owner, id: Revision(1), terms: ChangeTerms())
             )
+        case .switchFlag:
+            _ = try await client.call(
+                SwitchFlagRequest(
+                    organization: owner,
+                    environment: place.environment,
+                    key: FlagKey("flag"),
+                    isOn: true,
+                    terms: ChangeTerms()
+                )
+            )
         case .retryRelease:
             _ = try await client.call(
                 RetryReleaseRequest(

@@ -220,7 +220,7 @@ struct ImportedRolloutTests {
     ])
     func aRolloutThatIsNotTheShareIsPointedOut(texts: [String]) throws {
         try self.load(texts[0], 20)
-        #expect(try self.admin.command("flag list -o table").output.contains(texts[1]))
+        #expect(try self.admin.command("flag list -o wide").output.contains(texts[1]))
         #expect(try self.admin.command("flag get f -o table").output.contains(texts[2]))
         let steps = "f --steps 50%:1h,100%"
         for command in ["flag rollout f 50", "release preview \(steps)", "release start \(steps)"] {

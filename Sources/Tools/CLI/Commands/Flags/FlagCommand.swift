@@ -7,19 +7,37 @@ struct FlagCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "flag",
         abstract: "Manage feature flags.",
-        subcommands: [
-            FlagCreateCommand.self, FlagGetCommand.self, FlagListCommand.self,
-            FlagEnableCommand.self, FlagDisableCommand.self, FlagRolloutCommand.self,
-            FlagUpdateCommand.self, FlagStatusCommand<StatusMoves.Activate>.self,
-            FlagStatusCommand<StatusMoves.Pause>.self, FlagStatusCommand<StatusMoves.Resume>.self,
-            FlagStatusCommand<StatusMoves.Complete>.self,
-            FlagStatusCommand<StatusMoves.Reopen>.self, FlagArchiveCommand.self,
-            FlagRollbackCommand.self, FlagEmergencyRollbackCommand.self, FlagOverrideCommand.self,
-            FlagExplainCommand.self, FlagHistoryCommand.self, FlagDiffCommand.self,
-            FlagWatchCommand.self, FlagStaleCommand.self, FlagUnarchiveCommand.self,
-            FlagDeleteCommand.self, FlagReferencesCommand.self, FlagScansCommand.self,
-            FlagRemovalListCommand.self, FlagTypesCommand.self, FlagPromoteCommand.self,
-            FlagCloneCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Everyday",
+                subcommands: [
+                    FlagCreateCommand.self, FlagOnCommand.self, FlagOffCommand.self,
+                    FlagListCommand.self, FlagGetCommand.self, FlagExplainCommand.self,
+                    FlagUpdateCommand.self, FlagHistoryCommand.self, FlagPromoteCommand.self,
+                    FlagEmergencyRollbackCommand.self, FlagRollbackCommand.self,
+                    FlagArchiveCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Field",
+                subcommands: [
+                    FlagEnableCommand.self, FlagDisableCommand.self, FlagRolloutCommand.self,
+                    FlagStatusCommand<StatusMoves.Activate>.self,
+                    FlagStatusCommand<StatusMoves.Pause>.self,
+                    FlagStatusCommand<StatusMoves.Resume>.self,
+                    FlagStatusCommand<StatusMoves.Complete>.self,
+                    FlagStatusCommand<StatusMoves.Reopen>.self, FlagOverrideCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Other",
+                subcommands: [
+                    FlagDiffCommand.self, FlagWatchCommand.self, FlagCloneCommand.self,
+                    FlagStaleCommand.self, FlagUnarchiveCommand.self, FlagDeleteCommand.self,
+                    FlagReferencesCommand.self, FlagScansCommand.self, FlagRemovalListCommand.self,
+                    FlagTypesCommand.self,
+                ]
+            ),
         ]
     )
 }

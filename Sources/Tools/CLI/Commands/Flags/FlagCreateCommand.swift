@@ -1,4 +1,5 @@
 internal import Administration
+internal import Advice
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
@@ -11,11 +12,21 @@ struct FlagCreateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
         abstract: "Create a flag.",
-        discussion: "Users get the on variation only if the flag is enabled and active:\n\n"
-            + "  bandera flag create new_search --enabled --status active --rollout 10"
+        discussion: """
+              bandera flag create dark_mode --on
+              bandera flag create theme --variation on=blue --variation off=grey
+
+            Without --on, nobody gets the flag until you run 'bandera flag on'.
+            """
     )
 
     @OptionGroup var flag: FlagArgument
+
+    @ArgumentParser.Flag(
+        name: .customLong("on"),
+        help: "Turn the flag on: for everybody, unless --rollout, --target or --rule say for whom."
+    )
+    var isOn = false
 
     @ArgumentParser.Flag(help: "Enable the flag.")
     var enabled = false
@@ -87,12 +98,24 @@ struct FlagCreateCommand: AsyncParsableCommand {
             salt: self.salt,
             bucketBy: self.bucketBy
         )
-        try self.fields.patch(in: zone).fill(&definition)
+        let patch = try self.fields.patch(in: zone)
+        patch.fill(&definition)
         definition.chooseVariationsByName()
         do throws(FlagsError) {
-            return try definition.validated()
+            definition = try definition.validated()
         } catch {
             throw .usage(error.message)
         }
+        guard self.isOn else { return definition }
+        guard patch.status == nil else { throw .usage(Texts.cannotCombine("--on", "--status")) }
+        (definition.enabled, definition.status) = (true, .active)
+        let flag = Flags.Flag(
+            creating: definition,
+            time: SystemClock.now,
+            actor: "",
+            revision: .zero
+        )
+        if patch.rollout == nil, !flag.isForAnybody { definition.rollout = .all }
+        return definition
     }
 }

@@ -7,7 +7,8 @@ struct FlagEnableCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "enable",
         abstract: "Enable a flag.",
-        discussion: "Users get the on variation if the flag is also active and within its dates."
+        discussion:
+            "This sets only the field 'enabled'. To give users the flag, use 'bandera flag on'."
     )
 
     @OptionGroup var flag: FlagArgument

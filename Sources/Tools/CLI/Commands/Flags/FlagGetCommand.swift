@@ -3,7 +3,6 @@ internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Flags
-internal import TimeZones
 
 /// The command `bandera flag get`.
 struct FlagGetCommand: AsyncParsableCommand {
@@ -26,11 +25,10 @@ struct FlagGetCommand: AsyncParsableCommand {
                 in: environment,
                 isLinearizable: self.freshness.linearizable
             )
-            let hasDates = found.flag.start != nil || found.flag.end != nil
-            let zone =
-                session.format == .table && hasDates
-                ? try await OrganizationTime.zone(of: environment.organization, in: session) : .utc
-            session.answer(FlagRendering.document(found, in: zone))
+            let surroundings =
+                session.format == .table
+                ? try await FlagSurroundings(of: [found.flag], in: environment, session) : nil
+            session.answer(FlagRendering.document(found, among: surroundings))
         }
     }
 }

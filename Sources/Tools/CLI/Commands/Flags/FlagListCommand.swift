@@ -9,7 +9,7 @@ internal import Service
 struct FlagListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List the flags of an environment.",
+        abstract: "List the flags of an environment, and who gets each.",
         discussion: "JSON fields: revision, flags (in the format of 'flag get')."
     )
 
@@ -31,7 +31,11 @@ struct FlagListCommand: AsyncParsableCommand {
             first.isLinearizable = self.freshness.linearizable
             var found = try await session.client.portions(first, rest: rest)
             found.flags = found.flags.filter(filter.admits)
-            session.answer(FlagRendering.document(found))
+            guard session.format == .table, !session.settings.isWide else {
+                return session.answer(FlagRendering.document(found))
+            }
+            let surroundings = try await FlagSurroundings(of: found.flags, in: environment, session)
+            session.answer(FlagRendering.overview(found, among: surroundings))
         }
     }
 }

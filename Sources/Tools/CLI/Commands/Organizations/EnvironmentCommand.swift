@@ -71,7 +71,7 @@ struct EnvironmentCommand: AsyncParsableCommand {
                 self.id,
                 on: self.change.terms,
                 basedOnReading: { session in
-                    let id = try EnvironmentID(parsing: self.id)
+                    let id = try session.settings.environment(named: self.id)
                     let known = try await session.client.tenancy(organization: id.organization)
                         .environments.first { $0.id == id }
                     var environment = known ?? Environment(id: id, name: id.environment)

@@ -1,0 +1,226 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+struct SwitchTests {
+    private let admin: User
+
+    init() throws {
+        self.admin = try Acme.start()
+        try self.admin.run("plan put PREMIUM")
+        try self.admin.run("company put globex --name Globex")
+        try self.admin.run("flag create dark")
+    }
+
+    /// Runs commands, in which `~` stands for a space within an argument, and returns the last summary.
+    @discardableResult
+    private func run(_ commands: String...) throws -> String {
+        try commands.map { command in
+            let words = command.split(separator: " ").map { $0.replacing("~", with: " ") }.map(
+                String.init
+            )
+            return try self.admin.command("flag", words).json["summary"].string
+        }.last ?? ""
+    }
+
+    private func gets(_ options: String) throws -> Bool {
+        try self.admin.run("evaluate dark --user u \(options)")["value"] == true
+    }
+
+    private func refusal(_ command: String, status: Int32 = 1) throws -> String {
+        try self.admin.command("flag \(command)", status: status).error
+    }
+
+    @Test func aNewFlagIsForEverybody() throws {
+        #expect(try self.run("on dark") == "dark is on for everybody (was: nobody)")
+        #expect(try self.admin.run("flag on dark")["state"] == "unchanged")
+        #expect(try self.run("off dark") == "dark is off: everybody gets false (was: everybody)")
+        #expect(try !self.gets(""))
+    }
+
+    @Test func namedUsersAreAddedToEachOther() throws {
+        #expect(
+            try self.run("on dark --company Globex")
+                == "dark is on for company Globex (was: nobody)"
+        )
+        let summary = try self.run(
+            "on dark --if email~ends_with~@acme.com",
+            "on dark 25% --plan premium"
+        )
+        #expect(
+            summary.hasPrefix(
+                #"dark is on for 25 % of users where plan in PREMIUM; company Globex; users where email ends_with "@acme.com" (was"#
+            )
+        )
+        try self.run("on dark 100%")
+        for options in ["--company globex", "--attribute email=a@acme.com", "--plan PREMIUM"] {
+            #expect(try self.gets(options), "\(options)")
+        }
+        #expect(try !self.gets("--plan FREE") && !self.gets(""))
+        #expect(try self.run("on dark --everybody").hasPrefix("dark is on for everybody"))
+        #expect(try self.admin.flag("dark")["rules"].array.count == 1)
+    }
+
+    @Test func aNewRuleWidensNoOtherRule() throws {
+        try self.run(
+            "update dark --target-plans PREMIUM --rule os=ios",
+            "on dark",
+            "on dark --if os=web"
+        )
+        #expect(
+            try self.gets("--attribute os=web") && self.gets("--attribute os=ios --plan PREMIUM")
+        )
+        #expect(try !self.gets("--attribute os=ios") && !self.gets("--plan PREMIUM"))
+    }
+
+    @Test(arguments: [
+        ("on dark 25% --plan B", "25 % of users where plan in A, B ("),
+        ("on dark 50% --plan A", "50 % of users where plan in A ("),
+        ("on dark --plan B", "25 % of users where plan in A; users where plan in B ("),
+        ("on dark --plan B --only", "users where plan in B ("),
+        ("on dark 50%", "50 % of users where plan in A ("),
+        ("off dark --user ana", "25 % of users where plan in A; except user ana ("),
+    ])
+    func aSecondGroupLeavesTheFirstAlone(command: String, recipients: String) throws {
+        #expect(
+            try self.run("on dark 25% --plan A", command).hasPrefix("dark is on for \(recipients)")
+        )
+    }
+
+    @Test(arguments: [
+        "off dark", "pause dark", "rollout dark 0", "emergency-rollback dark --reason x",
+    ])
+    func onBringsBackTheLastUsers(stop: String) throws {
+        try self.run("on dark 25%")
+        try self.admin.run("flag \(stop)")
+        #expect(
+            try self.run("on dark --after-rollback") == "dark is on for 25 % of users (was: nobody)"
+        )
+    }
+
+    @Test func onNeverGuessesWhoHadAFlag() throws {
+        try self.run("on dark --user ana")
+        try self.admin.run("flag update dark --remove-target ana")
+        #expect(try self.refusal("on dark").contains("say who gets it"))
+    }
+
+    @Test func aRollbackIsNamedBeforeItEnds() throws {
+        try self.run("on dark")
+        try self.admin.addMember("ana").run("flag emergency-rollback dark --reason", "P1 1234")
+        let error = try self.refusal("on dark --yes")
+        #expect(error.contains("ana rolled back flag dark") && error.contains("(P1 1234)"))
+    }
+
+    @Test func namedUsersDoNotBringOthersBack() throws {
+        #expect(
+            try self.run("on dark 50%", "off dark", "on dark --user ana").hasPrefix(
+                "dark is on for user ana ("
+            )
+        )
+        try self.run("off dark", "on dark --user ana", "off dark")
+        #expect(try self.refusal("on dark --user ben").contains("also come on for user ana"))
+        #expect(try self.run("on dark --user ben --only").hasPrefix("dark is on for user ben ("))
+    }
+
+    @Test func aSwitchThatChangesNobodySaysWhy() throws {
+        try self.run("on dark")
+        #expect(try self.admin.command("flag on dark --plan A").error.contains("add --only"))
+        try self.admin.run("flag override set dark off --for company=globex")
+        #expect(
+            try self.admin.command("flag on dark --company globex").error.contains(
+                "an override decides"
+            )
+        )
+    }
+
+    @Test func anEmptyListIsNotEverybody() throws {
+        for option in ["--user", "--if", "--segment"] {
+            #expect(try self.admin.outcome("flag on dark", [option, ""]).status == 2)
+        }
+        for body: JSON in [["on": true, "users": []], ["on": true, "condition": ""], [:]] {
+            #expect(try self.admin.request("POST", "\(Acme.flags)/dark/switch", body).status == 400)
+        }
+    }
+
+    @Test func itWaitsLikeAnyOtherChange() throws {
+        try self.admin.requireApproval()
+        let dan = try self.admin.addMember("dan", role: "developer")
+        let answer = try dan.send(
+            "POST",
+            "\(Acme.flags)/dark/switch?proposal",
+            ["on": true, "plans": ["PREMIUM"]]
+        )
+        #expect(
+            answer["summary"] == "dark will be on for users where plan in PREMIUM (now: nobody)"
+        )
+        try self.admin.addMember("ben").run("proposal approve \(answer["id"])")
+        #expect(try self.gets("--plan PREMIUM"))
+    }
+
+    @Test func aScheduleBuildsOnEarlierOnes() throws {
+        try self.run(
+            "on dark 100% --plan A --at 1h",
+            "on dark --company globex --at 2h",
+            "off dark --at 4h"
+        )
+        self.admin.cluster.skip(.seconds(3 * 3_600))
+        #expect(try self.gets("--plan A") && self.gets("--company globex") && !self.gets(""))
+        self.admin.cluster.skip(.seconds(2 * 3_600))
+        #expect(try !self.gets("--plan A"))
+    }
+
+    @Test func undoTakesBackOnesOwnLastChange() throws {
+        let ana = try self.admin.addMember("ana")
+        #expect(try ana.command("undo", status: 1).error.contains("no change of yours"))
+        try self.run("on dark 25%")
+        try ana.run("flag on dark 50%")
+        try self.admin.run("flag create other")
+        try ana.run("undo")
+        #expect(try self.admin.flag("dark")["rollout_percentage"] == 25)
+        try ana.run("flag emergency-rollback dark --reason x")
+        #expect(try ana.request("POST", "\(Acme.path)/undo").status == 409)
+    }
+
+    @Test(arguments: [
+        ("", 100), ("--rollout 5", 5), ("--rule os=ios", 0), ("--rule os=ios->off", 100),
+    ])
+    func createTurnsAFlagOn(options: String, percent: Int) throws {
+        try self.admin.run("flag create new --on \(options)")
+        let flag = try self.admin.flag("new").values(of: "enabled", "status", "rollout_percentage")
+        #expect(flag == [true, "active", try JSON(parsing: "\(percent)")])
+    }
+
+    @Test func theListKnowsPrerequisitesAndSchedules() throws {
+        try self.admin.run("flag create mail --on --prerequisite dark=on")
+        let list = { try self.admin.output("flag list --search mail -o table") }
+        #expect(try list().contains("nobody: it needs dark, which is off"))
+        try self.run("on dark 0%")
+        #expect(try list().contains("nobody: it needs dark, which nobody gets"))
+        try self.run("on dark 5%", "off mail --at 2d")
+        #expect(try list().contains("everybody; only if dark is on; changes at 20"))
+    }
+
+    @Test func filesTakeRulesAsText() throws {
+        let file = """
+            segments: [{key: beta, rules: [country in MX]}]
+            flags:
+              - key: dark
+                enabled: true
+                status: active
+                rules:
+                  - pilots: segment beta -> on
+                  - email ends_with "@acme.com"
+            """
+        try self.admin.command("apply -f -", input: file)
+        #expect(
+            try self.gets("--attribute country=MX") && self.gets("--attribute email=a@acme.com")
+        )
+        #expect(try self.admin.command("apply -f -", input: file).json["state"] == "unchanged")
+        let error = try self.admin.command(
+            "apply -f -",
+            input: file.replacing("ends_", with: "end_"),
+            status: 2
+        ).error
+        #expect(error.contains(":8") && error.contains("did you mean ends_with?"), "\(error)")
+    }
+}
