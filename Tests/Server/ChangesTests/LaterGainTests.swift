@@ -55,6 +55,19 @@ struct LaterGainTests {
         #expect((answer.output + answer.error).contains("all users get flag cart"))
     }
 
+    @Test(
+        arguments: ["flag update cart --remove-prerequisite pay", "flag rollout pay 100"],
+        [false, true]
+    )
+    func anEditNamesItsResultAfterTheFlagsOwnRelease(edit: String, isScheduled: Bool) throws {
+        let team = try self.team()
+        try team.ana.run("flag rollout cart 0")
+        let commands = ["release start cart --steps 0%:1h,100%", edit]
+        try team.ana.run(isScheduled ? "\(edit) --at 10m" : commands[0])
+        let answer = try team.ana.command(commands[isScheduled ? 0 : 1])
+        #expect((answer.output + answer.error).contains("all users get flag cart"))
+    }
+
     @Test func theStepsOfOnePlanGetNoWarning() throws {
         let team = try self.team()
         for command in [

@@ -38,7 +38,7 @@ extension FlagStore {
         {
             _ = add(from: before, to: after) { .atExperimentStop($0) }
         }
-        guard !flag.targeting.prerequisites.isEmpty else { return }
+        guard !flag.targeting.prerequisites.isEmpty || flag.release != nil else { return }
         let used = self.objects(
             usedBy: [ChangedObject(.flag, key.rawValue, in: environment.environment)],
             in: organization
@@ -48,11 +48,12 @@ extension FlagStore {
         }.sorted().compactMap { self.release($0, of: organization) }
         // The steps of a release that the edit starts have sentences of their own.
         let earlier = releases.filter { old.flag($0.flag)?.release == $0.id }
-        guard let other = earlier.first(where: { $0.flag != key }) else { return }
+        let own = earlier.first { Int($0.step) + 1 < $0.plan.steps.count }
+        guard let last = earlier.first(where: { $0.flag != key }) ?? own else { return }
         let gains = add(
             from: earlier.reduce(old) { $0.completing($1, as: new) },
             to: releases.reduce(new) { $0.completing($1, as: new) }
-        ) { .atReleaseEnd($0, other.flag) }
+        ) { .atReleaseEnd($0, last.flag) }
         impact.eventualGains += gains
     }
 }

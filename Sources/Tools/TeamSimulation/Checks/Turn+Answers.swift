@@ -33,6 +33,9 @@ extension Turn {
             self.checkLaterSteps(of: id, in: self.review ?? answer)
             self.checkLiveRules(of: id, in: self.review ?? answer)
         }
+        for id in FlagID.all where !self.edited.isEmpty {
+            self.checkEndOfRelease(of: id, in: self.review ?? answer)
+        }
         for id in self.changed {
             for told in [answer, self.preview, self.review].compactMap(\.self) {
                 self.checkShares(of: id, in: told)
@@ -80,6 +83,27 @@ extension Turn {
             isTold,
             .laterSteps,
             "\(id) will go to \(last) %; the effects were \(answer.body["effects"].json)"
+        )
+    }
+
+    /// A change of a flag, or of its prerequisite, can give the approved steps of its release more users.
+    private func checkEndOfRelease(of id: FlagID, in answer: Answer) {
+        guard var old = self.before.flag(id), var new = self.after.flag(id),
+            old.release == new.release, let release = self.after.release(new.release),
+            release.state == .running, let last = release.plan.steps.last?.rollout,
+            release.plan.steps.allSatisfy({ $0.audience == nil }), self.advanced.isEmpty,
+            let off = self.after.offValue(id), off == self.before.offValue(id), off != true
+        else { return }
+        (old.rollout, new.rollout) = (last, last)
+        let ends = zip(
+            self.before.values(of: CompiledFlag(old), id),
+            self.after.values(of: CompiledFlag(new), id)
+        )
+        self.expect(
+            !ends.contains { $0 == off && $1 != off && $1 != .null }
+                || answer.effects(on: id).contains { $0["kind"] == "gain" },
+            .laterSteps,
+            "more users get \(id) at the end of its release; the effects were \(answer.body["effects"].json)"
         )
     }
 
