@@ -118,6 +118,13 @@ private struct RuleReader {
             throw token.failure(nearest.found.map { .expectedLike($0) } ?? .expectedOperator)
         }
         clause.comparison = found
+        // As numbers, version 2.10 would come before 2.9.
+        if token.kind == .symbol, found.rawValue.hasPrefix("number_"),
+            clause.attribute.lowercased().hasSuffix("version"),
+            self.tokens.first?.text.contains(".") == true
+        {
+            throw self.failure(.expectedVersion)
+        }
     }
 
     private mutating func values(of clause: Clause) throws(FlagsError) -> [Value] {

@@ -52,6 +52,10 @@ extension Phrase {
         en: "expected a JSON object",
         es: "se esperaba un objeto JSON"
     )
+    static let expectedVersion = Phrase(
+        en: "expected a version with three parts, such as 2.10.0",
+        es: "se esperaba una versión de tres partes, como 2.10.0"
+    )
     static let expectedAnd = Phrase(
         en: "expected 'and' or a comma; a value with spaces or symbols needs quotes",
         es: "se esperaba 'and' o una coma; un valor con espacios o símbolos necesita comillas"

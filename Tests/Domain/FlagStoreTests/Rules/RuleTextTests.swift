@@ -41,6 +41,7 @@ struct RuleTextTests {
         "plan in": "at the end: expected a value", "plan in and a = 1": "at 'and' (character 9)",
         "": "at the end: expected an attribute", "a = \"b": "(character 5): this quote",
         #"a matches "\d""#: "single quotes take a text as it is",
+        "app_version >= 2.10": "at '2.10' (character 16): expected a version with three parts",
         "a = 1 -> on 20 %, off": "at the end: expected a percentage",
         String(repeating: "a", count: 300_000): "at most 256 KiB",
     ])
