@@ -61,6 +61,30 @@ struct SwitchTests {
         #expect(try self.admin.flag("dark")["rules"].array.count == 1)
     }
 
+    @Test func aGroupIsExcludedFromAListedCompany() throws {
+        try self.run("on dark --company globex", "off dark --company globex --role VIEWER")
+        #expect(try self.gets("--company globex --role ADMIN") && !self.gets("--role ADMIN"))
+        #expect(try !self.gets("--company globex --role VIEWER"))
+        #expect(try self.run("on dark --user ana").contains("globex; always user ana ("))
+    }
+
+    @Test func aWholeGroupPrecedesThePercentagesOfOthers() throws {
+        try self.run(
+            "off dark --if country=RU",
+            "on dark --percent 0.001 --if tier=gold",
+            "on dark --plan PREMIUM"
+        )
+        #expect(try self.gets("--plan PREMIUM --attribute tier=gold"))
+        #expect(try !self.gets("--plan PREMIUM --attribute country=RU"))
+    }
+
+    @Test func aRuleBesideALimitedRolloutTakesNothingAway() throws {
+        try self.run("on dark 10% --plan PREMIUM")
+        #expect(try self.admin.command("flag on dark --if country=MX").error == "")
+        let release = try self.admin.command("release start dark --steps 50%:1h,plans=*:100%")
+        #expect(release.error.contains("remove plan-outside-rollout, no-plan-outside-rollout"))
+    }
+
     @Test func aNewRuleWidensNoOtherRule() throws {
         try self.run(
             "update dark --target-plans PREMIUM --rule os=ios",
@@ -125,6 +149,8 @@ struct SwitchTests {
     @Test func aSwitchThatChangesNobodySaysWhy() throws {
         try self.run("on dark")
         #expect(try self.admin.command("flag on dark --plan A").error.contains("add --only"))
+        try self.run("off dark --plan B")
+        #expect(try self.admin.command("flag on dark --plan B --role A").error.contains("excludes"))
         try self.admin.run("flag override set dark off --for company=globex")
         #expect(
             try self.admin.command("flag on dark --company globex").error.contains(

@@ -97,6 +97,10 @@ final class UserSpace {
         if clause.comparison == .position, EvaluationContext.fieldNames.contains(clause.attribute) {
             return self.users(withPosition: clause)
         }
+        if clause.comparison == .exists, EvaluationContext.fieldNames.contains(clause.attribute) {
+            let present = self.users(having: clause.attribute)
+            return clause.isNegated ? self.diagram.not(present) : present
+        }
         guard [.isIn, Self.isUnit].contains(clause.comparison), !clause.ignoresCase,
             !clause.isLenient,
             isEdited || clause.values.count <= Self.shortListMax,
@@ -204,10 +208,11 @@ final class UserSpace {
         }
         let inside = self.diagram.first(of: ranges)
         let met = clause.isNegated ? self.diagram.not(inside) : inside
-        let present = self.users(
-            withField: Clause(attribute: clause.attribute, .isIn, isNegated: true)
-        )
-        return self.diagram.when(present, met)
+        return self.diagram.when(self.users(having: clause.attribute), met)
+    }
+
+    private func users(having field: String) -> Node {
+        self.users(withField: Clause(attribute: field, .isIn, isNegated: true))
     }
 
     private func users(withElement clause: Clause) -> Node {

@@ -9,6 +9,8 @@ struct RecipientGroups {
 
     private(set) var granted: [Phrase] = []
     private(set) var excepted: [Phrase] = []
+    /// The listed users, if rules make exceptions: lists come before rules.
+    private(set) var exempt: [Phrase] = []
 
     init(of flag: Flag, names: Recipients.Naming) {
         let broad = flag.targeting.overrides.filter { $0.level < .plan }
@@ -38,14 +40,13 @@ struct RecipientGroups {
                 }
             }
         }
+        let listed = Self.groups(lists.filter { flag.givesFeature(variation: $0.variation) }, names)
+        if self.granted.isEmpty, rules.granted.isEmpty { rules.excepted = [] }
+        if !rules.excepted.isEmpty { self.exempt = listed }
         if isForAll {
             self.granted = [.everybodyGets]
         } else {
-            self.granted += Self.groups(
-                lists.filter { flag.givesFeature(variation: $0.variation) },
-                names
-            )
-            self.granted += Self.counting(rules.granted)
+            self.granted += (self.exempt.isEmpty ? listed : []) + Self.counting(rules.granted)
         }
         self.excepted = Self.groups(
             lists.filter { !flag.givesFeature(variation: $0.variation) },

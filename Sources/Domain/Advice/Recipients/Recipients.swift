@@ -28,6 +28,7 @@ package struct Recipients: Sendable {
         guard flag.isServing, self.reason == nil, let first = groups.granted.first else { return }
         var who = groups.granted.dropFirst().reduce(first) { .nextReason($0, $1) }
         who = groups.excepted.reduce(who) { .exceptUsers($0, $1) }
+        who = groups.exempt.reduce(who) { .alwaysUsers($0, $1) }
         let needed = flag.targeting.prerequisites.map {
             Phrase.flagServes($0.flag, $0.variations.joined(separator: ", "))
         }

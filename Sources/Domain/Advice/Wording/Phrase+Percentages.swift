@@ -8,6 +8,12 @@ extension Phrase {
         es:
             "el flag {0} tiene un porcentaje en una regla, y su rollout solo se aplica a los usuarios que no cumplen ninguna regla: para cambiar ese porcentaje, edita la regla"
     )
+    static let rolloutLimitedByRules = Phrase(
+        en:
+            "rules limit the rollout of flag {0}, whatever the audience of a step: to reach other users, remove {1}",
+        es:
+            "unas reglas limitan el rollout del flag {0}, sea cual sea la audiencia de un paso: para llegar a otros usuarios, quita {1}"
+    )
     static let percentageInWeights = Phrase(
         en:
             "the weights of flag {0} give the off variation to {1} % of its rollout: to reach more users, keep the rollout at 100 % and change the weights, in the same order",

@@ -17,6 +17,7 @@ extension Phrase {
     ]
     static let andMoreNames = Phrase(en: "{0} and {1} more", es: "{0} y {1} más")
     static let exceptUsers = Phrase(en: "{0}; except {1}", es: "{0}; excepto {1}")
+    static let alwaysUsers = Phrase(en: "{0}; always {1}", es: "{0}; siempre {1}")
     static let flagServes = Phrase(en: "{0} is {1}", es: "{0} es {1}")
     static let onlyIf = Phrase(en: "{0}; only if {1}", es: "{0}; solo si {1}")
     static let isArchivedFlag = Phrase(en: "it is archived", es: "está archivado")

@@ -15,6 +15,9 @@ struct FlagSwitch {
     /// Whether it is about certain users, and not about the flag as a whole.
     var namesUsers: Bool { !self.users.isEmpty || self.namesGroup }
 
+    /// The condition of the group.
+    var condition: [Clause] { self.audience.clauses + self.clauses }
+
     private var namesGroup: Bool { !self.audience.isEverybody || !self.clauses.isEmpty }
 
     /// Whether the group consists of whole companies, which are listed like users.
@@ -31,10 +34,13 @@ struct FlagSwitch {
             return flag
         }
         let share = self.share ?? .all
-        let condition = self.audience.clauses + self.clauses
+        let condition = self.condition
         // An earlier `off` for the same group ends.
         let id = Rule(if: condition, serve: .variation("")).id
-        if self.clauses.isEmpty, let audience = self.rolloutAudience(of: flag, at: share) {
+        let precedesRules = share == .all && flag.firstDividingRule != nil
+        if self.clauses.isEmpty, !precedesRules,
+            let audience = self.rolloutAudience(of: flag, at: share)
+        {
             flag.targeting.rules.removeAll { $0.id == id }
             flag.setRolloutAudience(audience)
             flag.rollout = share
@@ -58,7 +64,10 @@ struct FlagSwitch {
                 if: condition,
                 serve: share == .all ? .variation(flag.onVariation) : .split(split)
             ),
-            at: end ?? flag.targeting.rules.count
+            at: min(
+                end ?? flag.targeting.rules.count,
+                (share == .all ? flag.firstDividingRule : nil) ?? .max
+            )
         )
         return flag
     }
@@ -67,10 +76,8 @@ struct FlagSwitch {
     func removing(from present: Flag) -> Flag {
         var flag = self.listing(in: present, as: present.offVariation)
         guard self.namesGroup, !self.listsCompanies else { return flag }
-        let rule = Rule(
-            if: self.audience.clauses + self.clauses,
-            serve: .variation(flag.offVariation)
-        )
+        flag.turnCompaniesIntoRules()
+        let rule = Rule(if: self.condition, serve: .variation(flag.offVariation))
         flag.targeting.rules = [rule] + flag.targeting.rules.filter { $0.id != rule.id }
         return flag
     }
@@ -112,6 +119,33 @@ extension Flag {
         flag.targeting.targets.removeAll { self.givesFeature(variation: $0.variation) }
         flag.targeting.rules.removeAll { self.share(of: $0.serve) > .none }
         return flag
+    }
+
+    /// The position of the first rule with a percentage that follows all exclusions.
+    fileprivate var firstDividingRule: Int? {
+        let shares = self.targeting.rules.prefix {
+            !$0.isRolloutCondition && !$0.isRolloutFallback
+        }.map { self.share(of: $0.serve) }
+        let start = shares.lastIndex(of: .none).map { $0 + 1 } ?? 0
+        return shares[start...].firstIndex { $0 < .all }
+    }
+
+    /// Moves the companies that get the feature from its targets to its first rules, which an exclusion can precede.
+    fileprivate mutating func turnCompaniesIntoRules() {
+        var targets = self.targeting.targets
+        var rules: [Rule] = []
+        // The order of other targets could matter, but not that of companies, which are in one list each.
+        for (index, target) in targets.enumerated().reversed() {
+            guard target.attribute == "company" else { break }
+            guard self.givesFeature(variation: target.variation) else { continue }
+            let clauses = Audience(companies: targets.remove(at: index).values).clauses
+            rules.append(Rule(if: clauses, serve: .variation(target.variation)))
+        }
+        guard !rules.isEmpty else { return }
+        self.freeRulesFromAudience()
+        self.targeting.targets = targets
+        self.targeting.rules =
+            rules + self.targeting.rules.filter { old in !rules.contains { $0.id == old.id } }
     }
 
     /// Moves values into the target of a variation; a user's own target comes before that of the company.

@@ -67,7 +67,13 @@ struct SwitchWording {
         }.map {
             Phrase.overrideDecides($0.subject, wanted.key, "\($0.level.rawValue)=\($0.subject)")
         }
-        if isOn, change.namesUsers, self.flag.isServing, wanted.rollout == .all,
+        let exclusion = wanted.targeting.rules.first {
+            wanted.share(of: $0.serve) == .none && !$0.clauses.isEmpty
+                && $0.clauses.allSatisfy(change.condition.contains)
+        }
+        if isOn, change.share != RolloutPercentage.none, let exclusion {
+            warnings.append(.ruleExcludes(wanted.key, exclusion.id))
+        } else if isOn, change.namesUsers, self.flag.isServing, wanted.rollout == .all,
             self.flag.rollout == .all, wanted.rolloutAudience?.isEverybody == true
         {
             warnings.append(.othersKeepFlag(wanted.key))

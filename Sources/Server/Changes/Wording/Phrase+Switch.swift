@@ -60,6 +60,12 @@ extension Phrase {
         es:
             "un override decide para {0}; para quitarlo, ejecuta 'bandera flag override remove {1} --for {2}'"
     )
+    static let ruleExcludes = Phrase(
+        en:
+            "a rule excludes these users; to end it, run 'bandera flag update {0} --remove-rule {1}'",
+        es:
+            "una regla excluye a estos usuarios; para quitarla, ejecuta 'bandera flag update {0} --remove-rule {1}'"
+    )
     static let othersKeepFlag = Phrase(
         en: "flag {0} is already at 100 %; to take it from all other users, add --only",
         es: "el flag {0} ya está al 100 %; para quitárselo a los demás usuarios, agrega --only"

@@ -12,6 +12,7 @@ enum Synonyms {
         (["eval"], ["evaluate"]), (["why"], ["explain"]), (["feature"], ["flag"]),
         (["env"], ["environment"]), (["org"], ["organization"]), (["cert"], ["certificates"]),
         (["user"], ["member"]), (["companies"], ["company"]), (["approval"], ["proposal"]),
+        (["rollout"], ["release"]),
     ]
     private static let creations: Set = ["create", "add", "new"]
 

@@ -27,6 +27,9 @@ struct FlagOnCommand: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The percentage of users, such as 25%.", valueName: "percent"))
     var percent: String?
 
+    @Option(help: ArgumentHelp("The same, as an option.", valueName: "percent"))
+    var rollout: String?
+
     @OptionGroup(title: "For whom") var who: RecipientOptions
 
     @ArgumentParser.Flag(help: "End the limits to some plans, roles, companies or regions.")
@@ -45,7 +48,10 @@ struct FlagOnCommand: AsyncParsableCommand {
 
     func run() async throws {
         let key = try self.flag.checked()
-        let rollout = try self.percent.map(FlagFields.rollout)
+        guard self.percent == nil || self.rollout == nil else {
+            throw CommandFailure.usage("the percentage is given twice")
+        }
+        let rollout = try (self.percent ?? self.rollout).map(FlagFields.rollout)
         let asked = try self.who.request(turning: key, on: true)
         try await ClusterSession.run(self.connection, doing: Texts.cannot("turn on", "flag \(key)"))
         {
