@@ -10,7 +10,7 @@ import re
 import sys
 from pathlib import Path
 
-PAGE = "Sources/Documentation/Clients/SDK.md"
+PAGE = "Sources/Documentation/Clients/Swift.md"
 MORE = """
 // What only some of the page's examples need.
 package.dependencies += [
@@ -60,11 +60,11 @@ def main() -> None:
         elif re.match(r"(@testable )?(import|extension|struct|enum|final class)\b", code):
             heads = "" if "import BanderaClient" in code else "import BanderaClient\n"
             heads += "" if "import Shop" in code else "@testable import Shop\n"
-            (tests / f"Example{number}.swift").write_text(heads + f'#sourceLocation(file: "SDK.md", line: {line})\n' + code)
+            (tests / f"Example{number}.swift").write_text(heads + f'#sourceLocation(file: "Swift.md", line: {line})\n' + code)
         else:
             statements.append(
                 f"@Test func example{number}() async throws {{ try await example {{\n"
-                f'#sourceLocation(file: "SDK.md", line: {line})\n{code}#sourceLocation()\n}} }}\n'
+                f'#sourceLocation(file: "Swift.md", line: {line})\n{code}#sourceLocation()\n}} }}\n'
             )
     heads = "import BanderaClient\nimport Testing\n@testable import Shop\n\n"
     (tests / "Statements.swift").write_text(heads + "\n".join(statements))
