@@ -10,7 +10,7 @@ from sources import FRAGMENTS, NUMBERS, PRERELEASES, TEXTS, VERSIONS, Source
 
 class Flagd(Source):
     name = "flagd"
-    page = "ImportFlagd.md"
+    heading = "flagd"
     options = ("--flagd-hash", "3")
 
     def variable(self, names, values):

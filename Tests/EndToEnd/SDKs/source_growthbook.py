@@ -11,7 +11,7 @@ SCALARS = [*TEXTS, *NUMBERS, True, None]
 
 class GrowthBook(Source):
     name = "growthbook"
-    page = "ImportGrowthBook.md"
+    heading = "GrowthBook"
     unavoidable = ("fail a prerequisite",)
 
     def comparison(self):

@@ -18,7 +18,7 @@ OPERANDS = {
 
 class LaunchDarkly(Source):
     name = "launchdarkly"
-    page = "ImportLaunchDarkly.md"
+    heading = "LaunchDarkly"
     unavoidable = ("fail a prerequisite",)
 
     def kind(self):

@@ -20,7 +20,7 @@ SINGLES = {
 
 class Unleash(Source):
     name = "unleash"
-    page = "ImportUnleash.md"
+    heading = "Unleash"
 
     def constraint(self):
         table = self.choice([LISTS, SINGLES])

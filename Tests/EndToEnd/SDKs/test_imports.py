@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from nodes import Organization, settings
-from programs import PATIENCE, code_blocks
+from programs import PATIENCE, ROOT
 from source_flagd import Flagd
 from source_growthbook import GrowthBook
 from source_launchdarkly import LaunchDarkly
@@ -56,7 +56,8 @@ def verify(source, path, cases):
 def compare(source, sdks, cases):
     """Compares with the other SDKs, which get contexts as the manual maps them."""
     manual = {}
-    exec(code_blocks(f"../Guides/{source.page}", "python")[0], manual)
+    section = (ROOT / "Sources/Documentation/Reference/Imports.md").read_text().split(f"\n## {source.heading}\n")[1]
+    exec(section.split("```python\n")[1].split("```")[0], manual)
     commands = [(json.dumps({"do": "details", "flag": key, "context": manual["mapped"](context)}) + "\n").encode() for key, context, _ in cases]
     with ThreadPoolExecutor() as pool:
         for sdk, results in zip(sdks, pool.map(lambda sdk: sdk.call_many(commands), sdks)):
