@@ -4,7 +4,7 @@ import Testing
 
 /// Runs the commands of guides, and compares their output where the page shows it.
 struct GuideTests {
-    @Test(arguments: ["FirstFlag", "Targeting"], ["", "es/"])
+    @Test(arguments: ["FirstFlag", "Targeting", "Troubleshooting"], ["", "es/"])
     func theExamplesWork(page: String, language: String) throws {
         var admin = try Acme.start()
         admin.variables["BANDERA_OUTPUT"] = "table"
