@@ -99,7 +99,6 @@ def cluster(tmp_path_factory):
 
 
 def test_the_commands_of_the_page(cluster):
-    Flag(cluster, key="checkout")
     search = Flag(cluster, key="search")
     for command in re.findall(r"^\$ (.*)", PAGE, re.M):
         subprocess.run(f"{command} -e {search.place}", shell=True, cwd=cluster.folder, env=cluster.variables, check=True)

@@ -12,7 +12,8 @@ import pytest
 from cluster import NODES, Client, Organization, bandera, kill_node, leader, start_dead_nodes
 
 PAGE = (Path(__file__).parents[3] / "Sources/Documentation/Guides/CodeReferences.md").read_text()
-SCAN = json.loads(re.search(r"```json\n(.*)", PAGE)[1])
+REFERENCE = (Path(__file__).parents[3] / "Sources/Documentation/Reference/CodeReferences.md").read_text()
+SCAN = json.loads(re.search(r"```json\n(.*)", REFERENCE)[1])
 
 
 class Shop(Organization):

@@ -53,7 +53,7 @@ import Testing
         }
     }
 
-    @Test(arguments: ["Guides/Tenants.md", "es/Guides/Tenants.md"])
+    @Test(arguments: ["Reference/Access.md", "es/Reference/Access.md"])
     func theTableHasEveryCommandOnce(page: String) throws {
         let listed = try Self.table(page).flatMap(\.commands)
         let known = Set(Bandera.leaves("")).subtracting(Self.local)
@@ -64,7 +64,7 @@ import Testing
 
     @Test func bothLanguagesSayTheSame() throws {
         let (english, spanish) = (
-            try Self.table("Guides/Tenants.md"), try Self.table("es/Guides/Tenants.md")
+            try Self.table("Reference/Access.md"), try Self.table("es/Reference/Access.md")
         )
         #expect(english.map(\.commands) == spanish.map(\.commands))
         #expect(english.map(\.roles) == spanish.map(\.roles))
@@ -75,7 +75,7 @@ import Testing
         let own = EnvironmentID(organization: "acme", environment: "production")
         let foreign = EnvironmentID(organization: "globex", environment: "production")
         let missing = EnvironmentID(organization: "nobody", environment: "production")
-        for rule in try Self.table("Guides/Tenants.md") {
+        for rule in try Self.table("Reference/Access.md") {
             for command in rule.commands {
                 let calls = try #require(RoleTableSamples.calls[command], "\(command)")
                 for role in Role.allCases {
