@@ -16,7 +16,7 @@ README = (ROOT / "README.md").read_text()
 # Only a test that fails waits so many seconds.
 PATIENCE = 180
 # The first block has cluster/up and cluster/test, which have started this test. A new block must get a name here.
-_, FIRST_CHANGE, FOLDER, PYTHON, RUN_PYTHON, NODE, RUN_NODE, PUSH = re.findall(r"(?ms)^```\w*\n(.*?)^```$", README)
+_, LIFECYCLE, FIRST_CHANGE, FOLDER, PYTHON, RUN_PYTHON, NODE, RUN_NODE, PUSH = re.findall(r"(?ms)^```\w*\n(.*?)^```$", README)
 # A reader has only the variables that the README's commands set. Python does not buffer on a terminal.
 VARIABLES = {name: value for name, value in os.environ.items() if not name.startswith(("BANDERA_", "PYTHON", "NODE_PATH"))}
 VARIABLES |= {"PYTHONUNBUFFERED": "1", "NO_PROXY": "127.0.0.1", "npm_config_offline": "true"}
@@ -51,12 +51,12 @@ class Program:
 
     def check(self):
         command = shell(*(f"{{ {line}\n}} >&2" for line in commands(FIRST_CHANGE + FOLDER)), f"exec {self.start}")
-        source, disable, enable = commands(PUSH)
+        source, off, on = commands(PUSH)
         with running(command) as expect:
             expect(self.output)
-            run(shell(source, disable))
+            run(shell(source, off))
             expect(f"{self.output}{self.changed}\n")
-            run(shell(source, enable))
+            run(shell(source, on))
 
 
 @contextmanager
@@ -87,6 +87,13 @@ def has_lines(output, expected):
     return all(line in lines for line in expected.splitlines())
 
 
+def check_lifecycle():
+    """The commands print the lines that the README shows. Revisions differ, and `…` stands for omitted lines."""
+    printed = run(shell("exec 2>&1", *commands(LIFECYCLE)), VARIABLES | {"BANDERA_OUTPUT": "table"})
+    shown = "".join(re.findall(r"(?m)^[^$…].*\n", LIFECYCLE))
+    assert has_lines(*(re.sub(r"revision \d+", "revision", text) for text in (printed, shown))), printed
+
+
 def runnable_programs():
     yield Program(PYTHON, RUN_PYTHON, "changed False")
     version = run(["node", "--print", "process.versions.node"]).strip()
@@ -107,6 +114,7 @@ def main():
     Path(".bandera/env").symlink_to(HOME / "env")
     assert "," not in os.environ["BANDERA_WEB"], "curl needs one address"
 
+    check_lifecycle()
     programs = list(runnable_programs())
     for program in programs:
         program.prepare()
