@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"bandera.example/sdk/internal/evaluation"
 	"bandera.example/sdk/internal/stream"
 	"bandera.example/sdk/internal/transport"
 )
@@ -19,6 +20,7 @@ type session struct {
 
 	// As they were at the dial.
 	eventID   string
+	base      *evaluation.Ruleset // The ruleset at eventID. Nil once the receiver has its segments.
 	snapshots uint64
 
 	receiver *stream.Receiver // Nil until the stream carries the client's flags.

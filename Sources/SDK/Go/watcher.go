@@ -31,10 +31,11 @@ type watcher struct {
 	plan        *connection.Plan
 	inbox       chan func()
 
-	current   *session // Carries the client's flags, or is nil.
-	snapshots uint64
-	trouble   trouble
-	staleAt   time.Time // Zero while the client is in sync or already stale.
+	current       *session // Carries the client's flags, or is nil.
+	snapshots     uint64
+	needsSnapshot bool // Set from an unusable edit until the next snapshot.
+	trouble       trouble
+	staleAt       time.Time // Zero while the client is in sync or already stale.
 
 	warnedExpiry int64
 	warnedAt     time.Time
@@ -92,7 +93,10 @@ func (w *watcher) post(ctx context.Context, input func()) {
 }
 
 func (w *watcher) dial(url string) {
-	s := &session{url: url, eventID: w.client.view.Load().eventID, snapshots: w.snapshots, added: newSignal()}
+	s := &session{url: url, snapshots: w.snapshots, added: newSignal()}
+	if v := w.client.view.Load(); !w.needsSnapshot {
+		s.eventID, s.base = v.eventID, v.ruleset
+	}
 	s.ctx, s.cancel = context.WithCancel(w.client.ctx)
 	w.client.spawn(func() {
 		err := s.read(w.client, func(message stream.Message) {
@@ -163,7 +167,8 @@ func (w *watcher) adopt(s *session, hello stream.Status) bool {
 	if v := w.client.view.Load(); v.eventID != s.eventID {
 		floor = v.revision()
 	}
-	w.current, s.receiver = s, stream.NewReceiver(w.environment, s.eventID != "", floor)
+	w.current, s.receiver = s, stream.NewReceiver(w.environment, s.eventID != "", floor, s.base)
+	s.base = nil
 	w.client.update(func(v *view) { v.node, v.urls = Node{s.url, hello.Node, hello.Region}, w.plan.URLs() })
 	return true
 }
@@ -204,6 +209,7 @@ func (w *watcher) commit(s *session, commit *stream.Commit) error {
 	}
 	if commit.IsSnapshot {
 		w.snapshots++
+		w.needsSnapshot = false
 	}
 	w.client.publish(commit.Update, commit.ID, state)
 	if commit.IsUrgent || commit.Size() > 0 {
@@ -215,6 +221,7 @@ func (w *watcher) commit(s *session, commit *stream.Commit) error {
 // end closes a session that has failed, or that its node has ended.
 func (w *watcher) end(s *session, cause error) {
 	s.cancel()
+	w.needsSnapshot = w.needsSnapshot || errors.Is(cause, stream.ErrUnusableEdit)
 	w.plan.Failed(s.url, transport.RetryAfter(cause), time.Now())
 	wasCurrent, urls := s == w.current, w.plan.URLs()
 	if wasCurrent {

@@ -48,7 +48,7 @@ func BenchmarkChangeAmong10000Flags(b *testing.B) {
 		flags[i] = flag(fmt.Sprint("flag-", i), "")
 	}
 	var store evaluation.Store
-	receiver := stream.NewReceiver("", false, 0)
+	receiver := stream.NewReceiver("", false, 0, nil)
 	apply := func(commit *stream.Commit) { store.Apply(commit.Update) }
 	equal(b, play(strings.NewReader(snapshot(1, flags...)), receiver, apply), io.EOF)
 	b.ResetTimer()
@@ -76,6 +76,6 @@ func BenchmarkSnapshotOf10000Flags(b *testing.B) {
 	b.ResetTimer()
 	for i := 0; i < b.N; i++ {
 		var store evaluation.Store
-		_ = play(strings.NewReader(text), stream.NewReceiver("", false, 0), func(c *stream.Commit) { store.Apply(c.Update) })
+		_ = play(strings.NewReader(text), stream.NewReceiver("", false, 0, nil), func(c *stream.Commit) { store.Apply(c.Update) })
 	}
 }

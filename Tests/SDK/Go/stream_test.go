@@ -79,11 +79,33 @@ func TestMalformedStreams(t *testing.T) {
 		snapshot(1, flag("f", `"end_date": "soon"`)),
 		snapshot(1, flag("f", "\"owner\": \"\xff\"")),
 	} {
-		err := play(strings.NewReader(text), stream.NewReceiver("acme/production", false, 0), func(*stream.Commit) {})
+		err := play(strings.NewReader(text), stream.NewReceiver("acme/production", false, 0, nil), func(*stream.Commit) {})
 		if !errors.Is(err, stream.ErrMalformed) {
 			t.Errorf("%q ends with %v", text, err)
 		}
 	}
+}
+
+const (
+	betaSegment = `{"revision": 3, "segment": {"key": "beta", "revision": 3, "name": "old", "included": ["luis", "eva"], "excluded": ["ben"]}}`
+	betaEdit    = `{"revision": 5, "segment": {"key": "beta", "revision": 5}, "base": 3, "included": {"added": ["ana"], "removed": ["luis"]}}`
+)
+
+func TestAnEditBecomesTheWholeSegmentAndIsSkippedIfRepeated(t *testing.T) {
+	var store evaluation.Store
+	var rulesets []*evaluation.Ruleset
+	apply := func(commit *stream.Commit) {
+		ruleset, _ := store.Apply(commit.Update)
+		rulesets = append(rulesets, ruleset)
+	}
+	equal(t, play(strings.NewReader(event("segment", "3-01", betaSegment)), stream.NewReceiver("", true, 0, nil), apply), io.EOF)
+	edits := strings.Repeat(event("segment_edit", "5-01", betaEdit), 2)
+	equal(t, play(strings.NewReader(edits), stream.NewReceiver("", true, 0, rulesets[0]), apply), io.EOF)
+
+	source := func(index int) string { return string(rulesets[index].Segments()[0].Source) }
+	equal(t, strings.Contains(betaSegment, source(0)), true)
+	equal(t, source(1), `{"excluded":["ben"],"included":["eva","ana"],"key":"beta","revision":5}`)
+	equal(t, source(2), source(1))
 }
 
 // A history is the events of a node, and its flags after each revision.
@@ -141,7 +163,7 @@ func TestStreamsThatAreCutAnywhereGiveOnlyStatesOfTheNode(t *testing.T) {
 			}
 			text += strings.Join(h.changes[from+1:], "")
 			source := io.LimitReader(strings.NewReader(text), random.Int63n(int64(len(text)*3/2)))
-			_ = play(source, stream.NewReceiver("", resumes, uint64(revision)), func(commit *stream.Commit) {
+			_ = play(source, stream.NewReceiver("", resumes, uint64(revision), nil), func(commit *stream.Commit) {
 				ruleset, _ := store.Apply(commit.Update)
 				if resumes && int(ruleset.Revision) < revision {
 					t.Fatalf("seed %d: revision %d follows %d", seed, ruleset.Revision, revision)
@@ -189,13 +211,14 @@ func TestOnlyUrgentAcknowledgementsSkipTheInterval(t *testing.T) {
 func FuzzStream(f *testing.F) {
 	f.Add(hello("") + snapshot(1, everybody) + change(2, nobody) + event("archive", "3-01", `{"revision": 3, "key": "f"}`))
 	f.Add(": a\r\nevent: resync\r\ndata\r\n\r\n" + event("segment", "1", `{"revision": 1, "segment": {"key": "s"}}`))
+	f.Add(event("segment", "", betaSegment) + event("segment_edit", "5-01", betaEdit))
 	f.Fuzz(func(t *testing.T, text string) {
 		whole, _ := readAll(strings.NewReader(text), 1_000)
 		pieces, _ := readAll(iotest.OneByteReader(strings.NewReader(text)), 1_000)
 		equal(t, pieces, whole)
 
 		var store evaluation.Store
-		err := play(strings.NewReader(text), stream.NewReceiver("", true, 0), func(c *stream.Commit) { store.Apply(c.Update) })
+		err := play(strings.NewReader(text), stream.NewReceiver("", true, 0, nil), func(c *stream.Commit) { store.Apply(c.Update) })
 		equal(t, err == io.EOF || err == io.ErrUnexpectedEOF || errors.Is(err, stream.ErrMalformed), true)
 	})
 }

@@ -80,6 +80,32 @@ test("the receiver refuses events that would leave the ruleset incomplete", () =
   for (const one of events) assert.throws(() => new Receiver("acme/production", false).receive(one), VIOLATION);
 });
 
+test("an edit becomes the whole segment, leaves its base alone, and is skipped if repeated", () => {
+  const base = { key: "beta", revision: 3, name: "old", included: ["luis", "eva"], excluded: ["ben"] };
+  const receiver = new Receiver("acme/production", true, new Map([["beta", { definition: base }]]));
+  const edit = event("segment_edit", {
+    revision: 5,
+    segment: { key: "beta", revision: 5 },
+    base: 3,
+    included: { added: ["ana"], removed: ["luis"] },
+    urgent: true,
+  }, "5-01");
+  const { changes: [{ segment }], isUrgent } = receiver.receive(edit);
+  assert.deepEqual(segment.definition, { key: "beta", revision: 5, included: ["eva", "ana"], excluded: ["ben"] });
+  assert.deepEqual([isUrgent, base.included], [true, ["luis", "eva"]]);
+  assert.deepEqual(receiver.receive(edit).changes, []);
+});
+
+test("held edits count with the size of their segments", () => {
+  const definition = { key: "beta", revision: 1, included: ["x".repeat(2 ** 24)] };
+  const receiver = new Receiver("acme/production", true, new Map([["beta", { definition }]]));
+  assert.throws(() => {
+    for (let revision = 2; revision < 20; revision++) {
+      receiver.receive(event("segment_edit", { revision, segment: { key: "beta", revision }, base: revision - 1 }));
+    }
+  }, /too many events/);
+});
+
 test("an acknowledgement is repeated after 421, and the next covers all routine changes", async () => {
   const statuses = [421, 421, 204, 204];
   const sent = [];

@@ -8,6 +8,7 @@ from random import Random
 import pytest
 
 import bandera
+from bandera._evaluation.definitions import SegmentDefinition
 from bandera._evaluation.ruleset import Ruleset, Update
 from bandera._stream.acknowledgements import Schedule
 from bandera._stream.parser import ServerSentEvent, decompress, parse_events
@@ -95,6 +96,26 @@ def test_the_updates_of_a_stale_node_wait_for_its_recovery():
     receiver = Receiver("a/b", has_flags=False)
     assert [each.revision for each in updates(receiver, snapshot(1), change(2, flag("a")), is_stale=True)] == [1]
     assert list(receiver.take(is_stale=False).flags) == ["a"]
+
+
+def edit(revision, base, **lists):
+    return event("segment_edit", revision, revision=revision, segment={"key": "beta", "revision": revision}, base=base, **lists)
+
+
+def test_an_edit_becomes_the_whole_segment_and_is_skipped_if_repeated():
+    base = SegmentDefinition({"key": "beta", "revision": 3, "name": "old", "included": ["luis", "eva"], "excluded": ["ben"]})
+    segments, data = {"beta": base}, edit(5, 3, included={"added": ["ana"], "removed": ["luis"]}, urgent=True)
+    first, second = updates(Receiver("a/b", has_flags=True, segments=segments), data, data)
+    whole = {"key": "beta", "revision": 5, "included": ["eva", "ana"], "excluded": ["ben"]}
+    assert (json.loads(first.segments["beta"].text), first.is_urgent) == (whole, True)
+    assert (second.segments, segments) == ({}, {"beta": base})
+
+
+def test_an_edit_builds_on_the_waiting_updates_of_a_stale_node():
+    receiver = Receiver("a/b", has_flags=True)
+    edits = [edit(2, 1, included={"added": ["ana"]}), edit(3, 2, included={"added": ["eva"]})]
+    assert not list(updates(receiver, snapshot(1, segments=[{"key": "beta", "revision": 1}]), *edits, is_stale=True))
+    assert json.loads(receiver.take(is_stale=False).segments["beta"].text)["included"] == ["ana", "eva"]
 
 
 def random_definition(random, key):

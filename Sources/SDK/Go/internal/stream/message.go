@@ -33,6 +33,7 @@ var kinds = map[string]Kind{
 	"change":          Change,
 	"archive":         Change,
 	"segment":         Change,
+	"segment_edit":    Change,
 	"segment_removed": Change,
 	"bookmark":        Bookmark,
 	"resync":          Resync,
@@ -57,6 +58,7 @@ type Message struct {
 	size                      int
 	environment               string
 	update                    evaluation.Update
+	edit                      *segmentEdit // The receiver adds its result to update.
 	isFirst, isLast, isUrgent bool
 }
 
@@ -74,6 +76,9 @@ func Decode(event Event) (Message, error) {
 		err = json.Unmarshal(event.Data, &m.Status)
 	default:
 		err = m.decodeChange(event)
+	}
+	if err != nil && event.Name == "segment_edit" {
+		return Message{}, unusableEdit(err)
 	}
 	if err != nil {
 		return Message{}, malformed("%s: %v", event.Name, err)
@@ -127,6 +132,8 @@ func (m *Message) decodeChange(event Event) (err error) {
 		m.update, err = evaluation.ParseUpdate([]json.RawMessage{flag}, nil)
 	case "segment":
 		m.update, err = evaluation.ParseUpdate(nil, []json.RawMessage{segment})
+	case "segment_edit":
+		m.edit, err = decodeEdit(event.Data)
 	case "archive":
 		m.update.SetFlag(key, nil)
 	case "segment_removed":

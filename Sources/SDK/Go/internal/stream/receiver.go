@@ -21,6 +21,9 @@ type Commit struct {
 type Receiver struct {
 	environment string
 	floor       uint64
+	// The bases of edits: the JSON of the segments after this stream's last message. The client's
+	// segments can be older, or newer in a move.
+	segments map[string][]byte
 
 	held          Commit
 	heldBytes     int
@@ -32,9 +35,16 @@ type Receiver struct {
 // NewReceiver returns the receiver of a stream that resumes another, or starts with a snapshot.
 //
 // While a client moves, its old stream continues, and the new one repeats some changes. Changes are
-// held until they reach the revision floor, so that no flag goes back.
-func NewReceiver(environment string, resumes bool, floor uint64) *Receiver {
-	return &Receiver{environment: environment, floor: floor, needsSnapshot: !resumes}
+// held until they reach the revision floor, so that no flag goes back. Base is the ruleset at the ID
+// from which the stream resumes, or nil.
+func NewReceiver(environment string, resumes bool, floor uint64, base *evaluation.Ruleset) *Receiver {
+	r := &Receiver{environment: environment, floor: floor, segments: map[string][]byte{}, needsSnapshot: !resumes}
+	if base != nil {
+		for _, segment := range base.Segments() {
+			r.segments[segment.Key] = segment.Source
+		}
+	}
+	return r
 }
 
 // HasCommitted reports whether the stream has caught up.
@@ -53,7 +63,7 @@ func (r *Receiver) Receive(m Message) (*Commit, error) {
 		return nil, malformed("the snapshot is of another environment")
 	case m.Kind == Snapshot && m.isFirst:
 		r.held, r.heldBytes, r.needsSnapshot, r.floor = Commit{}, 0, false, 0
-		r.held.IsSnapshot = true
+		r.held.IsSnapshot, r.segments = true, map[string][]byte{}
 	case r.needsSnapshot || r.needsPart != (m.Kind == Snapshot):
 		return nil, malformed("a part of a snapshot is missing")
 	}
@@ -72,11 +82,25 @@ func (r *Receiver) Receive(m Message) (*Commit, error) {
 }
 
 func (r *Receiver) hold(m Message) error {
+	if m.edit != nil {
+		segment, err := m.edit.apply(r.segments[m.edit.key], m.update.Revision)
+		if err != nil {
+			return unusableEdit(err)
+		}
+		if segment != nil {
+			m.update.SetSegment(segment.Key, segment)
+		}
+	}
 	for key, flag := range m.update.Flags {
 		r.held.SetFlag(key, flag)
 	}
 	for key, segment := range m.update.Segments {
 		r.held.SetSegment(key, segment)
+		if segment == nil {
+			delete(r.segments, key)
+		} else {
+			r.segments[key] = segment.Source
+		}
 	}
 	r.held.IsUrgent = r.held.IsUrgent || m.isUrgent
 	if r.heldBytes += m.size; r.heldBytes > heldBytesMax || r.held.Size() > DefinitionsMax {

@@ -53,6 +53,7 @@ func (s *Stream) open(ctx context.Context, lastID string) error {
 	}
 	request.Header.Set("Accept", "text/event-stream")
 	request.Header.Set("Accept-Encoding", "gzip")
+	request.Header.Set("Bandera-Edits", "1")
 	if lastID != "" {
 		request.Header.Set("Last-Event-ID", lastID)
 	}

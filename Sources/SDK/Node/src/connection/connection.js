@@ -2,6 +2,7 @@
 
 const { BanderaError } = require("../errors");
 const { Acknowledger } = require("../stream/acknowledger");
+const { UnusableEdit } = require("../stream/receiver");
 const { Stream } = require("../stream/stream");
 const { after } = require("../timers");
 const { ConnectionPlan } = require("./plan");
@@ -34,6 +35,8 @@ class Connection {
   /** @type {NodeJS.Timeout | undefined} Runs while no node confirms the flags. */
   #staleTimer;
   #expiryToldAt = -Infinity;
+  /** Set from an unusable edit until the next snapshot. */
+  #needsSnapshot = false;
   #isClosed = false;
 
   /**
@@ -93,8 +96,10 @@ class Connection {
     this.#streams.add(stream);
     let failure;
     try {
-      await stream.read(this.#transport, this.#store.ruleset.eventId, (message) => this.#receive(stream, message));
+      const base = this.#needsSnapshot ? undefined : this.#store.ruleset;
+      await stream.read(this.#transport, base, (message) => this.#receive(stream, message));
     } catch (error) {
+      this.#needsSnapshot ||= error instanceof UnusableEdit;
       failure = toBanderaError(error);
     }
     // A stream that the client has closed itself is no longer in the set.
@@ -178,6 +183,7 @@ class Connection {
       store.ruleset.eventId = id;
       if (snapshot || changes.length > 0) this.#cache?.saveSoon();
     }
+    if (snapshot) this.#needsSnapshot = false;
     link.hasUpdate = true;
     link.acknowledger?.applied(update);
   }

@@ -52,7 +52,7 @@ class Transport {
    */
   async openEvents(url, { token, eventId, signal }) {
     /** @type {Record<string, string>} */
-    const headers = { "accept": "text/event-stream", "accept-encoding": "gzip" };
+    const headers = { "accept": "text/event-stream", "accept-encoding": "gzip", "bandera-edits": "1" };
     if (eventId !== undefined) headers["last-event-id"] = eventId;
     const { response } = await this.#request(this.#inEnvironment(url, "events"), { token, headers, signal });
     const status = response.statusCode ?? 0;

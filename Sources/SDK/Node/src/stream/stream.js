@@ -30,13 +30,14 @@ class Stream {
    * Connects, and calls back with each message. Resolves when the node ends the stream.
    *
    * @param {import("../connection/transport").Transport} transport
-   * @param {string | undefined} eventId
+   * @param {import("../evaluation/ruleset").Ruleset | undefined} base The ruleset to resume, or none for a snapshot.
    * @param {(message: import("./receiver").Message) => void} onMessage
    */
-  async read(transport, eventId, onMessage) {
+  async read(transport, base, onMessage) {
+    const eventId = base?.eventId;
     const { signal } = this.#abort;
     const parser = new EventParser();
-    const receiver = new Receiver(transport.environment, eventId !== undefined);
+    const receiver = new Receiver(transport.environment, eventId !== undefined, base?.segments);
     let isFirst = true;
     try {
       for await (const bytes of await this.#open(transport, eventId)) {

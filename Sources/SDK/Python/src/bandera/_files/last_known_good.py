@@ -148,7 +148,8 @@ class LastKnownGood:
             ruleset, saved, nodes = self._store.view.ruleset, self._saved, self.nodes
             if ruleset is None:
                 return
-            if saved and ruleset.flags is saved.flags and ruleset.event_id == saved.event_id and nodes == self._saved_nodes:
+            is_same = saved and ruleset.flags is saved.flags and ruleset.segments is saved.segments
+            if saved and is_same and ruleset.event_id == saved.event_id and nodes == self._saved_nodes:
                 return
             try:
                 if self._is_ours():

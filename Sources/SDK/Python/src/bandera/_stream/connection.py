@@ -12,7 +12,7 @@ from functools import partial
 from random import Random
 
 from .._errors import Error, ExpiringError, ProtocolError, UnavailableError
-from .._evaluation.ruleset import Update
+from .._evaluation.ruleset import Ruleset, Update
 from .._files.last_known_good import LastKnownGood
 from .._network.backoff import BACKOFF_MAX
 from .._network.channel import Channel, Network
@@ -24,7 +24,7 @@ from .._types import Node, State
 from .candidates import parse_topology
 from .clock import Corrector
 from .plan import Dial, Plan, Probe, Wait
-from .receiver import Heartbeat, Receiver, heartbeat_of
+from .receiver import Heartbeat, Receiver, UnusableEditError, heartbeat_of
 from .stream import Stream
 from .trouble import Trouble
 
@@ -66,6 +66,8 @@ class Connection:
         self._is_stopped = False
         self._has_stale_source = False
         self._snapshots = 0
+        self._needs_snapshot = False
+        """Set from an unusable edit until the next snapshot."""
         self._malformed_after: int | None = None
         """The revision at which a malformed event was told, until the stream has got past it."""
         self._days_told: int | None = None
@@ -147,11 +149,11 @@ class Connection:
                 self._condition.notify()
 
     def _follow(self, url: str) -> None:
-        snapshots, ruleset = self._snapshots, self._store.view.ruleset
-        stream = Stream(self._network, url, ruleset.event_id if ruleset else None)
+        snapshots, base = self._snapshots, None if self._needs_snapshot else self._store.view.ruleset
+        stream = Stream(self._network, url, base.event_id if base else None)
         cause: Error = UnavailableError("the node ended the stream")
         try:
-            self._read(stream, snapshots)
+            self._read(stream, snapshots, base)
         except Error as error:
             cause = error
         except Exception as error:
@@ -163,10 +165,10 @@ class Connection:
                 self._ended(stream, cause)
                 self._condition.notify()
 
-    def _read(self, stream: Stream, snapshots: int) -> None:
+    def _read(self, stream: Stream, snapshots: int, base: Ruleset | None) -> None:
         hello, events = stream.open()
         with self._condition:
-            receiver = self._adopt(stream, hello, snapshots)
+            receiver = self._adopt(stream, hello, snapshots, base)
             self._condition.notify()
         if receiver is None:
             return
@@ -186,8 +188,11 @@ class Connection:
                 elif stream.has_published and not stream.is_stale:
                     self._mark_current(self._store.view.state)
 
-    def _adopt(self, stream: Stream, hello: Heartbeat, snapshots: int) -> Receiver | None:
-        """Makes a stream that has answered the current one, if it is wanted. `snapshots` is their number at the dial."""
+    def _adopt(self, stream: Stream, hello: Heartbeat, snapshots: int, base: Ruleset | None) -> Receiver | None:
+        """Makes a stream that has answered the current one, if it is wanted.
+
+        `snapshots` is their number at the dial, and `base` is the ruleset that the stream resumes.
+        """
         stream.has_answered = True
         if self._is_stopped:
             return None
@@ -211,7 +216,9 @@ class Connection:
         log(logging.INFO, "Connected to %s", url)
         has_advanced = ruleset is not None and ruleset.event_id != stream.last_event_id
         floor = ruleset.revision if ruleset and has_advanced else 0
-        return Receiver(self._settings.environment, has_flags=ruleset is not None, floor=floor)
+        return Receiver(
+            self._settings.environment, has_flags=ruleset is not None, floor=floor, segments=base.segments if base else None
+        )
 
     def _heard(self, stream: Stream, heartbeat: Heartbeat, *, is_hello: bool = False) -> None:
         if heartbeat.time:
@@ -244,6 +251,7 @@ class Connection:
         if self._store.publish(update, State.STALE if stream.is_stale else State.LIVE) and self._cache:
             self._cache.schedule_save()
         self._snapshots += update.is_snapshot
+        self._needs_snapshot &= not update.is_snapshot
         stream.has_published = True
         if stream.is_stale:
             self._has_stale_source = True
@@ -293,6 +301,7 @@ class Connection:
         else:
             return
         if isinstance(cause, ProtocolError):
+            self._needs_snapshot |= isinstance(cause, UnusableEditError)
             self._malformed_after = self._store.view.revision
             self._store.report("protocol", ProtocolError(f"{url}: {cause}"))
         elif stream.id is not None and isinstance(cause.__cause__, TimeoutError):

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+from collections import ChainMap
+from collections.abc import Mapping
 from typing import NamedTuple
 
 from .._errors import ProtocolError
@@ -10,11 +12,16 @@ from .._evaluation.definitions import FlagDefinition, SegmentDefinition
 from .._evaluation.documents import Document, DocumentError, member, optional, required
 from .._evaluation.ruleset import Update
 from .._network.addresses import VISIBLE_ASCII
+from .edits import apply_edit
 from .parser import ServerSentEvent
 
 _HELD_BYTES_MAX = 256 << 20
 _ID_BYTES_MAX = 1024
-_RULESET_EVENTS = frozenset(["snapshot", "change", "archive", "segment", "segment_removed", "bookmark", "resync"])
+_RULESET_EVENTS = frozenset(["snapshot", "change", "archive", "segment", "segment_edit", "segment_removed", "bookmark", "resync"])
+
+
+class UnusableEditError(ProtocolError):
+    """An edit that the client cannot apply. A resumed stream would repeat it, so the client needs a snapshot."""
 
 
 class Heartbeat(NamedTuple):
@@ -53,9 +60,18 @@ class Receiver:
         environment: The environment that snapshots must be of.
         has_flags: Whether the client has a ruleset that changes can apply to.
         floor: The revision that another stream has reached since this one was requested, or 0.
+        segments: The segments at the ID from which the stream resumes.
     """
 
-    def __init__(self, environment: str, *, has_flags: bool, floor: int = 0, held_bytes_max: int = _HELD_BYTES_MAX) -> None:
+    def __init__(
+        self,
+        environment: str,
+        *,
+        has_flags: bool,
+        floor: int = 0,
+        segments: Mapping[str, SegmentDefinition] | None = None,
+        held_bytes_max: int = _HELD_BYTES_MAX,
+    ) -> None:
         self._environment = environment
         self._has_flags = has_flags
         self._floor = floor
@@ -64,6 +80,8 @@ class Receiver:
         self._incomplete = Update()
         self._is_inside_snapshot = False
         self._complete: Update | None = None
+        self._segments: dict[str, SegmentDefinition | None] = dict(segments or {})
+        """The bases of edits: the segments before `_incomplete`. The client's can be older, or newer in a move."""
 
     def receive(self, event: ServerSentEvent) -> None:
         """Holds an event. Raises `ProtocolError` if it is malformed, after which the stream must end."""
@@ -89,6 +107,7 @@ class Receiver:
         if name == "resync" or (name == "snapshot" and member(data, "first", False)):
             self._is_inside_snapshot = name == "snapshot"
             self._incomplete = Update(is_snapshot=self._is_inside_snapshot)
+            self._segments.clear()
             if self._complete is None:
                 self._held_bytes = 0
         update = self._incomplete
@@ -110,6 +129,9 @@ class Receiver:
             case "segment":
                 segment = SegmentDefinition(required(data, "segment", dict))
                 update.segments[segment.key] = segment
+            case "segment_edit":
+                if edited := apply_edit(data, ChainMap(update.segments, self._segments)):
+                    update.segments[edited.key] = edited
             case "segment_removed":
                 update.segments[required(data, "key", str)] = None
         update.revision = required(data, "revision", int)
@@ -121,6 +143,11 @@ class Receiver:
         update, self._incomplete = self._incomplete, Update()
         if self._is_inside_snapshot or not (update.is_snapshot or self._has_flags or self._complete):
             raise DocumentError("no complete snapshot came before it")
+        for key, segment in update.segments.items():
+            if segment is None:
+                self._segments.pop(key, None)
+            else:
+                self._segments[key] = segment
         if self._complete is None or update.is_snapshot:
             self._complete = update
         else:
@@ -147,4 +174,6 @@ def _document(event: ServerSentEvent) -> Document:
 
 def _malformed(event: ServerSentEvent, error: Exception) -> ProtocolError:
     cause = error if isinstance(error, DocumentError) else "its data is not JSON"
+    if event.name == "segment_edit":
+        return UnusableEditError(f"cannot apply an edit: {cause}")
     return ProtocolError(f"the event '{event.name}' is malformed: {cause}")

@@ -33,7 +33,7 @@ class Stream:
 
     def open(self) -> tuple[Heartbeat, Iterator[ServerSentEvent]]:
         """Waits for the first event. Returns the `hello`, which older nodes do not send, and the other events."""
-        headers = {"Accept": "text/event-stream", "Accept-Encoding": "gzip"}
+        headers = {"Accept": "text/event-stream", "Accept-Encoding": "gzip", "Bandera-Edits": "1"}
         if self.last_event_id is not None:
             headers["Last-Event-ID"] = self.last_event_id
         response = self._channel.open_stream(self._network.settings.path("events"), headers)
