@@ -18,6 +18,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         system("CPostgres", "libpq", [.apt(["libpq-dev"]), .brew(["libpq"])]),
         system("CSQLite", "sqlite3", [.apt(["libsqlite3-dev"]), .brew(["sqlite"])]),
         system("CLibYAML", "yaml-0.1", [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
+        system("CLibZip", "libzip", [.apt(["libzip-dev"]), .brew(["libzip"])]),
+        system("CExpat", "expat", [.apt(["libexpat1-dev"]), .brew(["expat"])]),
         system("CBanderaZlib", "zlib", [.apt(["zlib1g-dev"]), .brew(["zlib"])]),
         .target(name: "CBanderaMessages", dependencies: ["CBanderaProtobufC"]),
         .target(name: "CServiceMessages", dependencies: ["CBanderaMessages"]),
@@ -38,6 +40,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("Markup", "BanderaValues"),
         library("Statistics", "RealModule"),
         library("TimeZones", "BanderaValues"),
+        library("Workbooks", "BanderaValues CExpat CLibZip", safe: false),
     ],
     "Domain": [
         library("Flags", "BanderaPatterns BanderaValues"),
@@ -48,7 +51,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("Advice", "BanderaReleases FlagStore Flags"),
         library("Experiments", "BanderaUsage FlagStore Flags Markup Statistics"),
         library("Drills", "BanderaValues Markup", embeds: "Page/page.css"),
-        library("Spreadsheets", "Flags"),
+        library("Spreadsheets", "Flags Workbooks"),
     ],
     "Protocol": [
         library("BanderaWire", "BanderaValues CBanderaMessages", safe: false),
@@ -287,12 +290,12 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "CLI",
             """
-            Administration Advice ArgumentParser Backups BanderaChecksum BanderaClient
+            Accounts Administration Advice ArgumentParser Backups BanderaChecksum BanderaClient
             BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS BanderaTransport
             BanderaUsage BanderaValues BanderaWire Certificates Changes Declarative DrillRunner
             Drills Experiments FlagStore Flags Gateway Importing LocalCluster Logging MCP Markup
-            Measurement NIOCore NIOPosix Node Notifications Operations PeerProtocol Raft Relay
-            Service ServiceLifecycle Spreadsheets TimeZones UnixSignals
+            Measurement NIOCore NIOPosix Node Notifications Operations Panel PeerProtocol Raft Relay
+            Service ServiceLifecycle Spreadsheets TimeZones UnixSignals WebClient
             """,
             embeds: "drills"
         ),
@@ -321,6 +324,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             Advice Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire
             Declarative Experiments FlagStore Flags GRPCProtocol Gateway Importing Ledger
             Linearizability MCP Panel PeerProtocol Raft RaftStorage Replica Simulation
+            Spreadsheets
             """
         ),
     ],
@@ -491,7 +495,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "PanelTests",
             """
-            BanderaClientProtocol BanderaCompression BanderaCrypto BanderaValues BanderaWire
+            Accounts BanderaClientProtocol BanderaCompression BanderaCrypto BanderaValues BanderaWire
             CBanderaOpenSSL ClusterTestKit FlagStore Flags Gateway Markup OpenID Panel Service
             TimeZones VirtualCluster WebAssets WebClient WireTestKit
             """

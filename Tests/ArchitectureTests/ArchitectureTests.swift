@@ -80,6 +80,7 @@ struct ArchitectureTests {
             ]
         )
         #expect(importers("CServiceMessages") == ["BanderaClientProtocol", "PeerProtocol"])
+        #expect(importers("CLibZip") + importers("CExpat") == ["Workbooks", "Workbooks"])
         #expect(importers("CGRPCMessages") == ["GRPCProtocol"])
         #expect(importers("CBanderaProtobufC") == [])
         #expect(importers("CMallocCount") == ["bandera-bench"])

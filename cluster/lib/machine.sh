@@ -14,12 +14,14 @@ missing_packages() {
     has_shared_library libxml2.so libxml2
     [[ -s /etc/ssl/certs/ca-certificates.crt || -d /etc/pki/tls ]] || echo ca-certificates
     has_library "openssl >= 3.0" libssl-dev
+    has_library expat libexpat1-dev
     has_library jemalloc libjemalloc-dev
     has_library libcurl libcurl4-openssl-dev
     has_library libpcre2-8 libpcre2-dev
     has_library libpq libpq-dev
     has_library libprotobuf-c libprotobuf-c-dev
     has_library liburing liburing-dev
+    has_library libzip libzip-dev
     has_library sqlite3 libsqlite3-dev
     has_library yaml-0.1 libyaml-dev
     has_library zlib zlib1g-dev

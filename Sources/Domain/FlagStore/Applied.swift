@@ -216,6 +216,9 @@ extension Applied {
             if let change = effect.change, change.revision != changes.last?.revision {
                 changes.append(change)
             }
+            if case .history(let row) = effect, let edit = row.edit, let last = changes.last {
+                changes[changes.count - 1] = last.replacing(last.item, edit: edit)
+            }
             // A rollback is pushed first, and it is measured how it reaches everybody.
             if case .alert(let alert) = effect, alert.kind.isRollback, let last = changes.last,
                 last.revision == alert.id

@@ -13,6 +13,8 @@ extension FlagStore {
         try Self.checkBase(stamp, .member(member.name), changedAt: before?.revision)
         var after = member
         after.name = before?.name ?? member.name
+        after.displayName =
+            member.displayName == "" ? nil : member.displayName ?? before?.displayName
         after.environmentRoles = member.exceptions(since: before)
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }

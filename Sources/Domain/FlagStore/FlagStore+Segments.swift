@@ -50,7 +50,7 @@ extension FlagStore {
             by: definition.segmentKeys,
             of: .segment(key)
         )
-        let row = self.history(
+        var row = self.history(
             .segment,
             key,
             of: environment.organization,
@@ -59,6 +59,10 @@ extension FlagStore {
             to: after,
             stamp
         )
+        if self.rules.recordsSegmentEdits, let before, case .history(var edited) = row {
+            edited.edit = SegmentEdit(from: before, to: definition)
+            row = .history(edited)
+        }
         return [.segment(environment, after), row]
     }
 

@@ -101,6 +101,10 @@ extension FlagsLimits {
     ///
     /// The segment's command must fit in one frame.
     public static let segmentBytesMax = 786_432
+    /// The maximum number of included entries in a segment and its parts.
+    package static let listedEntriesMax = 100_000
+    /// The unchanged entries of a segment from which history and watches have only its edit.
+    package static let editedEntriesMin = 256
     /// The maximum number of components in an attribute path.
     public static let attributePathDepthMax = 16
     /// The maximum number of attributes in one company.

@@ -104,6 +104,7 @@ package struct CompanySheet: Sendable {
         decimalSign: DecimalSign?,
         known: [String: Set<Value.Kind?>]
     ) {
+        let decimalSign = decimalSign ?? sheet.decimalSign
         self.source = (sheet, uses, decimalSign)
         let fields = uses.filter(\.isField)
         guard !sheet.rows.isEmpty, fields.contains(.id), Set(fields).count == fields.count else {

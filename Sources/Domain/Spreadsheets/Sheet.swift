@@ -1,6 +1,7 @@
 internal import Flags
+internal import Workbooks
 
-/// A table that people saved from a spreadsheet as text.
+/// A table that people saved from a spreadsheet, as text or as a workbook.
 ///
 /// The separator, the encoding and the header are recognised. Empty rows, and rows above the header,
 /// are left out.
@@ -25,6 +26,8 @@ package struct Sheet: Sendable {
     package let headings: [Heading]
     /// Each with a cell for every heading.
     package private(set) var rows: [SheetRow]
+    /// The sign before decimals, if the format of the file settles it.
+    let decimalSign: DecimalSign?
 
     static let separators = Array(",;\t|".utf8)
 
@@ -56,6 +59,7 @@ package struct Sheet: Sendable {
             let names = ([columns[0].name] + columns[0].aliases).joined(separator: ", ")
             throw SheetProblem(.noHeader(columns[0].name, names))
         }
+        self.decimalSign = Workbook.marks(bytes) ? .point : nil
         self.headings = headings
         self.rows = rows
     }
@@ -110,7 +114,7 @@ package struct Sheet: Sendable {
     ///
     /// It is the one with which the header has the most known columns. Spreadsheets can name it in a
     /// first line such as `sep=;`, which is not a row.
-    private static func separator(
+    static func separator(
         of text: [UInt8],
         _ columns: [SheetColumn]
     ) -> (separator: UInt8, start: Int) {

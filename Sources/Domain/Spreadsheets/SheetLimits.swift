@@ -8,6 +8,8 @@ package enum SheetLimits {
     package static let columnsMax = 256
     /// Empty cells that rows may leave out at their ends, in all: each takes memory.
     package static let omittedCellsMax = 2_000_000
+    /// Cells of a file from which one column is read.
+    static let listCellsMax = 4_000_000
     /// Bytes of a cell: as many characters as a spreadsheet allows, with room for accents.
     package static let cellBytesMax = 65_536
     /// Rows among which the header is searched for.

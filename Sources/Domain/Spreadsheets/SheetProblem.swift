@@ -19,7 +19,8 @@ package struct SheetProblem: Error, Hashable, Sendable, CustomStringConvertible 
     /// The same problem in a row.
     func at(row: Int) -> SheetProblem { SheetProblem(self.phrase, row: row) }
 
-    package var description: String {
-        self.row.map { "row \($0): \(self.message)" } ?? self.message
-    }
+    /// The problem with its row.
+    package var placed: Phrase { self.row.map { .inRow($0, self.phrase) } ?? self.phrase }
+
+    package var description: String { self.placed.english }
 }

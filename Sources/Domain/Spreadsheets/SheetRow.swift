@@ -20,11 +20,18 @@ package struct SheetRow: Hashable, Sendable {
 struct SheetRowReader {
     private let text: [UInt8]
     private let separator: UInt8
+    private let columnsMax: Int
     private var position: Int
     private var number = 0
 
     /// Reads UTF-8 from `start`.
-    init(_ text: [UInt8], separator: UInt8, from start: Int = 0) {
+    init(
+        _ text: [UInt8],
+        separator: UInt8,
+        from start: Int = 0,
+        columnsMax: Int = SheetLimits.columnsMax
+    ) {
+        self.columnsMax = columnsMax
         self.text = text
         self.separator = separator
         self.position = start
@@ -36,8 +43,8 @@ struct SheetRowReader {
         self.number += 1
         var cells: [String] = []
         while true {
-            guard cells.count < SheetLimits.columnsMax else {
-                throw self.problem(.tooManyColumns(SheetLimits.columnsMax))
+            guard cells.count < self.columnsMax else {
+                throw self.problem(.tooManyColumns(self.columnsMax))
             }
             cells.append(try self.cell())
             guard self.position < self.text.count else { break }

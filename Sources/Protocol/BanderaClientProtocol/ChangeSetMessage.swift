@@ -28,6 +28,7 @@ extension ChangeSetMessage {
 
 extension ChangeRequest: ChangeSetMessage {}
 extension SwitchFlagRequest: ChangeSetMessage {}
+extension EditSegmentRequest: ChangeSetMessage {}
 extension PromoteRequest: ChangeSetMessage {}
 extension CloneFlagRequest: ChangeSetMessage {}
 extension UndoRequest: ChangeSetMessage {}
@@ -87,7 +88,7 @@ extension ClientMethod {
     package var isTransferred: Bool {
         switch self {
         case .change, .promote, .cloneFlag, .undo, .compareEnvironments, .changeSets: true
-        case .switchFlag, .resubmit, .retryRelease, .apply, .exportFile: true
+        case .switchFlag, .editSegment, .resubmit, .retryRelease, .apply, .exportFile: true
         default: false
         }
     }

@@ -10,6 +10,9 @@ extension AccessPolicy {
             guard let signIn = store.signIn(secret: cookie), !signIn.isLink else { return nil }
             return policy.caller(of: signIn, in: store, now: now)
         }
+        policy.terminals = { signIn, policy, store, now in
+            policy.caller(of: signIn, in: store, now: now)
+        }
         return policy
     }
 
@@ -40,7 +43,10 @@ extension AccessPolicy {
             guard revocation == nil, now < certificate.expiresAt else { return nil }
             return Caller(actor: signIn.actor, authority: .platform)
         }
-        let caller = try? self.caller(
+        // A session never rests on another one, which could form a circle.
+        var tokens = self
+        tokens.terminals = nil
+        let caller = try? tokens.caller(
             with: Credentials(tokenHash: signIn.tokenHash),
             in: store,
             now: now

@@ -1,6 +1,7 @@
 internal import BanderaCrypto
 internal import BanderaTLS
 internal import BanderaWire
+internal import FlagStore
 internal import Flags
 internal import Service
 
@@ -18,6 +19,11 @@ extension SignIn {
             )
         } else if call.certificate == nil, !call.credentials.token.isEmpty {
             link.tokenHash = SHA256.hex(call.credentials.token)
+            if let terminal = call.store.signIn(sha256: Self.terminalPrefix + link.tokenHash) {
+                // The person has presented no credential since.
+                (link.tokenHash, link.certificate) = (terminal.tokenHash, terminal.certificate)
+                link.authenticatedAt = terminal.authenticatedAt
+            }
         } else {
             throw Status(
                 code: .permissionDenied,

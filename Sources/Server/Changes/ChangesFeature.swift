@@ -35,6 +35,9 @@ package struct ChangesFeature: Feature {
         methods.add(PromoteRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(CloneFlagRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(SwitchFlagRequest.self, readsState: false) { try await self.answer($0, in: $1) }
+        methods.add(EditSegmentRequest.self, readsState: false) {
+            try await self.answer($0, in: $1)
+        }
         methods.add(UndoRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(ResubmitRequest.self, readsState: false) { try await self.answer($0, in: $1) }
         methods.add(RetryReleaseRequest.self, readsState: false) {

@@ -1,3 +1,4 @@
+internal import Advice
 package import BanderaClientProtocol
 internal import Declarative
 package import Flags
@@ -103,11 +104,8 @@ package struct Import: Sendable {
     }
 
     private mutating func warn(_ entry: Phrase, about isMeant: (FlagDefinition) -> Bool) {
-        let keys = Set(self.objects.flatMap(\.flags).filter(isMeant).map(\.key.rawValue)).sorted()
-        guard !keys.isEmpty else { return }
-        let shown = keys.prefix(ChangeSetLimits.flagsNamedMax)
-        let rest = shown.count < keys.count ? ", … (\(keys.count))" : ""
-        self.warnings.append(entry(shown.joined(separator: ", ") + rest))
+        let keys = Set(self.objects.flatMap(\.flags).filter(isMeant).map(\.key.rawValue))
+        if !keys.isEmpty { self.warnings.append(entry(keys.firstNames)) }
     }
 
     /// How the application's contexts become Bandera's.

@@ -83,8 +83,9 @@ extension ErasedPerson {
             try row.oldValue, try row.text("new_value"),
         ]
         var after = before.map { self.erased(from: $0) ?? $0 }
-        if kind == ObjectHistoryRow.Kind.member.rawValue, self.isNamed(after[0]) {
+        if kind == ObjectHistoryRow.Kind.member.rawValue, self.isNamed(before[0]) {
             after[0] = self.alias
+            for index in 3...4 { after[index] = Self.withoutDisplayName(after[index]) }
         }
         if let member = Self.members[kind] {
             for index in 3...4 {
@@ -95,6 +96,13 @@ extension ErasedPerson {
         let shared = SharedText.stored(after[3].utf8.span, beside: after[4].utf8.span)
         if let shared { after[3] = String(decoding: shared, as: UTF8.self) }
         return after
+    }
+
+    private static func withoutDisplayName(_ json: String) -> String {
+        guard case .object(let fields)? = try? JSONReader.value(Array(json.utf8)),
+            case let kept = fields.filter({ $0.name != "display_name" }), kept.count < fields.count
+        else { return json }
+        return Value.object(kept).json
     }
 
     /// What members of documents name somebody, by the kind of the row.

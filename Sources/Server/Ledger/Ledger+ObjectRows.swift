@@ -32,16 +32,22 @@ extension Ledger {
             var sets = try AppliedSets(database)
             for (object, start) in objects {
                 var next = start
+                var later = try Self.segment(object, of: organization, database)
                 for _ in 0..<limit {
                     guard let row = try Self.row(of: object, in: organization, at: next, database)
                     else { break }
                     let id = UInt64(bitPattern: try row.integer("id"))
                     let revision = HistoryRowID(id).revision
+                    let values = SegmentRow(
+                        before: Self.document(try row.oldValue),
+                        after: Self.document(try row.text("new_value"))
+                    ).whole(given: later)
+                    later = values.before
                     let change = ObjectRow(
                         revision: revision,
                         action: HistoryAction(rawValue: try row.text("action")),
-                        before: Self.document(try row.oldValue),
-                        after: Self.document(try row.text("new_value")),
+                        before: values.before,
+                        after: values.after,
                         source: try sets.set(of: id)?.source ?? ""
                     )
                     guard visit(object, change), change.action != .create else { break }
@@ -54,6 +60,21 @@ extension Ledger {
     }
 
     private static func document(_ text: String) -> Value { (try? JSONReader.value(text)) ?? .null }
+
+    /// The document of a segment, from which the lists in its rows follow; null for other objects.
+    private static func segment(
+        _ object: ChangedObject,
+        of organization: String,
+        _ database: Database
+    ) throws -> Value {
+        guard object.kind == .segment else { return .null }
+        let row = try database.row(
+            sql:
+                "SELECT document FROM segments WHERE organization = ? AND environment = ? AND key = ?",
+            arguments: [organization, object.environment, object.subject]
+        )
+        return Self.document(try row?.text("document") ?? "")
+    }
 
     private static func row(
         of object: ChangedObject,

@@ -248,9 +248,9 @@ private struct EnvironmentUndoing {
             }
             if try flag.undo(row) { self.past[subject] = flag }
         case ObjectHistoryRow.Kind.segment.rawValue:
-            let old = try row.oldValue
-            self.segments[subject] =
-                old.isEmpty ? nil : try Segment(document: try JSONReader.value(old))
+            let old = try SegmentRow(row).whole(given: self.segments[subject]?.document ?? .null)
+                .before
+            self.segments[subject] = old == .null ? nil : try Segment(document: old)
         default:
             break
         }
@@ -263,5 +263,12 @@ private struct EnvironmentUndoing {
             flags.append(try Ledger.flag(past, self.environment, FlagKey(key), in: database))
         }
         return flags.sorted { $0.key.rawValue < $1.key.rawValue }
+    }
+}
+
+extension SegmentRow {
+    fileprivate init(_ row: Row) throws {
+        let read = { (text: String) in text.isEmpty ? Value.null : try JSONReader.value(text) }
+        self.init(before: try read(row.oldValue), after: try read(row.text("new_value")))
     }
 }

@@ -53,7 +53,7 @@ struct LedgerBatch {
         case .flag(let row):
             self.history.append(.flag(row, id: Self.id(row.revision, &rows)))
         case .history(let row):
-            self.history.append(.object(row, id: Self.id(row.revision, &rows)))
+            self.history.append(.object(row.recorded, id: Self.id(row.revision, &rows)))
         case .totals(let totals):
             self.lastTotals[FlagName(totals.environment, totals.flag)] = self.totals.count
             self.totals.append(totals)

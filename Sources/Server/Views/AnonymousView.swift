@@ -1,4 +1,4 @@
-internal import Accounts
+package import Accounts
 package import BanderaWire
 package import FlagStore
 package import Flags
@@ -26,7 +26,12 @@ package struct AnonymousView: Sendable {
 
     /// The view of the person with a session cookie.
     package func view(session: String?) throws(Status) -> CallerView {
-        let caller = try self.caller(with: Credentials(session: session))
+        try self.view(with: Credentials(session: session))
+    }
+
+    /// The view of the caller with any credentials.
+    package func view(with credentials: Credentials) throws(Status) -> CallerView {
+        let caller = try self.caller(with: credentials)
         return CallerView(of: self.store, for: caller, on: self.node, now: self.now)
     }
 
@@ -59,6 +64,11 @@ package struct AnonymousView: Sendable {
 
     /// The session or link with a secret, even if it is no longer valid.
     package func signIn(secret: String) -> SignIn? { self.store.signIn(secret: secret) }
+
+    /// Whether a command line has a session, even one that is no longer valid.
+    package func hasSession(_ key: TerminalKey) -> Bool {
+        self.store.signIn(sha256: key.sessionHash) != nil
+    }
 
     /// The one-time link with a secret, if it is still valid.
     package func link(secret: String) -> SignIn? {

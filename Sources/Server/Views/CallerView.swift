@@ -212,6 +212,14 @@ extension CallerView {
         self.store(.readAccess, of: organization)?.member(name, of: organization)
     }
 
+    /// The full name of a member, if they have one; any person of the organization may ask.
+    package func displayName(of actor: ActorID) -> String? {
+        guard case .member(let organization, let name) = actor, self.caller.mayReadNames,
+            self.belongs(to: organization)
+        else { return nil }
+        return self.store.member(name, of: organization)?.displayName
+    }
+
     /// The names of a few members who have a permission; any person of the organization may ask.
     package func members(who question: AccessQuestion) -> [String] {
         self.caller.mayReadNames && self.belongs(to: question.organization)

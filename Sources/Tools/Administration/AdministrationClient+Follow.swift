@@ -65,7 +65,7 @@ extension AdministrationClient {
                         guard try body(.snapshot(ruleset.flags, ruleset.revision)) else { return }
                     case .changed(let changes):
                         for change in changes {
-                            guard try body(.change(change)) else { return }
+                            guard try body(.change(change.delivered(asEdit: false))) else { return }
                         }
                     }
                 }

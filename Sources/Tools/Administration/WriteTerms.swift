@@ -18,6 +18,8 @@ package struct WriteTerms: Hashable, Sendable {
     package var at = ""
     /// Whether the command line asks before users lose a feature; the cluster is not told.
     package var asksBeforeLoss = false
+    /// Whether the command line asks no questions.
+    package var isUnattended = false
 
     /// Terms; by default there are none.
     package init(

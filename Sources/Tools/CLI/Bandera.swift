@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Synchronization
 
 /// The command-line program.
 struct Bandera: AsyncParsableCommand {
@@ -46,7 +47,8 @@ struct Bandera: AsyncParsableCommand {
             CommandGroup(
                 name: "Team",
                 subcommands: [
-                    WhoAmICommand.self, MemberCommand.self, TokenCommand.self,
+                    LoginCommand.self, LogoutCommand.self, WhoAmICommand.self, MemberCommand.self,
+                    TokenCommand.self,
                     EnvironmentCommand.self, CompanyCommand.self, PlanCommand.self,
                     OrganizationCommand.self,
                 ]
@@ -93,14 +95,22 @@ struct Bandera: AsyncParsableCommand {
             """
     }
 
-    /// Parses arguments; only those that fail pay for the search for other names of options.
-    private static func command(_ arguments: [String]) throws -> (any ParsableCommand, [String]) {
+    /// Parses arguments; only those that fail pay for the search for other readings.
+    private static func command(
+        _ arguments: [String]
+    ) async throws -> (any ParsableCommand, [String]) {
         do {
-            return (try Self.parseAsRoot(arguments), arguments)
+            return (try await Self.asyncParseAsRoot(arguments), arguments)
         } catch {
+            for reading in Synonyms.readings(of: arguments) {
+                if let command = try? await Self.asyncParseAsRoot(reading) {
+                    return (command, reading)
+                }
+            }
+            // The error is about an argument that no other name explains.
             let rewritten = Synonyms.options(in: arguments)
             guard rewritten != arguments else { throw error }
-            return (try Self.parseAsRoot(rewritten), rewritten)
+            return (try await Self.asyncParseAsRoot(rewritten), rewritten)
         }
     }
 
@@ -113,7 +123,8 @@ struct Bandera: AsyncParsableCommand {
         var arguments = typed == ["help", "--all"] ? ["--help"] : Synonyms.command(in: typed)
         do {
             var command: any ParsableCommand
-            (command, arguments) = try Self.command(arguments)
+            (command, arguments) = try await Self.command(arguments)
+            Invocation.current.arguments.withLock { $0 = arguments }
             try RepeatedOptions.check(
                 arguments,
                 of: type(of: command),

@@ -1,6 +1,7 @@
 internal import BanderaClient
 internal import BanderaWire
 internal import Declarative
+internal import Flags
 internal import Service
 
 /// The error of a command: what failed, on which object, and what to do next.
@@ -27,6 +28,13 @@ struct CommandFailure: Error, Equatable, Sendable, CustomStringConvertible {
     /// An invalid value or combination of options, found before anything is sent.
     static func usage(_ what: String, next: String = "") -> CommandFailure {
         CommandFailure(.usage, what, next: next)
+    }
+
+    /// Runs a check whose error is an invalid value.
+    static func checking<Checked>(
+        _ check: () throws(FlagsError) -> Checked
+    ) throws(CommandFailure) -> Checked {
+        do { return try check() } catch { throw .usage(error.message) }
     }
 
     /// A connection setting or a profile that is missing or invalid.
@@ -76,8 +84,8 @@ extension CommandFailure {
                 .unauthorized,
                 sentence,
                 next:
-                    "'bandera whoami' shows who you are and which role you have; if it fails too, ask an "
-                    + "administrator for a new token or certificate"
+                    "'bandera whoami' shows who you are and which role you have; if it fails too, run "
+                    + "'bandera login', or ask an administrator for a new token or certificate"
             )
         case .unavailable where error.reason == .noLeader:
             self.init(.unavailable, sentence, next: Texts.nextNoLeader)

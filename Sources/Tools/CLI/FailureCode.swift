@@ -62,6 +62,7 @@ extension FailureCode {
     static let alreadyExists = Self(.alreadyExists)
     static let unauthenticated = Self(.unauthenticated)
     static let timedOut = Self(.deadlineExceeded)
+    static let stale = Self(.aborted, .stale)
     static let illegalTransition = Self(.failedPrecondition, .illegalTransition)
     static let needsApproval = Self(
         Status(

@@ -56,14 +56,14 @@ extension Texts {
 extension Texts {
     static let noEndpoint = "no endpoint is set"
     static let nextNoEndpoint =
-        "use --endpoints host:port, set BANDERA_ENDPOINTS, or create a profile (see 'bandera help')"
+        "run 'bandera login URL' with the address of your panel, or use --endpoints host:port (see 'bandera explain settings')"
     static let noEnvironment = FileTexts.noEnvironment
     static let nextNoEnvironment =
         "use --environment organization/environment, such as acme/production, or set "
         + "BANDERA_ENVIRONMENT"
     static let noCredentials = "no credentials are set"
     static let nextNoCredentials =
-        "use --ca with --certificate and --key, or set BANDERA_CA with BANDERA_CERTIFICATE and "
+        "run 'bandera login', use --ca with --certificate and --key, or set BANDERA_CA with BANDERA_CERTIFICATE and "
         + "BANDERA_KEY, or with BANDERA_TOKEN"
     static let noOrganization = FileTexts.noOrganization
     static let nextNoOrganization =

@@ -24,6 +24,8 @@ package final class WatchFrame {
     private var frames = InlineArray<4, PreparedFrame?>(repeating: nil)
     private var compressionCount = 0
     private var encoded: [Form: ByteBuffer] = [:]
+    /// The frame with edits in place of long lists; `nil` if there are none.
+    private var edited: WatchFrame?
 
     /// Smaller messages gain too little.
     private static let compressedBytesMin = 4 << 10
@@ -33,13 +35,31 @@ package final class WatchFrame {
         let isForPeople: Bool
     }
 
-    package init(_ message: WatchMessage) { self.message = message }
+    package init(_ message: WatchMessage) {
+        guard case .changes(let news) = message.event,
+            news.changes.contains(where: { $0.edit != nil })
+        else {
+            self.message = message
+            return
+        }
+        self.message = message.delivered(asEdits: false)
+        self.edited = WatchFrame(delivering: message.delivered(asEdits: true))
+    }
+
+    private init(delivering message: WatchMessage) { self.message = message }
+
+    /// The frame for the client of a watch.
+    package func form(for request: WatchRequest) -> WatchFrame {
+        request.acceptsEdits ? self.edited ?? self : self
+    }
 
     /// The revision that a client has after this frame.
     package var revision: Revision { self.message.event.revision ?? .zero }
 
     /// The number of forms that were made, apart from plain ones of the binary protocol.
-    package var encodingCount: Int { self.encoded.count + self.compressionCount }
+    package var encodingCount: Int {
+        self.encoded.count + self.compressionCount + (self.edited?.encodingCount ?? 0)
+    }
 
     /// The message in a door's encoding.
     package func bytes(
@@ -74,6 +94,12 @@ package final class WatchFrame {
 extension WatchFrame: Sendable {}
 
 extension WatchMessage {
+    fileprivate func delivered(asEdits: Bool) -> WatchMessage {
+        guard case .changes(var news) = self.event else { return self }
+        news.changes = news.changes.map { $0.delivered(asEdit: asEdits) }
+        return WatchMessage(event: .changes(news), epoch: self.epoch)
+    }
+
     /// The same without who made and changed flags and segments.
     var withoutNames: WatchMessage {
         var message = self
@@ -99,11 +125,6 @@ extension Change {
             case .segment(let segment): .segment(segment.withoutNames)
             case .segmentRemoved: self.item
             }
-        return Change(
-            revision: self.revision,
-            environment: self.environment,
-            item: item,
-            isUrgent: self.isUrgent
-        )
+        return self.replacing(item, edit: self.edit)
     }
 }

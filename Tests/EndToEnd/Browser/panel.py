@@ -14,7 +14,7 @@ SHOTS = Path(os.environ.get("BANDERA_SHOTS", HOME / "shots"))
 AWKWARD = "=1+1 \"'></textarea><img src=x data-injected> &amp;"
 
 SECTIONS = [
-    "", "flags", "new-flag", "releases", "releases/new", "alerts", "emergency", "plans", "companies", "segments",
+    "", "flags", "new-flag", "releases", "releases/new", "approvals", "alerts", "emergency", "plans", "companies", "segments",
     "playground", "analytics", "cluster", "report", "people", "audit", "branding", "organizations", "settings",
     "experiments", "notifications", "platform", "events", "events/breakdown", "events/metrics",
 ]

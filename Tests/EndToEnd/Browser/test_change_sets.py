@@ -77,7 +77,7 @@ def test_a_reviewer_reaches_every_part_and_an_approved_set_still_waits(tenant, r
     ana = Client(tenant.member("ana", "release_manager"))
     answer = ana.post(f"{tenant.path}/change-sets", json={"changes": changes}, params=terms, timeout=60)
     assert answer.status_code == 200, answer.text
-    luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("releases")
+    luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("approvals")
     luis.main.get_by_role("link", name="Show all changes").click()
     for first in (1, 51, 101, 151):
         expect(luis.main.locator("#parts code").first).to_have_text(f"f{first}")
@@ -85,19 +85,19 @@ def test_a_reviewer_reaches_every_part_and_an_approved_set_still_waits(tenant, r
     expect(luis.main.locator("#parts code")).to_have_text([f"f{number}" for number in range(201, 211)])
     luis.check("change-set")
 
-    luis.open("releases").press("Approve")
+    luis.open("approvals").press("Approve")
     luis.confirm()
     expect(luis.main.locator("#decided")).to_contain_text(f"It is scheduled for Mar 1, {NEXT_YEAR}")
-    luis.press("Cancel…")
+    luis.open("releases").press("Cancel…")
     luis.confirm()
-    expect(luis.main.locator("#decided")).to_contain_text("It was cancelled later")
+    expect(luis.open("approvals").main.locator("#decided")).to_contain_text("It was cancelled later")
 
 
 def test_turning_on_and_starting_a_release_is_one_proposal(tenant, reader):
     tenant.create_flag("search", status="draft", enabled=False, rollout_percentage=0)
     tenant.operator.change("PUT", tenant.environment, {"approvals": 1})
     ana = reader(tenant.name, tenant.member("ana", "release_manager")).open("releases/new?flag=search")
-    luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("releases")
+    luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("approvals")
     ana.press("Review and start")
     expect(ana.review).to_contain_text("Request approval in production")
     ana.confirm("launch")
@@ -105,14 +105,16 @@ def test_turning_on_and_starting_a_release_is_one_proposal(tenant, reader):
     proposal = luis.main.locator("#proposals li")
     expect(proposal).to_have_count(1)
     expect(proposal).to_contain_text("Start the release of search: 5")
+    expect(proposal.locator("b").first).to_contain_text("Release search, starting at 5")
+    proposal.get_by_text("Details").click()
     expect(proposal.locator("ins", has_text="Active")).to_be_visible()
     proposal.get_by_label("Add a comment").fill(AWKWARD)
     luis.press("Comment")
-    expect(ana.open("releases").main.locator("p.remark")).to_contain_text(AWKWARD)
+    expect(ana.open("approvals").main.locator("p.remark")).to_contain_text(AWKWARD)
     ana.check("state-proposed-set")
     luis.press("Approve")
     luis.confirm()
-    expect(luis.main.locator(".running header")).to_contain_text("Running, step 1")
+    expect(luis.open("releases").main.locator(".running header")).to_contain_text("Running, step 1")
     assert tenant.flag("search")["rollout_percentage"] == 5
 
 
@@ -128,7 +130,7 @@ def test_a_proposed_set_names_the_change_that_outdates_it(tenant, reader):
     schedule(ana, f"{NEXT_YEAR}-03-01T09:00")
     ana.confirm()
     expect(ana.review).to_contain_text("If it is approved in time")
-    proposal = ana.open("releases").main.locator("#proposals li")
+    proposal = ana.open("approvals").main.locator("#proposals li")
     expect(proposal).to_contain_text(f"Scheduled for Mar 1, {NEXT_YEAR}, 09:00")
 
     luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("emergency")
@@ -221,7 +223,7 @@ def test_proposals_of_other_environments_are_approved_in_one_place(tenant, stagi
     staging.create_flag("search")
     tenant.operator.change("PUT", staging.environment, {"approvals": 1})
     ana = in_staging(reader(tenant.name, tenant.member("ana", "release_manager"))).open("flags")
-    luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("releases")
+    luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("approvals")
     ana.main.get_by_role("switch").click()
     ana.confirm("too slow")
     expect(luis.main.locator("#inbox")).to_contain_text("too slow")

@@ -80,7 +80,7 @@ def test_a_winner_among_three_waits_for_approval(tenant, reader):
     ana.page.wait_for_selector("body.connected #verdict")
     ana.press("“short” for everybody")
     ana.confirm()
-    expect(luis.open("releases").main.locator("#proposals")).to_contain_text("entregar short")
+    expect(luis.open("approvals").main.locator("#proposals")).to_contain_text("entregar short")
     luis.press("Aprobar")
     luis.confirm()
     expect(ana.open("experiments").main).to_contain_text("Chosen: short")

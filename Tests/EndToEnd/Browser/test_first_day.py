@@ -103,7 +103,7 @@ class Day:
         expect(self.ana.main.locator("#proposals")).to_contain_text(reason)
 
     def approve(self, reason):
-        """Luis has the page Releases open all day."""
+        """Luis has the page Approvals open all day."""
         proposal = self.luis.main.locator("#proposals li", has_text=reason)
         proposal.get_by_role("button", name=self.say("Approve", "Aprobar")).click()
         expect(self.luis.review).to_be_visible()
@@ -147,7 +147,7 @@ class Day:
         expect(self.ana.main.get_by_role("row", name=ANA)).to_contain_text("1 passkey")
         expect(self.ana.main.get_by_role("row", name=LUIS)).to_contain_text(self.say("password", "contraseña"))
         self.check(self.ana, "people")
-        self.go(self.luis, "Releases", "Lanzamientos")
+        self.go(self.luis, "Approvals", "Aprobaciones")
 
     def import_companies(self):
         ana = self.ana
@@ -171,7 +171,8 @@ class Day:
         self.go(ana, "Create a flag", "Crea un flag", "#first-steps")
         ana.main.locator("[name=name]").fill("Puntos")
         ana.press(say("Create flag", "Crear flag"))
-        self.confirm_and_leave(ana)
+        ana.page.wait_for_url(f"**/flags/{KEY}*")
+        ana.page.wait_for_selector("body.connected")
         self.check(ana, "draft")
         ana.main.get_by_role("slider").fill("100")
         ana.press(say("Review and save", "Revisar y guardar"))
@@ -216,6 +217,7 @@ class Day:
         expect(self.luis.main.locator("#proposals")).to_contain_text(f"{YEAR}, 09:00 (America/Bogota)")
         self.check(self.luis, "proposal")
         self.approve("campaña")
+        self.go(ana, "Releases", "Lanzamientos")
         expect(ana.main.locator("#coming")).to_contain_text(f"{YEAR}, 09:00 (America/Bogota)")
         self.check(ana, "coming")
         ana.press(say("Cancel…", "Cancelar…"))
@@ -236,6 +238,7 @@ class Day:
         self.check(ana, "release-review")
         self.request_approval("con cuidado")
         self.approve("con cuidado")
+        self.go(ana, "Releases", "Lanzamientos")
         expect(ana.main.locator(".running header")).to_contain_text(say("Running, step 1", "En curso, paso 1"))
         self.check(ana, "release")
         service.finds_a_visitor_with_the_feature()

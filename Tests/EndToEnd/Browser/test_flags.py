@@ -13,7 +13,7 @@ def test_a_completion_names_its_losses_and_can_be_undone(tenant, reader):
     tenant.create_flag("wallet", prerequisites=[{"flag": "pay", "variations": ["on"]}])
     ana = reader(tenant.name, locale="es-MX").open("flags/pay")
     ana.main.locator(".more summary").click()
-    ana.press("Terminar…")
+    ana.press("Retirar…")
     expect(ana.review.locator("[data-impact=loss]")).to_have_text(
         ["Todos los usuarios pierden el flag pay.", "Todos los usuarios pierden el flag wallet, porque usa el flag pay."]
     )
@@ -292,5 +292,5 @@ def test_a_later_loss_names_its_date_in_words(tenant, reader):
     tenant.create_flag("pay", end_date="2099-03-05T12:00:00Z", rollout_percentage=50)
     ana = reader(tenant.name, locale="es-MX").open("flags/pay")
     ana.main.locator(".more summary").click()
-    ana.press("Terminar…")
+    ana.press("Retirar…")
     expect(ana.review.locator("[data-impact=loss]")).to_contain_text(["hasta 5 "])

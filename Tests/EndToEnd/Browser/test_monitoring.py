@@ -121,7 +121,7 @@ def test_the_platform_ranks_organizations(tenant, reader):
 def test_only_operators_transfer_the_leadership(tenant, reader):
     successor = leader() % 3 + 1
     eva = reader(tenant.name, tenant.member("eva", "organization_admin")).open("cluster")
-    expect(eva.main.get_by_role("button", name="Transfer")).to_have_attribute("title", re.compile("super_admin"))
+    expect(eva.main.get_by_role("button", name="Transfer")).to_have_attribute("title", re.compile("Super admin"))
     assert eva.page.request.post(f"{eva.root}/do/cluster-transfer", form={"to": successor}).status == 403
     ana = reader().open("cluster")
     ana.press("Transfer…")

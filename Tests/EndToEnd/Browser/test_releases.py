@@ -13,7 +13,7 @@ def test_a_staged_release_runs_to_its_end(tenant, reader):
     ana = reader(tenant.name, tenant.member("ana", "release_manager")).open("releases/new?flag=search")
     luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("releases")
     ana.main.get_by_label("Custom").check()
-    ana.main.get_by_label("Then wait").nth(1).fill("1s")
+    ana.main.get_by_label("Then wait").nth(1).fill("")
     ana.main.get_by_label("Approvals").nth(1).fill("1")
     ana.check("state-custom-release")
     ana.press("Review and start")
@@ -34,7 +34,7 @@ def test_a_change_waits_for_approval(tenant, reader):
     tenant.create_flag("search")
     tenant.operator.change("PUT", tenant.environment, {"approvals": 1})
     ana = reader(tenant.name, tenant.member("ana", "release_manager")).open("flags")
-    luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("releases")
+    luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("approvals")
     ana.main.get_by_role("switch").click()
     expect(ana.review).to_contain_text("Request approval in production")
     ana.confirm("too slow")
@@ -112,7 +112,7 @@ def test_a_forbidden_button_says_who_may(tenant, reader):
     tenant.member("ana", "release_manager")
     eva = reader(tenant.name, tenant.member("eva", "developer")).open("flags")
     eva.main.get_by_role("switch").click(force=True)
-    expect(eva.page.locator("#said")).to_have_text("Requires the role release_manager. Ask ana.")
+    expect(eva.page.locator("#said")).to_have_text("Requires the role Release manager. Ask ana.")
     for action in ["emergency-rollback", "flag-edit"]:
         assert eva.page.request.post(f"{eva.root}/do/{action}", form={"key": "search", "rollout": "0"}).status == 403
     expect(reader(tenant.name).open("audit?show=rejected").main.locator("table, .entries")).to_contain_text("eva")

@@ -53,12 +53,12 @@ def test_an_approval_shows_its_consequences_and_the_log_finds_the_sets(tenant, r
     ana.confirm("slower")
     later = submit(tenant, Client(token), [rollout("pay", 5)], proposal=True, at=f"{MARCH} 09:00")["id"]
 
-    luis.open("releases").main.locator(f"#proposal-{later}").get_by_role("button", name="Approve").click()
+    luis.open("approvals").main.locator(f"#proposal-{later}").get_by_role("button", name="Approve").click()
     expect(luis.review).to_contain_text("Will lose it")
     luis.check("state-approve-scheduled")
-    ana.open("releases").main.locator(f"#proposal-{later}").get_by_role("button", name="Withdraw").click()
+    ana.open("approvals").main.locator(f"#proposal-{later}").get_by_role("button", name="Withdraw").click()
     ana.confirm()
-    expect(luis.open("releases").main.locator("#decided")).to_contain_text("ana withdrew the proposal for pay")
+    expect(luis.open("approvals").main.locator("#decided")).to_contain_text("ana withdrew the proposal for pay")
     expect(luis.main.locator("#proposals")).to_contain_text("Once approved, this stops change set")
     luis.check("state-approval-stops")
     luis.press("Approve")
@@ -87,7 +87,7 @@ def test_a_proposal_that_nobody_can_approve_is_warned_about(tenant, reader):
     ana.check("state-no-approver")
     assert "no member can approve" in str(submit(tenant, admin, [rollout("search", 5)], proposal=True)["warnings"])
     tenant.catch_up()
-    luis = reader(tenant.name, made["secret"]).open("releases")
+    luis = reader(tenant.name, made["secret"]).open("approvals")
     expect(luis.main.get_by_role("button", name="Approve")).to_be_disabled()
     expect(luis.main).to_contain_text("You and ana count as one person")
 

@@ -11,11 +11,10 @@ def test_create_a_flag_and_turn_it_on(tenant, reader):
     ana.page.wait_for_selector("body.connected")
     ana.main.get_by_label("Name").fill("Envío rápido")
     ana.press("Create flag")
-    ana.confirm()
     expect(ana.main.locator("h1")).to_have_text("envio_rapido")
 
     ana.main.get_by_role("switch").click()
-    expect(ana.review.locator("ins")).to_have_text(["yes", "Active"])
+    expect(ana.review).to_contain_text("is on for everybody")
     assert tenant.flag("envio_rapido")["enabled"] is False
     ana.confirm("launch")
     expect(ana.main.get_by_role("switch")).to_be_checked()

@@ -10,7 +10,7 @@ import pytest
 from cluster import HOST, Client, Organization
 
 # Commands that read the nodes or a drill's own cluster in other ways, and one whose output is a protocol.
-SPECIAL = {"cluster init", "drill run", "example shop", "mcp"}
+SPECIAL = {"cluster init", "drill run", "example shop", "logout", "mcp"}
 VALUES = {
     "host:port": f"{HOST}:1",
     "organization/environment": "acme/production",
@@ -161,7 +161,7 @@ def test_changes_that_need_approval_can_be_proposed_as_advised():
 def test_enabling_says_what_is_missing(shop):
     assert run(shop, "flag create search").returncode == 0
     text = run(shop, "flag enable search -o table").stdout
-    assert "it is a draft (activate it); its rollout is 0 % (raise it)" in text
+    assert "it is a draft; its rollout is 0 %; turn it on" in text
 
 
 def test_explain_takes_a_format(shop):

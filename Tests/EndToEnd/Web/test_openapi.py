@@ -81,6 +81,8 @@ def visit_flags(call):
     call.read("getFlag", "setOverride", "evaluate", "listFlags", "segments", "rules", "history")
     call("evaluate", {"context": {}}, key="missing")
     call("evaluateAll", {"context": {"targetingKey": "ana"}})
+    call("addToSegment", {"ids": ["eva", "luis"]}, key="beta")
+    call("removeFromSegment", {"ids": ["eva"]}, key="beta")
     call("getSegment", key="beta")
     call("removeOverride", level="user", subject="ana")
     call("restoreFlag", {"revision": created})

@@ -73,8 +73,30 @@ import Testing
         #expect(!self.receiver.request.hasBasis)
     }
 
+    @Test mutating func appliesAnEditOnlyToItsBase() {
+        func change(_ revision: UInt64, _ users: [String], base: UInt64? = nil) -> Change {
+            let segment = makeSegment("beta", revision: revision, users: base == nil ? users : [])
+            let (list, none) = (
+                ListEdit(added: users, removed: ["ana"]), ListEdit(added: [], removed: [])
+            )
+            return makeChange("a", revision: revision).replacing(
+                .segment(segment),
+                edit: base.map { SegmentEdit(base: Revision($0), included: list, excluded: none) }
+            )
+        }
+        _ = self.receiver.received(self.snapshot(10, ["a"]))
+        _ = self.receiver.received(
+            self.changes([change(11, ["ana", "luis"]), change(12, ["eva"], base: 11)])
+        )
+        let stored = self.receiver.ruleset.compiledSegment("beta")?.segment
+        #expect(stored?.definition.included == ["luis", "eva"])
+        let outcome = self.receiver.received(self.changes([change(13, ["zoe"], base: 11)]))
+        #expect(outcome == .broken("the node sent an edit of another revision of segment beta"))
+        #expect(!self.receiver.request.hasBasis)
+    }
+
     @Test func asksForEverythingAtFirst() {
-        #expect(self.receiver.request == WatchRequest(environment: acme))
+        #expect(self.receiver.request == WatchRequest(environment: acme, acceptsEdits: true))
     }
 
     @Test mutating func takesASnapshotAndContinuesFromIt() {
@@ -82,7 +104,12 @@ import Testing
         #expect(self.receiver.ruleset.count == 2)
         #expect(
             self.receiver.request
-                == WatchRequest(environment: acme, from: Revision(10), hasBasis: true)
+                == WatchRequest(
+                    environment: acme,
+                    from: Revision(10),
+                    hasBasis: true,
+                    acceptsEdits: true
+                )
         )
     }
 

@@ -110,6 +110,25 @@ struct LeavingTests {
         #expect(try self.works(self.marta))
     }
 
+    @Test func aFullNameIsShownKeptAndErased() throws {
+        let panel = try self.admin.visitor()
+        _ = try panel.act("add-members", ["names": "Eva Ruiz <eva>", "role": "viewer"])
+        let eva = try self.admin.addMember("eva")
+        try eva.createFlag("menu")
+        try self.admin.cluster.restart()
+        #expect(try self.admin.get("\(Acme.path)/members/eva")["display_name"] == "Eva Ruiz")
+        let viewer = try self.admin.addMember("omar", role: "viewer").visitor()
+        #expect(try viewer.page("flags/menu/history").text.contains("Eva Ruiz"))
+        _ = try panel.act("name-member", ["named": "EVA", "display_name": "Eva \"Ruiz\" Paz"])
+        try self.admin.run("member put eva --role viewer --name", "")
+        #expect(try self.admin.get("\(Acme.path)/members/eva").members["display_name"] == nil)
+        #expect(try self.admin.get("\(Acme.path)/history").description.contains("Paz"))
+        try self.admin.run("member remove eva")
+        try self.admin.run("member erase eva --confirm eva")
+        #expect(try !self.admin.get("\(Acme.path)/history").description.contains("Ruiz"))
+        try self.admin.run("history verify")
+    }
+
     @Test func waitingChangesDoNotBringAnErasedNameBack() throws {
         let omar = try self.admin.addMember("omar")
         let eva = try self.admin.addMember("eva")

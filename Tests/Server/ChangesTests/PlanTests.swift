@@ -81,7 +81,7 @@ struct PlanTests {
                 try ben.run(command)["warnings"].description.ranges(of: "has no plan").count == 1
             )
         }
-        let page = try ben.visitor().page("releases").text
+        let page = try ben.visitor().page("approvals").text
         #expect(page.ranges(of: "has no plan").count == 1)
         #expect(page.contains(#"data-impact="loss""#))
     }

@@ -44,7 +44,7 @@ struct ReviewTests {
         try ana.run("release start wallet --steps 5%:1h,100% --turn-on --propose")
         let id = try luis.get("\(Acme.path)/inbox")["proposals"][0]["id"]
         let shown = try luis.output("proposal show \(id) -o table")
-        let page = try luis.visitor().page("releases").text
+        let page = try luis.visitor().page("approvals").text
         let parts = [
             "qa of flag wallet goes live and serves on", "android", "to: named users (1)",
             "serves off, regardless of the rollout, to: company bank", "includes: named users (2)",

@@ -49,6 +49,27 @@ struct SourceScheduleTests {
         #expect(try git.run("diff").json["drift"].array.isEmpty)
     }
 
+    @Test func anEditFollowsAFlagThatAScheduleBringsBack() throws {
+        var git = self.first
+        git.options += " --overwrite"
+        try self.admin.run("flag archive sale --at 2d")
+        try git.merge("sale", ["target_plans": ["FREE"]], "--at 2d")
+        git.options = self.first.options
+        try git.merge("sale", ["target_plans": ["PRO"]])
+        self.wait()
+        #expect(try self.admin.flag("sale")["target_plans"] == ["PRO"])
+    }
+
+    @Test func theRevertOfAnEditThatAnotherScheduleMakesWritesNothing() throws {
+        var git = self.first
+        try self.admin.send("PATCH", "\(Acme.flags)/sale?at=3h", ["target_plans": ["PRO"]])
+        try git.merge("sale", ["target_plans": ["PRO"]], "--at 3h")
+        try self.admin.updateFlag("sale", ["target_plans": ["FREE"]])
+        let answer = try git.merge("sale", ["target_plans": ["STAFF"]])
+        #expect(answer["drift"].description.contains("target_plans"))
+        #expect(try self.admin.flag("sale")["target_plans"] == ["FREE"])
+    }
+
     @Test func aLaterRevertIsASecondStep() throws {
         var git = self.first
         try git.merge("sale", ["target_plans": ["FREE"]], "--at 2d")

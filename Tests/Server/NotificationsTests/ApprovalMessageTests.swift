@@ -40,7 +40,7 @@ struct ApprovalMessageTests {
                 "requested",
                 ["proposal": id, "flag": "pay", "reason": "ready"]
             )
-            let page = "/panel/acme/production/releases"
+            let page = "/panel/acme/production/approvals"
             #expect(request["url"] == "https://flags.invalid\(page)#proposal-\(id)")
             #expect(
                 request["summary"]

@@ -27,7 +27,7 @@ struct AccessTableTests {
         let viewer = everybody.union(reads).union([.signInLink])
         let developer = viewer.union([
             .write, .scanKeys, .change, .promote, .cloneFlag, .undo, .resubmit, .retryRelease,
-            .apply, .switchFlag,
+            .apply, .switchFlag, .editSegment,
         ])
         let releaseManager = developer.union([
             .saveReleasePlan, .removeReleasePlan, .saveMetric, .removeMetric,
@@ -358,6 +358,14 @@ struct AccessTableTests {
         case .resubmit:
             ResubmitRequest(organization: organization, id: Revision(1), terms: ChangeTerms())
                 .encode()
+        case .editSegment:
+            EditSegmentRequest(
+                organization: organization,
+                environment: environment.environment,
+                key: "list",
+                ids: ["ana"],
+                terms: ChangeTerms()
+            ).encode()
         case .switchFlag:
             SwitchFlagRequest(
                 organization: organization,

@@ -21,7 +21,7 @@ import Testing
             .whoAmI, .topology, .evaluate, .evaluateAll, .watch, .write, .administer, .reportUsage,
             .change, .promote, .cloneFlag, .undo, .apply, .transfer,
             .putChannel, .removeChannel, .testChannel, .testNotification, .inject, .invite,
-            .withdrawInvitation, .resubmit, .retryRelease, .switchFlag,
+            .withdrawInvitation, .resubmit, .retryRelease, .switchFlag, .editSegment,
         ]
         for method in ClientMethod.allCases {
             let call = try AccessTableTests.call(method, in: AccessTableTests.own)

@@ -27,7 +27,8 @@ import Testing
     }
 
     @Test(arguments: [
-        "login": "BANDERA_TOKEN", "-o json flag list": "put options after",
+        "config": "bandera login", "flag schedule k": "add --at",
+        "-o json flag list": "put options after",
         "flag -e a/b list": "put options after", "flag zzz": "'bandera flag --help'",
         String(repeating: "é", count: 10_000): "'bandera --help'",
     ])

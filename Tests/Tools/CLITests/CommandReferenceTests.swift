@@ -1,3 +1,4 @@
+import ArgumentParser
 import FoundationEssentials
 import RepositoryTestKit
 import Testing
@@ -15,6 +16,20 @@ import Testing
         }
         let isCurrent = try Repository.text(Self.path) == page
         #expect(isCurrent, "run ./cluster/test --update-manual")
+    }
+
+    @Test func everyCommandHasAnExample() {
+        let lacking = Bandera.leaves("").filter {
+            CommandExamples.lines(of: $0.split(separator: " ").map(String.init), beside: "").isEmpty
+        }
+        #expect(lacking == [])
+    }
+
+    /// The suite Web runs all others.
+    @Test func theExamplesThatCannotRunAreUnderstood() throws {
+        for line in CommandExamples.script.split(separator: "\n") where line.hasPrefix("~") {
+            _ = try Bandera.parseAsRoot(line.split(separator: " ").dropFirst(2).map(String.init))
+        }
     }
 }
 

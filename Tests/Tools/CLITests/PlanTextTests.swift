@@ -26,7 +26,9 @@ import Testing
         #expect(plan.steps.map(PlanText.text).joined(separator: ", ") == text)
     }
 
-    @Test(arguments: ["", "5%,", "5%:", "5", "5%:soon", "101%", "5%:approvals=x", "5%:color=red"])
+    @Test(arguments: [
+        "", "5%,", "5%:", "5%:5", "5%:soon", "101%", "5%:approvals=x", "5%:color=red",
+    ])
     func whatIsNotUnderstoodIsNamed(_ text: String) {
         #expect(throws: CommandFailure.self) { try PlanText.plan(text) }
     }

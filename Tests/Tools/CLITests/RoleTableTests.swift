@@ -26,7 +26,7 @@ import Testing
         "cluster recover",
         "certificates renew", "certificates show", "drill list", "drill report",
         "cluster init",
-        "explain", "man-pages", "validate", "experiment plan",
+        "explain", "man-pages", "login", "logout", "validate", "experiment plan",
     ]
 
     private static let folder: String = Repository.root + "/Sources/Documentation"

@@ -17,6 +17,19 @@ import Testing
         )
     }
 
+    @Test(arguments: 45...120) func aTableFitsItsTerminalAndKeepsItsKeys(width: Int) {
+        let long = String(repeating: "some words ", count: 9)
+        for cells in [["short", long], [long, "short"], [long, long]] {
+            let table = Table(
+                [.words("KEY"), .words("WHO"), .words("NOTE")],
+                rows: [["a_rather_long_key"] + cells]
+            )
+            let text = table.text(within: width)
+            #expect(text.split(separator: "\n").allSatisfy { $0.count <= width })
+            #expect(text.contains("a_rather_long_key"))
+        }
+    }
+
     @Test func anEmptyTableIsItsHeadings() {
         #expect(Table([.words("KEY"), .words("NAME")]).text == "KEY  NAME")
     }

@@ -38,6 +38,25 @@ struct InvitationTests {
         #expect(!history.contains(SHA256.hex(Array(code.utf8))))
     }
 
+    @Test func aReloadKeepsTheKeyOfTheAuthenticatorApp() throws {
+        let admin = try Acme.start()
+        let phone = Visitor(admin.cluster)
+        let (ana, eva) = (try admin.invite("ana"), try admin.invite("eva"))
+        let keys = try [ana, ana, eva].map {
+            String(try #require(phone.invitation($0).text.firstMatch(of: /data-key>(.*?)</)).1)
+        }
+        #expect(keys[0] == keys[1] && keys[1] != keys[2])
+    }
+
+    @Test func theEmergencyLinkKnowsItsOrganization() throws {
+        let admin = try Acme.start()
+        let link = "\(Visitor.home)/emergency"
+        #expect(try Visitor(admin.cluster).visit(link).text.contains("value=\"acme\""))
+        try admin.createOrganization("globex")
+        let other = try admin.addMember("ana").visitor().visit("/panel/globex/production/emergency")
+        #expect(other.text.contains("Sign in to globex"))
+    }
+
     @Test func anInvitationEndsWithTheAccessOfItsCreator() throws {
         let admin = try Acme.start()
         try admin.invite("ana")

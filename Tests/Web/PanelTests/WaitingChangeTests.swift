@@ -47,7 +47,7 @@ struct WaitingChangeTests {
         let id = try admin.addMember("ana").run("flag rollout pay 50 --propose")["proposal"]
         try admin.addMember("ben").run("proposal approve \(id)")
         try admin.requireApproval()
-        #expect(try admin.addMember("eva").visitor().page("releases").text.contains("once more"))
+        #expect(try admin.addMember("eva").visitor().page("approvals").text.contains("once more"))
     }
 
     @Test func aReleaseIsRetried() throws {

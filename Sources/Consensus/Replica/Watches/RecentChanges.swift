@@ -52,6 +52,8 @@ struct RecentChanges: Sendable {
             }
             return true
         }
+        // The base of an edit can be among those that were left out.
+        if droppedAny { newestFirst = newestFirst.map { $0.delivered(asEdit: false) } }
         return (newestFirst.reversed(), droppedAny)
     }
 

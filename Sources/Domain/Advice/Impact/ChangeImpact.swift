@@ -89,6 +89,10 @@ package struct ChangeImpact: Hashable, Sendable {
         let affected = Set(self.impacts.map(\.flag))
         for key in flags.prefix(limit) where !affected.contains(key) {
             var reasons = after.flag(key)?.obstacles(since: before.flag(key), in: after) ?? []
+            let switched: [Phrase] = [
+                .mustBeActivated, .mustBeActivatedDespiteDate, .mustBeEnabled, .mustBeRolledOut,
+            ]
+            if reasons.contains(where: switched.contains) { reasons.append(.turnItOn) }
             if !reasons.isEmpty, let value = after.flag(key)?.offValue, value != false {
                 reasons.append(.valueUntilThen(value.excerpt))
             }

@@ -140,10 +140,7 @@ final class FlagOutcomes {
     }
 
     private func users(outside audience: Audience) -> Node {
-        let lists = [
-            ("plan", audience.plans), ("role", audience.roles), ("region", audience.regions),
-            ("company", audience.companies),
-        ]
+        let lists = Audience.fields.map { ($0.attribute, audience[keyPath: $0.list]) }
         let admitted = lists.filter { !$1.isEmpty }.map {
             self.space.users($0, in: $1, isEdited: true)
         }

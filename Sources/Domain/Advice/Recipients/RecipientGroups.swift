@@ -76,8 +76,7 @@ struct RecipientGroups {
             let count = lists.reduce(0) { $0 + $1.values.count }
             let first = Array(lists.lazy.flatMap(\.values).prefix(Self.namesMax))
             let shown = names(attribute, first).joined(separator: ", ")
-            let noun = Phrase.contextNouns[attribute] ?? .verbatim(attribute)
-            let group = Phrase.namedGroup(noun, shown)
+            let group = Phrase.namedGroup(Phrase.noun(attribute), shown)
             return count > first.count ? .andMoreNames(group, count - first.count) : group
         }
     }

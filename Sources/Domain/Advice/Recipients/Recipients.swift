@@ -53,6 +53,7 @@ package struct Recipients: Sendable {
     ) -> Phrase? {
         guard !flag.isArchived else { return .isArchivedFlag }
         guard flag.status != .draft else { return nil }
+        guard flag.status != .rolledBack else { return .wasRolledBackFlag }
         guard flag.status == .active else { return .hasStatus(flag.status.phrase) }
         guard flag.enabled else { return .isSwitchedOff }
         if let end = flag.end, end <= source.now { return .endedEarlier(show(end)) }

@@ -10,7 +10,7 @@ extension Rule {
 }
 
 extension [Clause] {
-    /// Such as `plan in PREMIUM, ENTERPRISE and age number_greater 17`.
+    /// Such as `plan in PREMIUM, ENTERPRISE and age > 17`.
     package var text: String { self.joining(\.text) }
 
     /// The same, shortened.
@@ -56,7 +56,7 @@ extension Clause {
         let options =
             (self.ignoresCase ? ["ignore_case"] : []) + (self.isLenient ? ["lenient"] : [])
         return [
-            subject, self.isNegated ? "not" : "", self.comparison.rawValue, values,
+            subject, self.isNegated ? "not" : "", RuleSyntax.word(forOperatorOf: self), values,
             options.isEmpty ? "" : "(\(options.joined(separator: ", ")))",
         ].filter { !$0.isEmpty }.joined(separator: " ")
     }

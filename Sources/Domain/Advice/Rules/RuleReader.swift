@@ -118,10 +118,8 @@ private struct RuleReader {
             throw token.failure(nearest.found.map { .expectedLike($0) } ?? .expectedOperator)
         }
         clause.comparison = found
-        // As numbers, version 2.10 would come before 2.9.
-        if token.kind == .symbol, found.rawValue.hasPrefix("number_"),
-            clause.attribute.lowercased().hasSuffix("version"),
-            self.tokens.first?.text.contains(".") == true
+        if token.kind == .symbol,
+            RuleSyntax.looksLikeVersion(self.tokens.first?.text ?? "", in: clause)
         {
             throw self.failure(.expectedVersion)
         }

@@ -27,6 +27,24 @@ enum RuleSyntax {
         return ClauseOperator((value.count { $0 == "." } > 1 ? "semver_" : "number_") + order)
     }
 
+    /// The symbol of a clause's operator, if it would be read as that operator; else its name.
+    static func word(forOperatorOf clause: Clause) -> String {
+        let first = clause.values.first.map { value -> String in
+            if case .string(let text) = value { text } else { value.json }
+        }
+        guard let first, !clause.isNegated, !Self.looksLikeVersion(first, in: clause) else {
+            return clause.comparison.rawValue
+        }
+        return Self.orders.keys.first { Self.comparison($0, before: first) == clause.comparison }
+            ?? clause.comparison.rawValue
+    }
+
+    /// As numbers, version 2.10 would come before 2.9.
+    static func looksLikeVersion(_ value: String, in clause: Clause) -> Bool {
+        clause.comparison.rawValue.hasPrefix("number_")
+            && clause.attribute.lowercased().hasSuffix("version") && value.contains(".")
+    }
+
     /// The value of a word without quotes: a number or a Boolean where the clause can compare those, and else a text.
     static func value(_ word: String, in clause: Clause) -> Value {
         let isList = clause.comparison == .isIn

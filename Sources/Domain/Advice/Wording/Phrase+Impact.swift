@@ -152,24 +152,25 @@ extension Phrase {
     )
     static let nextReason = Phrase(en: "{0}; {1}", es: "{0}; {1}")
     static let mustBeActivated = Phrase(
-        en: "it is a draft (activate it)",
-        es: "es un borrador (actívalo)"
+        en: "it is a draft",
+        es: "es un borrador"
     )
     static let mustBeActivatedDespiteDate = Phrase(
-        en: "it is a draft, and stays one after its start date (activate it)",
-        es: "es un borrador, y lo seguirá siendo tras su fecha de inicio (actívalo)"
+        en: "it is a draft, and stays one after its start date",
+        es: "es un borrador, y lo seguirá siendo tras su fecha de inicio"
     )
     static let hasStatus = Phrase(en: "it is {0}", es: "está {0}")
     static let mustBeEnabled = Phrase(
-        en: "it is disabled (enable it)",
-        es: "está apagado (enciéndelo)"
+        en: "it is disabled",
+        es: "está apagado"
     )
     static let startsLater = Phrase(en: "it starts at {0}", es: "empieza en {0}")
     static let endedEarlier = Phrase(en: "it ended at {0}", es: "terminó en {0}")
     static let mustBeRolledOut = Phrase(
-        en: "its rollout is 0 % (raise it)",
-        es: "su porcentaje es 0 % (auméntalo)"
+        en: "its rollout is 0 %",
+        es: "su porcentaje es 0 %"
     )
+    package static let turnItOn = Phrase(en: "turn it on", es: "enciéndelo")
     static let isOverridden = Phrase(
         en: "an override turns it off for all users",
         es: "un override lo apaga para todos los usuarios"

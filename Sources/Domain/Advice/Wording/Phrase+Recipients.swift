@@ -11,7 +11,7 @@ extension Phrase {
     )
     static let usersOfRules = Phrase(en: "users of {0} rules", es: "los usuarios de {0} reglas")
     static let namedGroup = Phrase(en: "{0} {1}", es: "{0} {1}")
-    static let contextNouns = [
+    private static let contextNouns = [
         "user": Phrase(en: "user", es: "usuario"), "company": Phrase(en: "company", es: "empresa"),
         "role": Phrase(en: "role", es: "rol"), "region": Phrase(en: "region", es: "región"),
     ]
@@ -21,6 +21,7 @@ extension Phrase {
     static let flagServes = Phrase(en: "{0} is {1}", es: "{0} es {1}")
     static let onlyIf = Phrase(en: "{0}; only if {1}", es: "{0}; solo si {1}")
     static let isArchivedFlag = Phrase(en: "it is archived", es: "está archivado")
+    static let wasRolledBackFlag = Phrase(en: "it was rolled back", es: "tuvo un rollback")
     static let isSwitchedOff = Phrase(en: "it is off", es: "está apagado")
     static let needsOffFlag = Phrase(
         en: "it needs {0}, which is off",
@@ -34,4 +35,10 @@ extension Phrase {
         en: "{0} (inverted: all others get true)",
         es: "{0} (invertido: los demás reciben true)"
     )
+
+    /// An attribute of a context in a sentence.
+    static func noun(_ attribute: String) -> Phrase {
+        Self.contextNouns[attribute == Flag.targetingKeyName ? RuleSyntax.user : attribute]
+            ?? .verbatim(attribute)
+    }
 }

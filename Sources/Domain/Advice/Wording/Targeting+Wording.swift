@@ -65,6 +65,15 @@ extension Array {
     }
 }
 
+extension Set<String> {
+    /// The first names in order, and the count if there are more.
+    package var firstNames: String {
+        let shown = self.sorted().prefix(ChangeSetLimits.flagsNamedMax)
+        return shown.joined(separator: ", ")
+            + (shown.count < self.count ? ", … (\(self.count))" : "")
+    }
+}
+
 extension Value {
     /// The start of its JSON, for a sentence.
     package var excerpt: String { self.json.cut(to: 60) }
@@ -72,7 +81,7 @@ extension Value {
 
 extension String {
     /// Counts bytes, as the limit of a message does.
-    fileprivate func cut(to bytes: Int) -> String {
+    package func cut(to bytes: Int) -> String {
         guard self.utf8.count > bytes else { return self }
         var room = bytes
         let start = self.unicodeScalars.prefix {

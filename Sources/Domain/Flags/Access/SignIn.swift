@@ -15,6 +15,8 @@ package struct SignIn: Hashable, Sendable {
     package static let ownCredentials = [Self.providerToken, Self.passkeyToken, Self.passwordToken]
     /// Precedes the hash of an identity provider in `tokenHash`.
     package static let providerPrefix = "sso-"
+    /// Precedes `sha256` in the session of a command line, so that a cookie is no bearer token, nor the reverse.
+    package static let terminalPrefix = "terminal-"
 
     /// SHA-256 of the secret in the cookie or link, in lower-case hexadecimal.
     package var sha256: String

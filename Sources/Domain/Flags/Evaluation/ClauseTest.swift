@@ -108,7 +108,7 @@ enum ClauseTest: ~Copyable, Sendable {
 
 extension Value {
     /// The number that it is, also a long one; `nil` for anything else, and for those that JSON cannot write.
-    var finiteNumber: Double? {
+    package var finiteNumber: Double? {
         guard case .number(let number) = self else { return self.longNumber }
         return number.isFinite ? number : nil
     }

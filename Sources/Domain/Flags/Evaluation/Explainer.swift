@@ -1,7 +1,7 @@
 /// Records the steps of one evaluation as it makes them.
 final class Explainer {
     /// Values and units beyond these are left out of a step.
-    static let listedMax = 10
+    static let listedMax = Explanation.listedMax
 
     let flag: Flag
     /// Its new hints become inputs of the next step.
@@ -35,6 +35,9 @@ final class Explainer {
 }
 
 extension Explanation {
+    /// The values of a list that a step shows.
+    package static let listedMax = 10
+
     /// Creates the explanation for a flag that does not exist.
     public init(unknown key: FlagKey) {
         let step = Step(

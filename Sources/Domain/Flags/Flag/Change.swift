@@ -84,6 +84,8 @@ public struct Change: Hashable, Sendable {
     ///
     /// Emergency rollbacks and restores of an earlier revision are urgent.
     public let isUrgent: Bool
+    /// The change of a segment's long lists; on the wire, the segment then comes without them.
+    package let edit: SegmentEdit?
 
     /// Creates a change.
     public init(
@@ -92,10 +94,27 @@ public struct Change: Hashable, Sendable {
         item: Item,
         isUrgent: Bool = false
     ) {
+        self.init(
+            revision: revision,
+            environment: environment,
+            item: item,
+            isUrgent: isUrgent,
+            edit: nil
+        )
+    }
+
+    package init(
+        revision: Revision,
+        environment: EnvironmentID,
+        item: Item,
+        isUrgent: Bool,
+        edit: SegmentEdit?
+    ) {
         self.revision = revision
         self.environment = environment
         self.item = item
         self.isUrgent = isUrgent
+        self.edit = edit
     }
 
     /// Creates a change of a flag.
@@ -162,6 +181,8 @@ public struct ObjectHistoryRow: Hashable, Sendable {
 
     /// The type of an object for which the released `Kind` has no case, such as `change_set`.
     package var newerKind: String?
+    /// For a segment with long lists, the entries that changed: the history keeps only these.
+    package var edit: SegmentEdit?
 
     /// The type of the object, as the history records it.
     package var kindName: String { self.newerKind ?? self.kind.rawValue }

@@ -1729,6 +1729,10 @@ public struct TeamMember: Hashable, Sendable {
     public var revision: Revision
     /// The environments in which the member has another role, sorted.
     public var environmentRoles: [EnvironmentRole]
+    /// The name that the panel shows, such as `Ana López`.
+    ///
+    /// Absent = none; in a write, unchanged.
+    public var displayName: String?
 
     /// Creates a value without validating it.
     public init(
@@ -1736,13 +1740,15 @@ public struct TeamMember: Hashable, Sendable {
         name: String,
         role: Role,
         revision: Revision = .zero,
-        environmentRoles: [EnvironmentRole] = []
+        environmentRoles: [EnvironmentRole] = [],
+        displayName: String? = nil
     ) {
         self.organization = organization
         self.name = name
         self.role = role
         self.revision = revision
         self.environmentRoles = environmentRoles
+        self.displayName = displayName
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1750,26 +1756,31 @@ public struct TeamMember: Hashable, Sendable {
         lhs.organization.isSame(as: rhs.organization) && lhs.name.isSame(as: rhs.name)
             && lhs.role == rhs.role && lhs.revision == rhs.revision
             && lhs.environmentRoles == rhs.environmentRoles
+            && lhs.displayName.isSame(as: rhs.displayName)
     }
 }
 
 extension TeamMember: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 5 + self.organization.packedBytesMax + self.name.packedBytesMax
-            + self.environmentRoles.packedBytesMax
+        fieldBytesMax * 6 + self.organization.packedBytesMax + self.name.packedBytesMax
+            + self.environmentRoles.packedBytesMax + self.displayName.packedBytesMax
     }
 }
 
 extension TeamMember: Documented {
-    private static let names = ["organization", "name", "role", "revision", "environment_roles"]
+    private static let names = [
+        "organization", "name", "role", "revision", "environment_roles", "display_name",
+    ]
 
-    /// An object of `organization`, `name`, `role`, `revision`, `environment_roles`.
+    /// An object of `organization`, `name`, `role`, `revision`, `environment_roles`,
+    /// `display_name`.
     public var document: Value {
         .document([
             "organization": .text(self.organization), "name": .string(self.name),
             "role": .string(self.role.rawValue), "revision": .revision(self.revision),
             "environment_roles": .documents(self.environmentRoles),
+            "display_name": self.displayName.map { .string($0) } ?? .null,
         ])
     }
 
@@ -1785,7 +1796,8 @@ extension TeamMember: Documented {
             name: try reader.text("name"),
             role: try reader.choice("role"),
             revision: try reader.revision("revision"),
-            environmentRoles: try reader.items("environment_roles")
+            environmentRoles: try reader.items("environment_roles"),
+            displayName: try reader.textIfAny("display_name")
         )
     }
 }

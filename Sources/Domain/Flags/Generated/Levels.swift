@@ -196,6 +196,7 @@ extension TeamMember {
     var formatLevel: UInt32 {
         var level: UInt32 = 1
         if !self.environmentRoles.isEmpty { level = Swift.max(level, 2) }
+        if self.displayName != nil { level = Swift.max(level, 4) }
         return level
     }
 }

@@ -9,6 +9,7 @@ extension TeamMember {
     package func validate(allowsSigns: Bool) throws(FlagsError) {
         try TextRules.checkTenant(self.organization, .organizationID)
         try Self.check(name: self.name, allowsSigns: allowsSigns)
+        try TextRules.checkDisplayName(self.displayName ?? "", .memberFullName)
         try Self.check(role: self.role)
         var last = ""
         for exception in self.environmentRoles {

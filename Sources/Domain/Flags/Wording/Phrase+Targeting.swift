@@ -102,7 +102,7 @@ extension Phrase {
         en: "the attribute of the segment",
         es: "el atributo del segmento"
     )
-    static let includedEntries = Phrase(en: "included entries", es: "entradas incluidas")
+    package static let includedEntries = Phrase(en: "included entries", es: "entradas incluidas")
     static let excludedEntries = Phrase(en: "excluded entries", es: "entradas excluidas")
     static let segmentRules = Phrase(en: "rules of a segment", es: "reglas de un segmento")
     static let ruleWithoutClauses = Phrase(
@@ -111,8 +111,9 @@ extension Phrase {
     )
     static let inRule = Phrase(en: "rule {0}: {1}", es: "regla {0}: {1}")
     static let segmentTooLarge = Phrase(
-        en: "the segment has {0} bytes, more than {1}; divide it and name the parts in rules",
-        es: "el segmento ocupa {0} bytes y el máximo es {1}; divídelo y usa las partes en reglas"
+        en: "the segment has {0} bytes, more than {1}; add long lists with 'bandera segment add'",
+        es:
+            "el segmento ocupa {0} bytes y el máximo es {1}; agrega las listas largas con 'bandera segment add'"
     )
     static let ruleID = Phrase(en: "the id of rule {0}", es: "el identificador de la regla {0}")
     static let duplicateRuleID = Phrase(

@@ -53,6 +53,10 @@ extension Phrase {
             "«{0}» no es un origen como https://shop.example: esquema, host en minúsculas y puerto si no es el habitual, sin ruta"
     )
     static let planID = Phrase(en: "the plan's id", es: "el identificador del plan")
+    static let memberFullName = Phrase(
+        en: "the member's full name",
+        es: "el nombre completo del miembro"
+    )
     static let planName = Phrase(en: "the plan's name", es: "el nombre del plan")
     static let companyID = Phrase(en: "the company's id", es: "el identificador de la empresa")
     static let companyName = Phrase(en: "the company's name", es: "el nombre de la empresa")

@@ -139,10 +139,44 @@ extension Phrase {
         en: "the file is not a text: save the sheet as CSV UTF-8",
         es: "el archivo no es texto: guarda la hoja como CSV UTF-8"
     )
-    static let fileIsWorkbook = Phrase(
-        en: "the file is a workbook: open it and save the sheet as CSV UTF-8",
-        es: "el archivo es un libro: ábrelo y guarda la hoja como CSV UTF-8"
+    static let otherWorkbook = Phrase(
+        en:
+            "the file is an archive, or a workbook of another format or with a password: save it as .xlsx or CSV UTF-8, without a password",
+        es:
+            "el archivo está comprimido, o es un libro de otro formato o con contraseña: guárdalo como .xlsx o CSV UTF-8, sin contraseña"
     )
+    static let workbookDamaged = Phrase(
+        en: "the workbook is damaged or incomplete: open it and save it again",
+        es: "el libro está dañado o incompleto: ábrelo y guárdalo de nuevo"
+    )
+    static let workbookTooLarge = Phrase(
+        en:
+            "the workbook unpacks to more than {0} MiB, or has more than {1} MiB of text: copy the needed columns to a new one",
+        es:
+            "el libro ocupa más de {0} MiB al descomprimirlo, o tiene más de {1} MiB de texto: copia las columnas necesarias a otro"
+    )
+    static let whichColumn = Phrase(
+        en: "the file has the columns {0}: name the one with the IDs (--column), or call it ID",
+        es: "el archivo tiene las columnas {0}: indica la de los ID (--column), o llámala ID"
+    )
+    static let tooManyCells = Phrase(
+        en: "the file has more than {0} cells: remove unused columns",
+        es: "el archivo tiene más de {0} celdas: quita las columnas sin uso"
+    )
+    static let whichSheet = Phrase(
+        en:
+            "the workbook has several sheets, and the first has no column named ID: move the list to the front, and give it that heading",
+        es:
+            "el libro tiene varias hojas y la primera no tiene una columna llamada ID: pon la lista al principio, con ese encabezado"
+    )
+    static let noIDs = Phrase(en: "the file has no IDs", es: "el archivo no tiene ningún ID")
+    static let idsAsJSON = Phrase(
+        en:
+            "JSON must be a list of strings or whole numbers, or an object with such a list as 'ids'",
+        es:
+            "el JSON debe ser una lista de textos o números enteros, o un objeto con esa lista en 'ids'"
+    )
+    static let inRow = Phrase(en: "row {0}: {1}", es: "fila {0}: {1}")
     static let fileTooLarge = Phrase(
         en: "the file has more than {0} MiB: split it",
         es: "el archivo tiene más de {0} MiB: divídelo"

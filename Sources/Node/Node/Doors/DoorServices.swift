@@ -1,3 +1,4 @@
+internal import FoundationEssentials
 internal import Gateway
 internal import Panel
 internal import PeerProtocol
@@ -21,8 +22,24 @@ final class DoorServices: Sendable {
             address: configuration.web?.address ?? "",
             origin: configuration.web?.site(of: configuration.local) ?? "",
             providers: configuration.web?.providers ?? [:]
-        )
+        ) { [path = configuration.credentials.authority] in Self.certificates(at: path) }
         self.drills = drills
         self.drillReports = configuration.web?.drillReports.map(DrillFolder.init)
+    }
+
+    /// The certificates in a PEM file, without anything else that it holds.
+    private static func certificates(at path: String) -> String {
+        let text = String(
+            decoding: FileManager.default.contents(atPath: path) ?? Data(),
+            as: UTF8.self
+        )
+        var isInside = false
+        return text.split(whereSeparator: \.isNewline).filter { line in
+            defer { if line.hasPrefix("-----END") { isInside = false } }
+            if line.hasPrefix("-----BEGIN") {
+                isInside = line.hasPrefix("-----BEGIN CERTIFICATE-----")
+            }
+            return isInside
+        }.map { $0 + "\n" }.joined()
     }
 }

@@ -83,7 +83,9 @@ package struct WatchConnections: WatchSink {
         guard let watch = self.watches[slot.rawValue], let client = watch.client else {
             return false
         }
-        guard client.take(frame, isForPeople: watch.isPerson) else { return false }
+        guard client.take(frame.form(for: watch.request), isForPeople: watch.isPerson) else {
+            return false
+        }
         if !client.acknowledges { self.delivered.append((slot, frame.revision)) }
         return true
     }

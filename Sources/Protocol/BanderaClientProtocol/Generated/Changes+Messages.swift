@@ -157,6 +157,124 @@ extension SwitchFlagRequest: WireMessage {
     }
 }
 
+/// IDs that join or leave a segment, which is created if necessary.
+///
+/// A segment holds up to 100,000 of them.
+package struct EditSegmentRequest: Hashable, Sendable {
+    /// The organization.
+    package var organization: String
+    /// The environment of the segment, without the organization.
+    package var environment: String
+    /// The key of the segment.
+    package var key: String
+    /// The IDs.
+    ///
+    /// Companies and plans can also be given by name.
+    package var ids: [String]
+    /// A text, CSV, JSON or Excel file with further IDs.
+    package var file: [UInt8]
+    /// The heading of the file's column with the IDs.
+    ///
+    /// Empty = the one with a usual heading, or the only one.
+    package var column: String
+    /// The context attribute that the IDs are values of, such as `company`.
+    ///
+    /// Empty = that of the segment, or users.
+    package var attribute: String
+    /// Remove the IDs, instead of adding them.
+    package var isRemoval: Bool
+    /// Also remove all other IDs.
+    package var isExclusive: Bool
+    /// The options.
+    package var terms: ChangeTerms
+
+    package init(
+        organization: String,
+        environment: String,
+        key: String,
+        ids: [String] = [],
+        file: [UInt8] = [],
+        column: String = "",
+        attribute: String = "",
+        isRemoval: Bool = false,
+        isExclusive: Bool = false,
+        terms: ChangeTerms
+    ) {
+        self.organization = organization
+        self.environment = environment
+        self.key = key
+        self.ids = ids
+        self.file = file
+        self.column = column
+        self.attribute = attribute
+        self.isRemoval = isRemoval
+        self.isExclusive = isExclusive
+        self.terms = terms
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.environment.isSame(as: rhs.environment)
+            && lhs.key.isSame(as: rhs.key) && lhs.ids.isSame(as: rhs.ids) && lhs.file == rhs.file
+            && lhs.column.isSame(as: rhs.column) && lhs.attribute.isSame(as: rhs.attribute)
+            && lhs.isRemoval == rhs.isRemoval && lhs.isExclusive == rhs.isExclusive
+            && lhs.terms == rhs.terms
+    }
+}
+
+extension EditSegmentRequest: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__V1__EditSegmentRequest>?
+    ) {
+        bandera__v1__edit_segment_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__EditSegmentRequest, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.environment = arena.bytes(self.environment)
+        message.key = arena.bytes(self.key)
+        message.n_ids = self.ids.count
+        message.ids = arena.strings(self.ids)
+        message.file = arena.bytes(self.file)
+        message.column = arena.bytes(self.column)
+        message.attribute = arena.bytes(self.attribute)
+        message.remove = self.isRemoval ? 1 : 0
+        message.only = self.isExclusive ? 1 : 0
+        message.terms = self.terms.build(in: arena)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__EditSegmentRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            environment: try raw.environment.identifier("environment"),
+            key: try raw.key.identifier("key"),
+            ids: try readIdentifiers(raw.n_ids, raw.ids, max: 200000, "ids"),
+            file: raw.file.array(),
+            column: try raw.column.text("column"),
+            attribute: try raw.attribute.identifier("attribute"),
+            isRemoval: raw.remove != 0,
+            isExclusive: raw.only != 0,
+            terms: try readMessage(raw.terms, "terms")
+        )
+    }
+}
+
+extension EditSegmentRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> EditSegmentRequest {
+        try arena.unpack(bytes, with: bandera__v1__edit_segment_request__unpack) {
+            (message) throws(WireError) -> EditSegmentRequest in try EditSegmentRequest(message)
+        }
+    }
+}
+
 /// Flags to bring to another environment.
 package struct PromoteRequest: Hashable, Sendable {
     /// The organization.
@@ -1735,7 +1853,7 @@ package struct ChangeResponse: Hashable, Sendable {
     package var subject: String
     /// For `Apply`: the first differences that are not written.
     package var drift: [FileDrift]
-    /// After turning a flag on or off, a sentence that says who gets it.
+    /// After turning a flag on or off, or editing a segment, a sentence that says the result.
     package var summary: String
 
     package init(

@@ -1123,6 +1123,10 @@ extension TeamMember: WireStruct {
         message.revision = self.revision.rawValue
         message.n_environment_roles = self.environmentRoles.count
         message.environment_roles = arena.messages(self.environmentRoles)
+        if let displayName = self.displayName {
+            message.shown_case = BANDERA__FLAGS__V1__TEAM_MEMBER__SHOWN_DISPLAY_NAME
+            message.display_name = arena.bytes(displayName)
+        }
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__TeamMember>) throws(WireError) {
@@ -1137,7 +1141,9 @@ extension TeamMember: WireStruct {
                 raw.environment_roles,
                 max: ListMax.environmentRole,
                 "environment roles"
-            )
+            ),
+            displayName: raw.shown_case == BANDERA__FLAGS__V1__TEAM_MEMBER__SHOWN_DISPLAY_NAME
+                ? try raw.display_name.text("display name") : nil
         )
     }
 }

@@ -49,6 +49,7 @@ extension ClientMethod {
         case .overview: OverviewRequest.self
         case .change: ChangeRequest.self
         case .switchFlag: SwitchFlagRequest.self
+        case .editSegment: EditSegmentRequest.self
         case .promote: PromoteRequest.self
         case .cloneFlag: CloneFlagRequest.self
         case .undo: UndoRequest.self
@@ -95,8 +96,8 @@ extension ClientMethod {
     /// Whether it changes something: it is not simply asked again.
     package var isWrite: Bool {
         switch self {
-        case .write, .administer, .inject, .change, .switchFlag, .promote, .cloneFlag, .undo,
-            .resubmit, .retryRelease, .apply, .testNotification, .putChannel, .removeChannel,
+        case .write, .administer, .inject, .change, .switchFlag, .editSegment, .promote, .cloneFlag,
+            .undo, .resubmit, .retryRelease, .apply, .testNotification, .putChannel, .removeChannel,
             .testChannel, .putEventSettings, .eraseEvents, .saveMetric, .removeMetric, .invite,
             .withdrawInvitation, .saveReleasePlan, .removeReleasePlan:
             true
@@ -222,6 +223,8 @@ package enum MethodCall: Hashable, Sendable {
     case change(ChangeRequest)
     /// Turn a flag on or off, for everybody, for a percentage, or for some users.
     case switchFlag(SwitchFlagRequest)
+    /// Add IDs to a segment, or remove them.
+    case editSegment(EditSegmentRequest)
     /// Copy flags to another environment, with the segments and prerequisites that they need.
     case promote(PromoteRequest)
     /// Create a draft with the definition of another flag.
@@ -388,6 +391,7 @@ package enum MethodCall: Hashable, Sendable {
         case .overview: self = .overview(try OverviewRequest.decode(body))
         case .change: self = .change(try ChangeRequest.decode(body))
         case .switchFlag: self = .switchFlag(try SwitchFlagRequest.decode(body))
+        case .editSegment: self = .editSegment(try EditSegmentRequest.decode(body))
         case .promote: self = .promote(try PromoteRequest.decode(body))
         case .cloneFlag: self = .cloneFlag(try CloneFlagRequest.decode(body))
         case .undo: self = .undo(try UndoRequest.decode(body))
@@ -478,6 +482,7 @@ package enum MethodCall: Hashable, Sendable {
         case .overview(let request): request
         case .change(let request): request
         case .switchFlag(let request): request
+        case .editSegment(let request): request
         case .promote(let request): request
         case .cloneFlag(let request): request
         case .undo(let request): request
@@ -566,6 +571,7 @@ package enum MethodCall: Hashable, Sendable {
         case .overview(let request): request.question(own: own)
         case .change(let request): request.question(own: own)
         case .switchFlag(let request): request.question(own: own)
+        case .editSegment(let request): request.question(own: own)
         case .promote(let request): request.question(own: own)
         case .cloneFlag(let request): request.question(own: own)
         case .undo(let request): request.question(own: own)
@@ -1269,6 +1275,13 @@ extension SwitchFlagRequest: MethodRequest {
 }
 
 extension SwitchFlagRequest: JSONRequest {}
+
+extension EditSegmentRequest: MethodRequest {
+    package typealias Answer = ChangeResponse
+    package static let method = ClientMethod.editSegment
+}
+
+extension EditSegmentRequest: JSONRequest {}
 
 extension PromoteRequest: MethodRequest {
     package typealias Answer = ChangeResponse

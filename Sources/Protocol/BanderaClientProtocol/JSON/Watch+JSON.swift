@@ -43,6 +43,11 @@ extension Change: JSONAnswer {
             json.member("segment", withPrograms ? segment.document.withPrograms : segment.document)
         case .segmentRemoved: json.member("segment", Value.null)
         }
+        if let edit = self.edit {
+            json.member("base", edit.base.rawValue)
+            json.member("included", edit.included.members)
+            json.member("excluded", edit.excluded.members)
+        }
         json.endObject()
     }
 
@@ -50,7 +55,7 @@ extension Change: JSONAnswer {
     package var event: String {
         switch self.item {
         case .flag(let flag): flag.isArchived ? "archive" : "change"
-        case .segment: "segment"
+        case .segment: self.edit == nil ? "segment" : "segment_edit"
         case .segmentRemoved: "segment_removed"
         }
     }
@@ -62,5 +67,11 @@ extension Change: JSONAnswer {
         case .segment(let segment): segment.key
         case .segmentRemoved(let key): key
         }
+    }
+}
+
+extension ListEdit {
+    fileprivate var members: Value {
+        .document(["added": .texts(self.added), "removed": .texts(self.removed)])
     }
 }

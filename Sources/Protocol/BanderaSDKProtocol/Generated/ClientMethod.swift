@@ -43,6 +43,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     case overview = "bandera.v1.Usage/Overview"
     case change = "bandera.v1.Changes/Change"
     case switchFlag = "bandera.v1.Changes/SwitchFlag"
+    case editSegment = "bandera.v1.Changes/EditSegment"
     case promote = "bandera.v1.Changes/Promote"
     case cloneFlag = "bandera.v1.Changes/CloneFlag"
     case undo = "bandera.v1.Changes/Undo"

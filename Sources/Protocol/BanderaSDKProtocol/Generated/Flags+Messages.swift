@@ -564,6 +564,7 @@ extension Change: WireStruct {
         message.environment = self.environment.build(in: arena)
         self.item.fill(&message, in: arena)
         message.is_urgent = self.isUrgent ? 1 : 0
+        message.edit = self.edit?.build(in: arena)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__Change>) throws(WireError) {
@@ -572,7 +573,52 @@ extension Change: WireStruct {
             revision: Revision(raw.revision),
             environment: try readMessage(raw.environment, "environment"),
             item: try Change.Item(raw),
-            isUrgent: raw.is_urgent != 0
+            isUrgent: raw.is_urgent != 0,
+            edit: try readMessageIfAny(raw.edit)
+        )
+    }
+}
+
+extension SegmentEdit: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__Flags__V1__SegmentEdit>?
+    ) {
+        bandera__flags__v1__segment_edit__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__SegmentEdit, in arena: Arena) {
+        message.base_revision = self.base.rawValue
+        message.included = self.included.build(in: arena)
+        message.excluded = self.excluded.build(in: arena)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__SegmentEdit>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            base: Revision(raw.base_revision),
+            included: try readMessage(raw.included, "included"),
+            excluded: try readMessage(raw.excluded, "excluded")
+        )
+    }
+}
+
+extension ListEdit: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__ListEdit>?) {
+        bandera__flags__v1__list_edit__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__ListEdit, in arena: Arena) {
+        message.n_added = self.added.count
+        message.added = arena.strings(self.added)
+        message.n_removed = self.removed.count
+        message.removed = arena.strings(self.removed)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__ListEdit>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            added: try readIdentifiers(raw.n_added, raw.added, max: 32768, "added"),
+            removed: try readIdentifiers(raw.n_removed, raw.removed, max: 32768, "removed")
         )
     }
 }

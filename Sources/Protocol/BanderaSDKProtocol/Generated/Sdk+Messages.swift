@@ -35,6 +35,10 @@ package struct WatchRequest: Hashable, Sendable {
     ///
     /// 0 = level 1.
     package var level: UInt32
+    /// Whether the client applies the `edit` of a change.
+    ///
+    /// Otherwise it always gets whole segments.
+    package var acceptsEdits: Bool
 
     package init(
         environment: EnvironmentID,
@@ -44,7 +48,8 @@ package struct WatchRequest: Hashable, Sendable {
         epoch: UInt64 = 0,
         isStrict: Bool = false,
         signature: String = "",
-        level: UInt32 = 0
+        level: UInt32 = 0,
+        acceptsEdits: Bool = false
     ) {
         self.environment = environment
         self.from = from
@@ -54,6 +59,7 @@ package struct WatchRequest: Hashable, Sendable {
         self.isStrict = isStrict
         self.signature = signature
         self.level = level
+        self.acceptsEdits = acceptsEdits
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -61,6 +67,7 @@ package struct WatchRequest: Hashable, Sendable {
         lhs.environment == rhs.environment && lhs.from == rhs.from && lhs.hasBasis == rhs.hasBasis
             && lhs.context == rhs.context && lhs.epoch == rhs.epoch && lhs.isStrict == rhs.isStrict
             && lhs.signature.isSame(as: rhs.signature) && lhs.level == rhs.level
+            && lhs.acceptsEdits == rhs.acceptsEdits
     }
 }
 
@@ -78,6 +85,7 @@ extension WatchRequest: WireStruct {
         message.strict = self.isStrict ? 1 : 0
         message.signature = arena.bytes(self.signature)
         message.level = self.level
+        message.accepts_edits = self.acceptsEdits ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__WatchRequest>) throws(WireError) {
@@ -90,7 +98,8 @@ extension WatchRequest: WireStruct {
             epoch: raw.epoch,
             isStrict: raw.strict != 0,
             signature: try raw.signature.text("signature"),
-            level: raw.level
+            level: raw.level,
+            acceptsEdits: raw.accepts_edits != 0
         )
     }
 }

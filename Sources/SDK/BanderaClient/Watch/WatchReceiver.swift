@@ -92,7 +92,9 @@ package struct WatchReceiver: Sendable {
             environment: self.ruleset.environment,
             from: self.hasBasis ? self.ruleset.revision : .zero,
             hasBasis: self.hasBasis,
-            epoch: self.hasBasis ? self.epoch : 0
+            epoch: self.hasBasis ? self.epoch : 0,
+            // Only who has all segments can edit them.
+            acceptsEdits: self.isComplete || !self.hasBasis
         )
     }
 
@@ -250,7 +252,8 @@ package struct WatchReceiver: Sendable {
     private mutating func apply(_ delivered: WatchEvent.Changes) -> Outcome {
         var news: [Change] = []
         var previous = Revision.zero
-        for change in delivered.changes {
+        var segments: [String: Segment] = [:]
+        for var change in delivered.changes {
             guard change.environment == self.ruleset.environment else {
                 return .broken(
                     "the node sent a change of another environment, \(change.environment)"
@@ -267,6 +270,20 @@ package struct WatchReceiver: Sendable {
             if let flag = change.flag, self.wasMissed(flag) {
                 self.hasBasis = false
                 return .broken("the node sent a change of the unknown flag \(flag.key)")
+            }
+            if case .segment(var segment) = change.item {
+                if let edit = change.edit {
+                    let base =
+                        segments[segment.key] ?? self.ruleset.compiledSegment(segment.key)?.segment
+                    guard let whole = edit.completing(segment, from: base) else {
+                        self.hasBasis = false
+                        return .broken(
+                            "the node sent an edit of another revision of segment \(segment.key)"
+                        )
+                    }
+                    (segment, change) = (whole, change.replacing(.segment(whole), edit: edit))
+                }
+                segments[segment.key] = segment
             }
             news.append(change)
         }

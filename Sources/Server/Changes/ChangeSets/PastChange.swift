@@ -27,6 +27,22 @@ struct PastChange {
         self.after?.merge(members) { _, last in last }
     }
 
+    /// The change of a segment with whole lists, as if it had just led to those of `present`.
+    ///
+    /// Other entries can have come and gone since; it also returns the lists in which its own have.
+    func withLists(of present: Segment?) -> (change: PastChange, conflicts: [String]) {
+        func document(_ members: Members?) -> Value {
+            .object((members ?? [:]).map { Value.Field(name: $0, value: $1) }.sortedByName())
+        }
+        let row = SegmentRow(before: document(self.before), after: document(self.after))
+        guard row.isAbridged else { return (self, []) }
+        let later = present?.document ?? .null
+        let whole = row.whole(given: later)
+        var change = self
+        (change.before, change.after) = (whole.before.fields, whole.after.fields)
+        return (change, present == nil ? [] : row.lists(changedAgainIn: later))
+    }
+
     /// The changes of the set with an ID, or else of that revision, in the order of their first rows.
     static func all(
         of id: Revision,

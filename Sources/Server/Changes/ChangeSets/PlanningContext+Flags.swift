@@ -15,6 +15,17 @@ extension PlanningContext {
         return environment
     }
 
+    /// The names of an organization that the caller may read.
+    func directory(of organization: String) -> NameDirectory {
+        let readsTenancy = self.caller.authority.permits(.readTenancy, organization: organization)
+        return NameDirectory(
+            tenancy: readsTenancy ? self.store : nil,
+            view: nil,
+            organization: organization,
+            language: .english
+        )
+    }
+
     /// A flag that is not archived; `nil` if there is no flag with the key.
     func liveFlag(_ key: FlagKey, in environment: EnvironmentID) throws(Status) -> Flag? {
         guard let flag = self.store.flag(environment, key)?.flag else { return nil }
@@ -35,6 +46,15 @@ extension PlanningContext {
             flag.leave(running, keepsHoldout: false)
         }
         return flag.definition
+    }
+}
+
+extension Flag {
+    /// The change that must come before a flag that was rolled back can be turned on; empty for others.
+    var reopening: [FlagPatch] {
+        var patch = FlagPatch()
+        patch.status = .draft
+        return self.status == .rolledBack ? [patch] : []
     }
 }
 

@@ -144,7 +144,8 @@ extension ChangeResponse {
             state: plan.writes.isEmpty ? Self.unchanged : Self.planned,
             at: plan.at,
             counts: plan.objects.counts,
-            changes: plan.listed(terms).map(\.change),
+            // Released methods, which have no summary, list whole objects.
+            changes: plan.listed(terms).map { plan.summary == nil ? $0.change : $0.abridgedChange },
             warnings: plan.warnings.map(\.english),
             effects: (terms.isProposal ? plan.impact.onceApproved : plan.impact).effects,
             rights: plan.requiredRights,

@@ -188,7 +188,11 @@ private struct Promotion {
         let present = self.context.store.segment(self.target, key)
         if let present { wanted.takeMark(from: present.definition) }
         let differs = present?.definition != wanted
-        if differs, present != nil, !self.replacesSegments {
+        // A segment and its parts stay together.
+        let own = present?.definition.joined { self.context.store.segment(self.target, $0) }
+        if own != wanted.joined({ self.context.store.segment(self.source, $0) }), present != nil,
+            !self.replacesSegments
+        {
             self.draft.warnings.append(.segmentDiffers(key, self.target))
             return
         }

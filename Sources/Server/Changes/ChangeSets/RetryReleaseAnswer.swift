@@ -17,8 +17,6 @@ extension RetryReleaseRequest: ChangeSetRequest {
             release.canBeRetried(on: flag),
             let first = try context.ledger?.pastFlag(self.key, in: place, asOf: release.id)
         else { throw Status(Refusal(code: .illegalTransition, message: .nothingToRetry(self.key))) }
-        var reopening = FlagPatch()
-        reopening.status = .draft
         // Later steps may have widened what the first step does not set.
         var start = FlagPatch()
         start.enabled = true
@@ -30,7 +28,7 @@ extension RetryReleaseRequest: ChangeSetRequest {
             start.companies = first.audience.companies
             start.regions = first.audience.regions
         }
-        let patches = flag.status == .rolledBack ? [reopening, start] : [start]
+        let patches = flag.reopening + [start]
         let commands =
             patches.map { Command.updateFlag(place, self.key, $0) } + [
                 .startRelease(place, self.key, release.plan)

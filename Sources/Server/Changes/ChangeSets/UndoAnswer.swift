@@ -21,7 +21,8 @@ extension UndoRequest: ChangeSetRequest {
             in: EnvironmentID(organization: self.organization, environment: own)
         )
         let asked = self.isLast ? try self.lastChange(in: context) : self.id
-        let nothing = Status(Refusal(code: .notFound, message: .nothingToUndo(asked)))
+        let phrase: Phrase = self.isLast ? .lastChangeStays(asked) : .nothingToUndo(asked)
+        let nothing = Status(Refusal(code: .notFound, message: phrase))
         guard let ledger = context.ledger, asked > .zero, asked <= context.store.applied else {
             throw nothing
         }
@@ -109,6 +110,8 @@ private struct Undoing {
         case .flag: try self.addFlag(change, in: environment)
         case .segment:
             let present = store.segment(environment, id)
+            let (change, conflicts) = change.withLists(of: present)
+            try change.checkUnchanged(conflicts)
             try self.add(change, present, present?.revision, .removeSegment(environment, key: id)) {
                 .putSegment(environment, $0.definition)
             }

@@ -56,7 +56,8 @@ struct NamedSource: Sendable {
         var merge = SourceMerge(
             plan,
             records: store.resources(Resource.sourceKind, of: owner),
-            protected: protected
+            protected: protected,
+            anticipated: earlier
         ) { id, hasValue in
             guard let state = store.changeSet(id, of: owner)?.set.state else { return true }
             // A set that was taken over or moved runs under another ID.

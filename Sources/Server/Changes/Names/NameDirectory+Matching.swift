@@ -63,6 +63,14 @@ extension NameDirectory {
         return texts.map { matches[$0] ?? .id }
     }
 
+    /// The IDs for names; other texts, and those of no known kind, stay as they are.
+    func ids(for texts: [String], _ kind: NameKind?) -> [String] {
+        guard let kind else { return texts }
+        return zip(texts, self.match(texts, kind, guesses: false)).map { text, match in
+            if case .name(let value) = match { value.id } else { text }
+        }
+    }
+
     /// The ID for a name; any other text stays as it is.
     package func id(for text: String, _ kind: NameKind) -> String {
         guard !text.isEmpty, case .name(let value) = self.match([text], kind, guesses: false)[0]

@@ -2,12 +2,15 @@ internal import FlagStore
 internal import Flags
 
 extension FlagStore {
-    /// Warns of the values of a segment that match nobody, and of countries' names in place of their codes.
+    /// Warns of listed values that match nobody, and of countries' names in place of their codes.
     func nameWarnings(about command: Command) -> [Phrase] {
         var values: [NameKind: Set<String>] = [:]
         var regions: [String] = []
         let rulesRegions = { (rules: [Rule]) in
             rules.flatMap(\.clauses).filter { $0.nameKind == .region }.flatMap(\.texts)
+        }
+        let companies = { (targets: [Target]) in
+            Set(targets.filter { $0.attribute == "company" }.flatMap(\.values))
         }
         switch command {
         case .putSegment(_, let segment):
@@ -15,7 +18,11 @@ extension FlagStore {
             regions = Array(values[.region] ?? [])
         case .createFlag(_, let flag):
             regions = flag.audience.regions + rulesRegions(flag.targeting.rules)
-        case .updateFlag(_, _, let patch):
+        case .updateFlag(let place, let key, let patch):
+            if let targets = patch.targets {
+                let known = self.flag(place, key)?.flag.targeting.targets ?? []
+                values[.company] = companies(targets).subtracting(companies(known))
+            }
             regions = (patch.regions ?? []) + rulesRegions(patch.rules ?? [])
         default: return []
         }

@@ -145,6 +145,9 @@ extension ChangePlan {
 }
 
 extension ChangeTerms {
+    /// Whether the changes are only planned, proposed or scheduled.
+    var isLater: Bool { self.isDryRun || self.isProposal || !self.at.isEmpty }
+
     /// The number of changes that an answer lists at most.
     var listedCount: Int { self.listed == 0 ? ServiceLimits.listedChanges : Int(self.listed) }
 }

@@ -17,7 +17,7 @@ package struct ChangePlan: Sendable {
     var sourceName = ""
     /// As in `ChangeDraft`.
     var replaces = Revision.zero
-    var summary: Phrase?
+    package internal(set) var summary: Phrase?
     /// Whether the changes are one change set.
     package internal(set) var isAtomic = false
     /// The time for which they are scheduled.
@@ -279,6 +279,9 @@ extension ChangePlan {
 }
 
 extension WriteRequest {
+    /// The write that makes a part of a change set.
+    package init(_ part: ChangePart) { self.init(command: part.command, basedOn: part.basedOn) }
+
     /// The write as a part of a change set.
     package var part: ChangePart { ChangePart(self.command, basedOn: self.basedOn) }
 }

@@ -80,6 +80,18 @@ extension ChangedObjects.Item {
         }
     }
 
+    /// The change without the entries that stay in a segment's long lists.
+    var abridgedChange: ObjectChange {
+        var change = self.change
+        if case .history(let first) = self.first, case .history(let last) = self.last,
+            first.revision == last.revision
+        {
+            let row = last.recorded
+            (change.before, change.after) = (row.before, row.after)
+        }
+        return change
+    }
+
     /// The change as answers list it.
     ///
     /// A flag's documents are those of files, so an archived flag has none.

@@ -42,9 +42,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if self.isOn || !change.namesUsers {
             (patch.enabled, wanted.enabled) = (self.isOn, self.isOn)
         }
-        var reopening = FlagPatch()
-        reopening.status = .draft
-        let patches = (self.isOn && flag.status == .rolledBack ? [reopening] : []) + [patch]
+        let patches = (self.isOn ? flag.reopening : []) + [patch]
         let commands =
             Override.changes(from: flag.targeting.overrides, to: wanted.targeting.overrides).removed
             .map { Command.removeOverride(place, self.key, $0.level, subject: $0.subject) }
@@ -55,19 +53,14 @@ extension SwitchFlagRequest: ChangeSetRequest {
             commands.map { WriteRequest(command: $0, basedOn: basis) },
             source: Self.source
         )
-        let isLater = self.terms.isDryRun || self.terms.isProposal || !self.terms.at.isEmpty
-        draft.summary = wording.summary(of: wanted, isLater: isLater)
+        draft.summary = wording.summary(of: wanted, isLater: self.terms.isLater)
         draft.warnings = wording.warnings(about: change, isOn: self.isOn, leaving: wanted)
         return draft
     }
 
     /// The users, with IDs in place of names.
     private func change(naming directory: NameDirectory) throws(Status) -> FlagSwitch {
-        func ids(_ texts: [String], _ kind: NameKind) -> [String] {
-            zip(texts, directory.match(texts, kind, guesses: false)).map { text, match in
-                if case .name(let value) = match { value.id } else { text }
-            }
-        }
+        let ids = directory.ids
         var change = FlagSwitch(users: self.users, share: self.rollout)
         change.audience = Audience(
             plans: ids(self.plans, .plan),

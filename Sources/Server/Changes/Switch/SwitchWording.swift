@@ -13,13 +13,7 @@ struct SwitchWording {
 
     init(_ flag: Flag, in place: EnvironmentID, _ source: FlagSource, _ context: PlanningContext) {
         let owner = place.organization
-        let readsTenancy = context.caller.authority.permits(.readTenancy, organization: owner)
-        self.directory = NameDirectory(
-            tenancy: readsTenancy ? context.store : nil,
-            view: nil,
-            organization: owner,
-            language: .english
-        )
+        self.directory = context.directory(of: owner)
         self.flag = flag
         self.source = source
         self.zone = (try? context.zone(of: owner)) ?? .utc

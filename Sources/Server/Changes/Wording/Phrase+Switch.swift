@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// Turning a flag on and off.
 extension Phrase {
@@ -33,13 +33,13 @@ extension Phrase {
         en: "'only' needs the users or the percentage that keep the flag",
         es: "'only' necesita los usuarios o el porcentaje que conservan el flag"
     )
-    static let onForWhom = Phrase(
+    package static let onForWhom = Phrase(
         en:
             "the earlier users of flag {0} cannot be brought back: say who gets it, as in 'bandera flag on {1} 100%'",
         es:
             "no se pueden recuperar los usuarios anteriores del flag {0}: indica quién lo recibe, como en 'bandera flag on {1} 100%'"
     )
-    static let alsoForOthers = Phrase(
+    package static let alsoForOthers = Phrase(
         en:
             "flag {0} is off, and would also come on for {1}; to include them, run 'bandera flag on {2}' first; to remove them, add --only",
         es:

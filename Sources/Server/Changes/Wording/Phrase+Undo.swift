@@ -68,6 +68,11 @@ extension Phrase {
         en: "{0} cannot become a draft again, so it is turned off instead",
         es: "{0} no puede volver a ser un borrador, así que se apaga"
     )
+    static let lastChangeStays = Phrase(
+        en: "revision {0} changed no flag, segment, plan or company; name the change to undo",
+        es:
+            "la revisión {0} no cambió ningún flag, segmento, plan ni empresa; indica el cambio que quieres deshacer"
+    )
     static let noOwnChange = Phrase(
         en: "the history of {0} has no change of yours; name the change to undo",
         es: "el historial de {0} no tiene cambios tuyos; indica el cambio que quieres deshacer"

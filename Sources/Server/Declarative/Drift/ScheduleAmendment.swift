@@ -1,3 +1,4 @@
+internal import Advice
 internal import FlagStore
 package import Flags
 
@@ -58,9 +59,6 @@ package struct ScheduleAmendment: Sendable {
     }
 
     private static func list(_ objects: Set<ChangedObject>) -> String {
-        let names = Set(objects.map(\.subject)).sorted()
-        let shown = names.prefix(ChangeSetLimits.flagsNamedMax)
-        let rest = shown.count < names.count ? ", … (\(names.count))" : ""
-        return FileTexts.printable(shown.joined(separator: ", ") + rest)
+        FileTexts.printable(Set(objects.map(\.subject)).firstNames)
     }
 }

@@ -25,20 +25,29 @@ struct SourceEdit: Sendable {
     func redefining(_ commands: [Command], isSettled: Bool) throws(FlagsError) -> [Command]? {
         func edited<Object: Documented>(
             _ object: Object,
-            _ write: (Object) -> [Command]
+            mayEnd: Bool = true,
+            _ write: (Object) throws(FlagsError) -> [Command]
         ) throws(FlagsError) -> [Command] {
             var stated = ObjectFields(object.document)
             let names = stated.differing(from: self.file).filter { self.overrules($0, in: stated) }
             guard !names.isEmpty else { return commands }
             for name in names { stated.values[name] = self.value(name) }
-            if isSettled, stated.differing(from: self.file).isEmpty { return [] }
-            return write(try Object(document: stated.document()))
+            if isSettled, mayEnd, stated.differing(from: self.file).isEmpty { return [] }
+            return try write(try Object(document: stated.document()))
         }
         guard !self.file.values.isEmpty else { return nil }
         switch commands.first {
         case .createFlag(let place, var flag):
             for case .updateFlag(_, _, let patch) in commands { patch.fill(&flag) }
             return try edited(flag) { $0.creation(in: place) }
+        case .restoreFlag(let place, let key, let restored, _):
+            // A flag leaves the archive with the fields that it had, so the edits follow.
+            var flag = restored
+            for case .updateFlag(_, _, let patch) in commands { patch.fill(&flag) }
+            return try edited(flag, mayEnd: false) { wanted throws(FlagsError) in
+                commands.prefix(1) + commands.dropFirst().compactMap(self.remainder)
+                    + [.updateFlag(place, key, try FlagPatch(from: flag, to: wanted))]
+            }
         case .putSegment(let place, let item): return try edited(item) { [.putSegment(place, $0)] }
         case .putCompany(let item): return try edited(item) { [.putCompany($0)] }
         case .putPlan(let item): return try edited(item) { [.putPlan($0)] }

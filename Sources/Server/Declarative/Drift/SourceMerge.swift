@@ -27,11 +27,14 @@ package struct SourceMerge: Sendable {
     /// The objects that the files write.
     private var written: Set<ChangedObject> = []
 
-    /// - Parameter protected: the differences that rollbacks and schedules explain.
+    /// - Parameters:
+    ///   - protected: the differences that rollbacks and schedules explain.
+    ///   - anticipated: the schedules that run before the files, in order.
     package init(
         _ plan: FilePlan,
         records: [Resource],
         protected: DriftCauses,
+        anticipated: [StoredChangeSet],
         hasRun: HasRun,
         isOwed: IsOwed
     ) {
@@ -44,6 +47,7 @@ package struct SourceMerge: Sendable {
         for (object, fields) in objects {
             self.merge(object, fields, changes[object], protected[object] ?? [:], hasRun, isOwed)
         }
+        for stored in anticipated { self.noteValues(setBy: stored, hasRun) }
         for item in plan.desired.flags { self.noteIgnoredEdits(of: item, in: plan.current) }
         guard self.request.prune else { return }
         // A pruned flag keeps its record, and so its drift if it returns.
@@ -207,6 +211,27 @@ package struct SourceMerge: Sendable {
         }
         if !written.isEmpty { self.written.insert(object) }
         self.sent[id] = (record, written)
+    }
+
+    /// An edit that a schedule already makes is not written, and takes effect only with that schedule.
+    private mutating func noteValues(setBy stored: StoredChangeSet, _ hasRun: HasRun) {
+        for command in stored.parts.flatMap(\.command.singleChanges) {
+            let object = ChangePart(command).object
+            let id = SourceRecord.name(of: object)
+            guard let edit = self.edited[object], let (names, document) = command.statedFields,
+                case (var record, let written)? = self.sent[id]
+            else { continue }
+            let stated = ObjectFields(document)
+            for name in names ?? Array(stated.values.keys)
+            where stated[name] == edit.file[name] && !edit.base.matches(name, in: edit.file) {
+                let key = SourceRecord.key(name)
+                guard !written.contains(key), record.sets[key] == nil else { continue }
+                let isPending = edit.base.sets[key].map { !hasRun($0, false) } ?? false
+                record.sets[key] = stored.set.id
+                record.earlier[key] = isPending ? edit.base.earlier[key] : edit.base.hashes[key]
+            }
+            self.sent[id] = (record, written)
+        }
     }
 
     private mutating func noteIgnoredEdits(

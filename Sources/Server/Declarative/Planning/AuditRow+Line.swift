@@ -1,5 +1,6 @@
+internal import Advice
 internal import BanderaClientProtocol
-internal import Flags
+package import Flags
 
 extension AuditRow {
     /// The row as a line of an error message.
@@ -23,8 +24,45 @@ extension Difference {
 }
 
 extension DocumentDiff.Entry {
-    /// The values before and after, such as `10 -> 50`.
+    /// The entries of a list that are shown in full.
+    private static let listedMax = 50
+
+    /// The values before and after, such as `10 -> 50`; of a list, what joins and leaves it, such as `+ana -luis`.
     package var transition: String {
-        [self.before, self.after].map { FileTexts.printable(json: $0) }.joined(separator: " -> ")
+        guard let old = Self.entries(self.before), let new = Self.entries(self.after),
+            // An empty list of plans or the like means all, so both sides say more.
+            !old.isEmpty && !new.isEmpty || ["included", "excluded"].contains(self.path),
+            case let (had, has) = (Set(old), Set(new)), had != has
+        else {
+            return [self.before, self.after].map(Self.text).joined(separator: " -> ")
+        }
+        let sides = [
+            ("+", new.filter { !had.contains($0) }), ("-", old.filter { !has.contains($0) }),
+        ]
+        return sides.filter { !$1.isEmpty }.map { sign, entries in
+            let isShort = entries.count <= Self.listedMax
+            return FileTexts.printable(
+                isShort
+                    ? entries.map { sign + $0 }.joined(separator: ", ")
+                    : entries.shortList { sign + $0 }
+            )
+        }.joined(separator: ", ")
+    }
+
+    /// A value in one line; of a long list of strings, only the start.
+    package static func text(_ value: Value) -> String {
+        guard let texts = Self.entries(value), texts.count > Self.listedMax else {
+            return FileTexts.printable(json: value)
+        }
+        return FileTexts.printable("[\(texts.shortList { Value.string($0).json })]")
+    }
+
+    /// The strings of a list; `nil` for any other value.
+    private static func entries(_ value: Value) -> [String]? {
+        guard let items = value == .null ? [] : value.arrayItems else { return nil }
+        let texts = items.compactMap {
+            if case .string(let text) = $0 { text } else { nil as String? }
+        }
+        return texts.count == items.count ? texts : nil
     }
 }

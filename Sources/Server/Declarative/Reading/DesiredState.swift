@@ -1,3 +1,4 @@
+internal import Advice
 package import Flags
 package import TimeZones
 
@@ -221,15 +222,18 @@ private struct Reader {
         _ node: FileNode
     ) throws(FileFailure) {
         let (environment, rest) = try reader.placed(node)
-        let definition = try reader.item(rest.expandingSegmentRules, as: SegmentDefinition.self) {
+        var stored: [SegmentDefinition] = []
+        _ = try reader.item(rest.expandingSegmentRules, as: SegmentDefinition.self) {
             (definition) throws(FlagsError) in
-            try definition.validate()
+            stored = try definition.divided()
             try definition.checkPatterns()
         }
-        try reader.checkIsFirst(node, "segment \(environment)/\(definition.key)")
-        reader.state.segments.append(
-            DesiredState.PlacedSegment(environment: environment, definition: definition)
-        )
+        for definition in stored {
+            try reader.checkIsFirst(node, "segment \(environment)/\(definition.key)")
+            reader.state.segments.append(
+                DesiredState.PlacedSegment(environment: environment, definition: definition)
+            )
+        }
     }
 
     private static func readFlag(_ reader: inout Reader, _ node: FileNode) throws(FileFailure) {

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaCrypto
 internal import Flags
 
@@ -115,7 +116,7 @@ struct ClauseWriter {
     ) throws -> Clause {
         if self.segments[definition.key] == nil {
             do throws(FlagsError) {
-                try definition.validate()
+                _ = try definition.divided()
                 try definition.checkPatterns()
                 try definition.checkDependencies(self.segment)
             } catch {

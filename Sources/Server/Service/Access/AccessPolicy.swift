@@ -17,6 +17,8 @@ package struct AccessPolicy: Sendable {
     package let providers: [String: String]
     /// Finds the person behind a session cookie; without it, no session is valid.
     package var sessions: (@Sendable (String, AccessPolicy, FlagStore, Timestamp) -> Caller?)?
+    /// The same for the session of a command line, whose secret is a bearer token.
+    package var terminals: (@Sendable (SignIn, AccessPolicy, FlagStore, Timestamp) -> Caller?)?
 
     /// A bearer token that is accepted in place of a certificate.
     package struct Token: Sendable, Equatable {
@@ -93,6 +95,12 @@ package struct AccessPolicy: Sendable {
         let sha256 = credentials.tokenHash ?? SHA256.hex(credentials.token)
         if let caller = self.tokens[sha256] { return caller }
         guard let stored = store.token(sha256: sha256) else {
+            if let terminals, let signIn = store.signIn(sha256: SignIn.terminalPrefix + sha256) {
+                guard let caller = terminals(signIn, self, store, now) else {
+                    throw Status(code: .unauthenticated, message: .sessionEnded)
+                }
+                return caller
+            }
             throw .refusedToken("is not known here")
         }
         guard let authority = store.authority(of: stored, now: now) else {

@@ -1,3 +1,4 @@
+internal import Advice
 internal import Declarative
 internal import Experiments
 internal import Flags
@@ -41,7 +42,7 @@ extension DeclarativeFile {
         }
         let node = FileNode(.object(members), line: self.root.line).expandingSegmentRules
         let definition = try self.item(node, at: "", as: SegmentDefinition.self) {
-            (definition) throws(FlagsError) in try definition.validate()
+            (definition) throws(FlagsError) in _ = try definition.divided()
         }
         guard definition.key == key else {
             throw self.failure(

@@ -20,10 +20,13 @@ struct Terminal {
     }
 
     /// The size of the window; 80 by 24 if the terminal does not report one.
-    var size: (columns: Int, rows: Int) {
+    var size: (columns: Int, rows: Int) { Self.reportedSize ?? (80, 24) }
+
+    /// The size of the window, if the terminal reports one.
+    static var reportedSize: (columns: Int, rows: Int)? {
         var size = winsize()
         _ = unsafe ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size)
-        return size.ws_col > 0 && size.ws_row > 0 ? (Int(size.ws_col), Int(size.ws_row)) : (80, 24)
+        return size.ws_col > 0 && size.ws_row > 0 ? (Int(size.ws_col), Int(size.ws_row)) : nil
     }
 
     /// Starts full-screen mode.

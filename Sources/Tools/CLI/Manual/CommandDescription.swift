@@ -50,10 +50,10 @@ struct CommandDescription: Decodable {
 
     let commandName: String
     let abstract: String?
-    let discussion: String?
+    private(set) var discussion: String?
     private let shouldDisplay: Bool?
     private let arguments: [Parameter]?
-    private let subcommands: [CommandDescription]?
+    private var subcommands: [CommandDescription]?
 
     /// The parameters that the help shows.
     var parameters: [Parameter] { (self.arguments ?? []).filter(\.shouldDisplay) }
@@ -63,8 +63,23 @@ struct CommandDescription: Decodable {
         (self.subcommands ?? []).filter { $0.shouldDisplay != false && $0.commandName != "help" }
     }
 
-    /// The whole program.
-    static func program() throws -> CommandDescription { try self.of(Bandera.self) }
+    /// The whole program, with the examples of its commands.
+    static func program() throws -> CommandDescription {
+        try self.of(Bandera.self).withExamples(at: [])
+    }
+
+    private func withExamples(at path: [String]) -> CommandDescription {
+        var command = self
+        let examples = CommandExamples.lines(of: path, beside: self.discussion ?? "").map {
+            "  " + $0
+        }
+        let paragraphs = [self.discussion ?? "", examples.joined(separator: "\n")].filter {
+            !$0.isEmpty
+        }
+        command.discussion = paragraphs.isEmpty ? nil : paragraphs.joined(separator: "\n\n")
+        command.subcommands = self.subcommands?.map { $0.withExamples(at: path + [$0.commandName]) }
+        return command
+    }
 
     /// A command and its subcommands.
     static func of(_ command: any ParsableCommand.Type) throws -> CommandDescription {

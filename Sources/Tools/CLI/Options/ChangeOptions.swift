@@ -118,7 +118,7 @@ struct ImmediateChangeOptions: ParsableArguments {
 extension WriteTerms {
     fileprivate init(_ why: ReasonOptions, _ confirmation: YesOption, _ waiting: WaitingOptions?) {
         self = why.terms
-        self.asksBeforeLoss = !confirmation.yes
+        (self.asksBeforeLoss, self.isUnattended) = (!confirmation.yes, confirmation.yes)
         self.isProposal = waiting?.isProposal ?? false
         self.at = waiting?.at ?? ""
     }

@@ -92,7 +92,8 @@ struct PlaceOptions: ParsableArguments, ConnectionSource {
         help: ArgumentHelp(
             "The environment, such as acme/production, or staging in the same organization; also BANDERA_ENVIRONMENT.",
             valueName: "organization/environment"
-        )
+        ),
+        completion: .environments
     )
     var environment: String?
 

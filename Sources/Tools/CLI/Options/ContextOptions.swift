@@ -35,6 +35,14 @@ struct ContextOptions: ParsableArguments {
     )
     var attributes: [String] = []
 
+    /// Warns a person who may take --region for that of the user.
+    func warnOfRegion(in connection: ConnectionOptions, _ session: ClusterSession) {
+        guard connection.region != nil, self.userRegion.isEmpty, session.format == .table else {
+            return
+        }
+        StandardStreams.warn("--region chooses the node; for the user's region, use --user-region")
+    }
+
     /// The context that the options describe.
     func context() throws(CommandFailure) -> EvaluationContext {
         EvaluationContext(

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Synchronization
 
 /// The output option of commands that talk to no cluster.
 struct OutputOptions: ParsableArguments {
@@ -20,6 +21,8 @@ struct OutputOptions: ParsableArguments {
         let variables = GivenSettings.variables(Files.environment)
         var merged = GivenSettings()
         merged.output = variables.overridden(by: given).output
-        return OutputFormat.chosen(try ConnectionSettings(merged).output)
+        let settings = try ConnectionSettings(merged)
+        Invocation.current.isWide.store(settings.isWide, ordering: .relaxed)
+        return OutputFormat.chosen(settings.output)
     }
 }

@@ -9,7 +9,7 @@ struct CommandGuess {
     /// Words that are no `Synonyms` of a command, and the commands that come close.
     private static let related: [(words: Set<String>, names: [String])] = [
         (["get", "show", "describe", "view", "info", "inspect"], ["status", "list"]),
-        (["status"], ["get", "show"]), (["search", "find", "log", "members", "nodes"], ["list"]),
+        (["search", "find", "log", "members", "nodes"], ["list"]),
         (["list", "ls", "members", "nodes"], ["status", "export", "query"]),
         (["create", "add", "new"], ["create", "add"]),
         (["put", "change", "rename"], ["update", "put", "set", "save"]),
@@ -18,10 +18,10 @@ struct CommandGuess {
             ["archive", "delete", "remove", "revoke", "cancel", "abort"]
         ),
         (["stop", "cancel", "abort", "end"], ["stop", "cancel", "abort", "reject", "off"]),
-        (["toggle", "switch"], ["on", "off"]), (["kill"], ["emergency-rollback"]),
-        (["revert", "restore"], ["rollback", "undo"]), (["copy", "cp"], ["clone", "promote"]),
+        (["toggle", "switch"], ["on", "off"]),
+        (["revert", "restore"], ["rollback", "undo"]),
         (["log", "logs"], ["history", "audit"]), (["accept"], ["approve"]), (["deny"], ["reject"]),
-        (["evaluate", "eval", "test"], ["explain"]), (["compare"], ["diff"]),
+        (["compare"], ["diff"]),
         (["tenant", "project"], ["organization"]),
         (["server", "serve", "start", "run"], ["node", "demo"]),
         (["ui", "dashboard", "open"], ["panel"]), (["sync"], ["apply"]), (["migrate"], ["import"]),
@@ -30,11 +30,14 @@ struct CommandGuess {
     /// Commands that other programs have and this one does not need.
     private static let answers: [(words: Set<String>, next: String)] = [
         (
-            ["login", "logout", "signin", "auth", "config", "configure", "profile"],
-            "set BANDERA_ENDPOINTS, BANDERA_CA and BANDERA_TOKEN, or write a profile: see 'bandera "
-                + "explain settings'; 'bandera whoami' checks them, and 'bandera panel' signs you "
-                + "in to the panel"
+            ["auth", "config", "configure", "profile", "context"],
+            "'bandera login URL' saves a profile, and 'bandera whoami' checks it; see 'bandera explain settings'"
         ),
+        (
+            ["flag schedule", "schedule create", "schedule add"],
+            "add --at to a command, as in 'bandera flag on KEY --at \"2027-03-01 09:00\"'"
+        ),
+        (["flag rename"], "'bandera flag update KEY --name TEXT' changes the name; a key stays"),
         (["completion", "completions"], "use 'bandera --generate-completion-script bash'"),
     ]
 
@@ -68,9 +71,9 @@ struct CommandGuess {
     }
 
     private static func advice(for words: [String], in group: CommandPath) -> String {
-        if group.names.isEmpty,
-            let answer = self.answers.first(where: { $0.words.contains(words[0]) })
-        {
+        if let answer = self.answers.first(where: {
+            $0.words.contains((group.names + [words[0]]).joined(separator: " "))
+        }) {
             return answer.next
         }
         let found = self.suggestions(for: words, in: group).prefix(self.suggestionsMax)

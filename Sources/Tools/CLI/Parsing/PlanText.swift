@@ -49,6 +49,8 @@ enum PlanText {
                 )
             } else if let milliseconds = try? HoldText.milliseconds(part) {
                 step.holdMilliseconds = milliseconds
+            } else if step == ReleaseStep(), let rollout = try? FlagFields.rollout(part) {
+                step.rollout = rollout
             } else {
                 throw self.invalid(text, part: part)
             }

@@ -2,9 +2,9 @@ internal import ArgumentParser
 
 /// Rewrites the words and options that people know from other programs, where they can mean only one thing here.
 enum Synonyms {
-    /// Words, and the names of the commands that do the same.
-    private static let commands: [(words: Set<String>, names: Set<String>)] = [
-        (["get", "show", "describe", "view", "inspect", "info"], ["get", "show"]),
+    /// Words, and the names of the commands that do the same; the first that a group has is meant.
+    private static let commands: [(words: Set<String>, names: [String])] = [
+        (["get", "show", "describe", "view", "inspect", "info", "status"], ["get", "show"]),
         (["ls"], ["list"]),
         (Self.creations, ["create", "put", "save", "set", "add", "start", "issue"]),
         (["update", "edit", "set"], ["update", "put", "save"]),
@@ -12,17 +12,42 @@ enum Synonyms {
         (["eval"], ["evaluate"]), (["why"], ["explain"]), (["feature"], ["flag"]),
         (["env"], ["environment"]), (["org"], ["organization"]), (["cert"], ["certificates"]),
         (["user"], ["member"]), (["companies"], ["company"]), (["approval"], ["proposal"]),
-        (["rollout"], ["release"]),
+        (["rollout"], ["release"]), (["signin"], ["login"]), (["signout"], ["logout"]),
+        (["copy", "cp", "duplicate"], ["clone"]), (["kill"], ["emergency-rollback"]),
+        (["log"], ["history"]), (["test", "check"], ["evaluate"]),
     ]
+    /// The first words of a command line, and the command that they mean.
+    private static let phrases: [[String]: [String]] = [
+        ["auth", "login"]: ["login"], ["auth", "logout"]: ["logout"],
+        ["auth", "status"]: ["whoami"],
+    ]
+    /// The commands that can also be typed after `flag`.
+    private static let aboutFlags: Set = ["evaluate", "undo", "metrics", "release", "export"]
     private static let creations: Set = ["create", "add", "new"]
 
-    /// Options, each with the arguments that replace it in a command that lacks it.
-    private static let options: [String: [String]] = [
-        "--env": ["--environment"], "--org": ["--organization"], "--json": ["--output", "json"],
-        "-y": ["--yes"], "-m": ["--reason"], "--message": ["--reason"], "--attr": ["--attribute"],
-        "--since": ["--from"], "--until": ["--to"], "--from": ["--since"], "--to": ["--until"],
-        "--percent": ["--rollout"], "--percentage": ["--rollout"], "--users": ["--user"],
-        "--when": ["--if"], "--where": ["--if"], "--rule": ["--if"], "--all": ["--everybody"],
+    /// Options, and the arguments that replace them in a command that lacks them; the first that it has are meant.
+    private static let options: [(words: Set<String>, names: [String])] = [
+        (["--env"], ["--environment"]), (["--org"], ["--organization"]),
+        (["--json"], ["--output json"]), (["-y", "--force"], ["--yes"]),
+        (["-m", "--message", "--comment"], ["--reason"]), (["--desc"], ["--description"]),
+        (["--attr", "--attributes"], ["--attribute"]), (["--tags"], ["--tag"]),
+        (["--since"], ["--from"]), (["--until"], ["--to"]), (["--from"], ["--since"]),
+        (["--to"], ["--until"]), (["--percent", "--percentage", "--pct"], ["--rollout"]),
+        (["--user", "--users", "--user-id", "--ids", "--members"], ["--user", "--include"]),
+        (["--company", "--companies"], ["--company", "--attribute company --include"]),
+        (["--plans"], ["--plan"]),
+        (["--when", "--where", "--rule", "--condition", "--attribute", "--attr"], ["--if"]),
+        (["--all", "--everyone"], ["--everybody"]), (["--from-file", "--csv"], ["--file"]),
+        (["--stages"], ["--steps"]), (["--interval", "--every"], ["--hold"]),
+        (["--default-value", "--off-value"], ["--default"]), (["--on-value"], ["--value"]),
+        (["--variants", "--variations"], ["--values"]),
+    ]
+    /// Commands, and those that do the same with more options.
+    private static let neighbors: [[String]: [[String]]] = [
+        ["flag", "enable"]: [["flag", "on"]], ["flag", "disable"]: [["flag", "off"]],
+        ["flag", "rollout"]: [["flag", "on"], ["release", "start"]],
+        ["flag", "clone"]: [["flag", "promote"]],
+        ["segment", "put"]: [["segment", "add", "--only"]],
     ]
     /// The options with a value that may come before the command.
     private static let leading: Set = [
@@ -34,6 +59,16 @@ enum Synonyms {
         guard arguments.first != "help" else {
             return ["help"]
                 + self.command(in: Array(arguments.dropFirst())).prefix { $0 != "--if-revision" }
+        }
+        if let meant = self.phrases[Array(arguments.prefix(2))] {
+            return meant + arguments.dropFirst(2)
+        }
+        // A topic has no user.
+        let namesUser = arguments.contains { argument in
+            ["--user", "--company", "--plan"].contains(where: argument.hasPrefix)
+        }
+        if arguments.first == "why" || arguments.first == "explain" && namesUser {
+            return ["flag", "explain"] + arguments.dropFirst()
         }
         var rest = arguments[...]
         var (path, moved, verb, isPlural) = (CommandPath(), [String](), "", false)
@@ -49,6 +84,10 @@ enum Synonyms {
                 isPlural = verb.hasSuffix("s") && !child.name.hasSuffix("s")
                 path = child
             } else if path.names.isEmpty, let found = self.command(ofVerb: verb, before: &rest) {
+                path = found
+            } else if path.name == "flag", let found = self.child(verb, of: CommandPath()),
+                Self.aboutFlags.contains(found.name)
+            {
                 path = found
             } else {
                 return arguments
@@ -67,27 +106,40 @@ enum Synonyms {
         return path.names + moved + rest
     }
 
+    /// Other readings of arguments that their command does not take, the nearest first.
+    static func readings(of arguments: [String]) -> [[String]] {
+        let names = CommandPath(leading: arguments).names
+        let others = (self.neighbors[names] ?? []).map { $0 + arguments.dropFirst(names.count) }
+        return ([arguments] + others).map(self.options).filter { $0 != arguments }
+    }
+
     /// The arguments with the options of their command in place of others' names.
     static func options(in arguments: [String]) -> [String] {
         let end = arguments.firstIndex(of: "--") ?? arguments.endIndex
-        let names = arguments[..<end].map { String($0.prefix { $0 != "=" }) }
-        guard names.contains(where: { self.options[$0] != nil }) else { return arguments }
         let known = self.spellings(of: CommandPath(leading: arguments))
-        return zip(arguments, names).flatMap { argument, name -> [String] in
-            guard !known.contains(name), let own = self.options[name], known.contains(own[0]) else {
+        return arguments[..<end].flatMap { argument -> [String] in
+            let name = String(argument.prefix { $0 != "=" })
+            guard !known.contains(name), let own = self.option(name, among: known) else {
                 return [argument]
             }
-            return [own[0] + argument.dropFirst(name.count)] + own.dropFirst()
+            return own.dropLast() + [own[own.count - 1] + argument.dropFirst(name.count)]
         } + arguments[end...]
     }
 
-    /// The only command of a group that a word means, in the singular or the plural.
+    /// The arguments that an option means, in a command with some spellings.
+    static func option(_ name: String, among known: Set<String>) -> [String]? {
+        let names = [name] + self.options.filter { $0.words.contains(name) }.flatMap(\.names)
+        return names.map { $0.split(separator: " ").map(String.init) }.first {
+            known.isSuperset(of: $0.filter { $0.hasPrefix("-") })
+        }
+    }
+
+    /// The command of a group that a word means, in the singular or the plural.
     static func child(_ word: String, of group: CommandPath) -> CommandPath? {
         let forms = [word] + (word.hasSuffix("s") ? [String(word.dropLast())] : [])
         if let child = forms.lazy.compactMap(group.child).first { return child }
         let names = self.commands.filter { !$0.words.isDisjoint(with: forms) }.flatMap(\.names)
-        let found = group.children.filter { names.contains($0.name) }
-        return found.count == 1 ? found[0] : nil
+        return names.lazy.compactMap(group.child).first
     }
 
     /// The command of a verb that comes first, as in `get flags`, or that only flags have, as in `on KEY`.
@@ -107,7 +159,8 @@ enum Synonyms {
         return owners.map(\.name) == ["flag"] ? owners[0].child(verb) : nil
     }
 
-    private static func spellings(of path: CommandPath) -> Set<String> {
+    /// All names of the options of a command.
+    static func spellings(of path: CommandPath) -> Set<String> {
         guard path.children.isEmpty else { return [] }
         return Set(
             (try? CommandDescription.of(path.command))?.parameters.flatMap(\.spellings) ?? []

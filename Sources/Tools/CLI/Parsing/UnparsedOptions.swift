@@ -1,7 +1,9 @@
-/// The options that decide the output format, read from arguments that the parser may have rejected.
+/// The options that decide the output format and the environment, read from arguments that the parser may have rejected.
 struct UnparsedOptions: ConnectionSource {
     private(set) var given = GivenSettings()
     private(set) var profile: String?
+    /// The environment that a promotion changes.
+    private(set) var target: String?
     /// Whether standard output belongs to a protocol.
     private let isServer: Bool
 
@@ -14,6 +16,8 @@ struct UnparsedOptions: ConnectionSource {
             let text = value.map { GivenSettings.Text(text: $0, source: name) }
             switch name {
             case "-o", "--output", "-wo": self.given.output = text
+            case "-e", "--env", "--environment": self.given.environment = text
+            case "--to" where arguments.starts(with: ["flag", "promote"]): self.target = value
             case "--profile": self.profile = value
             case "--endpoint", "--endpoints": self.given.endpoints = text.map { [$0] } ?? []
             default: break

@@ -24,11 +24,30 @@ enum DifferenceRendering {
             difference.before == .null ? "+" : difference.after == .null ? "-" : "~"
         let heading = "\(sign) \(difference.kind) \(difference.subject)"
         guard difference.after != .null else { return heading }
-        // The phase of a flag only tells SDKs what to report.
-        let entries = difference.entries.filter {
-            $0.path != "phase" && !$0.path.hasPrefix("phase/")
-        }
-        return ([heading] + entries.flatMap(self.lines)).joined(separator: "\n")
+        return ([heading] + self.entries(of: difference).flatMap(self.lines)).joined(
+            separator: "\n"
+        )
+    }
+
+    /// An object and its changed values in one line, which has none for an object that comes or goes.
+    static func line(_ difference: Difference, in place: String = "") -> String {
+        let heading =
+            self.lines(difference).prefix { $0 != "\n" } + (place.isEmpty ? "" : " (\(place))")
+        let values = self.values(difference)
+        return Table.fitted(values.isEmpty ? String(heading) : "\(heading): \(values)")
+    }
+
+    /// The changed values of an object in one line.
+    static func values(_ difference: Difference) -> String {
+        ExperimentHistory.sentence(kind: difference.kind, difference.after)
+            ?? self.entries(of: difference).filter { !$0.path.isEmpty }.map {
+                "\($0.path) \($0.transition)"
+            }.joined(separator: "; ")
+    }
+
+    /// The phase of a flag only tells SDKs what to report.
+    private static func entries(of difference: Difference) -> [DocumentDiff.Entry] {
+        difference.entries.filter { $0.path != "phase" && !$0.path.hasPrefix("phase/") }
     }
 
     /// What a change changed, in one line.
@@ -37,9 +56,11 @@ enum DifferenceRendering {
     }
 
     private static func lines(_ entry: DocumentDiff.Entry) -> [String] {
-        // A new object is shown with all its fields.
+        // A new object is shown with the fields that it sets.
         if entry.path.isEmpty, entry.before == .null, case .object(let fields) = entry.after {
-            return fields.map { "    \($0.name): \(FileTexts.printable(json: $0.value))" }
+            return fields.filter { ![.null, "", [], [:]].contains($0.value) }.map {
+                "    \($0.name): \(DocumentDiff.Entry.text($0.value))"
+            }
         }
         return ["    \(entry.path): \(entry.transition)"]
     }

@@ -1,5 +1,7 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import Flags
+internal import TimeZones
 
 /// Prints evaluations and their explanations.
 enum EvaluationRendering {
@@ -10,12 +12,8 @@ enum EvaluationRendering {
 
     private static func text(_ answer: EvaluationAnswer) -> String {
         let response = answer.response
-        var text = self.table(response, of: answer.key).text
-        if response.isStale {
-            text +=
-                "\nwarning: node \(response.node) is disconnected from the cluster or lags "
-                + "behind, so this value may be outdated"
-        }
+        var text = ([self.table(response, of: answer.key).text] + self.staleness(of: response))
+            .joined(separator: "\n")
         if let explanation = response.explanation {
             text += "\n\n" + self.table(explanation).text
             for hint in explanation.hints {
@@ -31,8 +29,42 @@ enum EvaluationRendering {
         return text
     }
 
-    /// An evaluation with the overrides at each level.
-    static func document(_ answer: ExplanationAnswer) -> Document {
+    /// The value, the reason for it, and some notes, a line each.
+    static func summary(
+        _ response: EvaluateResponse,
+        in zone: TimeZoneRules,
+        notes: [String] = []
+    ) -> String {
+        let (evaluation, explanation) = (response.evaluation, response.explanation)
+        let reason =
+            explanation?.reason(show: zone.text)?.english ?? evaluation.errorCode?.rawValue
+            ?? evaluation.reason.rawValue
+        let hints = (explanation?.hints ?? []).map { "hint: \($0.phrase.english)" }
+        return ([self.value(of: response), reason] + hints + notes + self.staleness(of: response))
+            .filter { !$0.isEmpty }.map(Table.printable).joined(separator: "\n")
+    }
+
+    /// The node that has evaluated.
+    static func origin(of response: EvaluateResponse) -> String {
+        "node \(response.node), region \(response.region)" + (response.routed ? ", routed" : "")
+    }
+
+    private static func value(of response: EvaluateResponse) -> String {
+        guard let value = response.evaluation.value else { return "" }
+        var json = JSONWriter()
+        json.value(value, isFractional: response.isFractional)
+        return json.text
+    }
+
+    private static func staleness(of response: EvaluateResponse) -> [String] {
+        guard response.isStale else { return [] }
+        return [
+            "warning: node \(response.node) is disconnected from the cluster or lags behind, so this value may be outdated"
+        ]
+    }
+
+    /// An evaluation with its reason, its steps, and the overrides at each level if it has any.
+    static func document(_ answer: ExplanationAnswer, in zone: TimeZoneRules = .utc) -> Document {
         let table = Table(
             [
                 .words("LEVEL"), .words("SUBJECT"),
@@ -48,26 +80,26 @@ enum EvaluationRendering {
                 ]
             }
         )
-        let text = "\(table.text)\n\n\(self.text(answer.evaluation))"
-        return Document(text: text, json: answer)
+        let parts = [
+            answer.evaluation.response.explanation?.reason(show: zone.text).map {
+                Table.printable($0.english)
+            },
+            answer.levels.contains { $0.override != nil } ? table.text : nil,
+            self.text(answer.evaluation),
+        ]
+        return Document(text: parts.compactMap(\.self).joined(separator: "\n\n"), json: answer)
     }
 
     private static func table(_ response: EvaluateResponse, of key: FlagKey) -> Table {
         let evaluation = response.evaluation
-        var value = JSONWriter()
-        value.value(evaluation.value ?? .null, isFractional: response.isFractional)
         let rows = [
             ("KEY", key.rawValue),
-            ("VALUE", evaluation.value == nil ? "" : value.text),
+            ("VALUE", self.value(of: response)),
             ("VARIATION", evaluation.variation ?? ""),
             ("REASON", evaluation.reason.rawValue),
             ("ERROR", evaluation.errorCode?.rawValue ?? ""),
             ("REVISION", response.revision.description),
-            (
-                "SERVED BY",
-                "node \(response.node), region \(response.region)"
-                    + (response.routed ? ", routed" : "")
-            ),
+            ("SERVED BY", self.origin(of: response)),
         ]
         return Table(
             [.words("FIELD"), .words("VALUE")],

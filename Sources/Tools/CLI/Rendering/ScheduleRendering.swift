@@ -7,18 +7,34 @@ internal import TimeZones
 struct ScheduleRendering {
     let zone: TimeZoneRules
 
+    /// The objects that the result of an applied set names.
+    private static let appliedChangesMax = 5
+
     /// The changes, their effects on users, and a sentence about the result.
     ///
     /// A summary takes the place of the changes and of the effects on their own flag, unless the output is wide.
     func document(_ response: ChangeResponse, isWide: Bool = false) -> Document {
         var lines = response.summary.isEmpty ? [] : [Table.printable(response.summary)]
-        if lines.isEmpty || isWide {
+        let isApplied = response.state == ChangeSet.State.applied.rawValue
+        if lines.isEmpty, isApplied, !isWide {
+            let shown = response.changes.prefix(Self.appliedChangesMax)
+            lines += shown.map { DifferenceRendering.line($0.difference, in: $0.environment) }
+            lines +=
+                self.rest(of: response, after: shown.count)
+                + response.effects.map(\.lineWithCommand)
+            lines.append(self.sentence(response))
+        } else if lines.isEmpty || isWide {
             lines += self.lines(of: response) + [self.sentence(response)]
         } else {
             let own = Set(response.changes.map(\.subject))
-            lines += response.effects.filter { !own.isEmpty && !own.contains($0.flag) }.map(\.line)
-            let isApplied = response.state == ChangeSet.State.applied.rawValue
-            lines.append(isApplied ? "take it back: bandera undo" : self.sentence(response))
+            lines += response.effects.filter {
+                !own.isEmpty && !own.contains($0.flag) && !$0.flag.isEmpty
+            }.map(\.line)
+            lines.append(
+                isApplied
+                    ? "take it back: \(Invocation.current.suggesting("undo"))"
+                    : self.sentence(response)
+            )
         }
         return Document(text: lines.joined(separator: "\n"), json: response)
     }
@@ -88,15 +104,19 @@ struct ScheduleRendering {
     }
 
     private func lines(of response: ChangeResponse) -> [String] {
-        var lines = response.changes.map { change in
+        let lines = response.changes.map { change in
             let text = DifferenceRendering.lines(change.difference)
             guard !change.environment.isEmpty else { return text }
             let end = text.firstIndex(of: "\n") ?? text.endIndex
             return "\(text[..<end]) (\(change.environment))\(text[end...])"
         }
-        let rest = response.counts.reduce(0) { $0 + Int($1.count) } - response.changes.count
-        if rest > 0 { lines.append("and \(rest) more; in all: \(Self.text(response.counts))") }
-        return lines + response.effects.map(\.line)
+        return lines + self.rest(of: response, after: lines.count) + response.effects.map(\.line)
+    }
+
+    /// The line that counts the changes which are not shown, if there are any.
+    private func rest(of response: ChangeResponse, after shown: Int) -> [String] {
+        let rest = response.counts.reduce(0) { $0 + Int($1.count) } - shown
+        return rest > 0 ? ["and \(rest) more; in all: \(Self.text(response.counts))"] : []
     }
 
     private func sentence(_ response: ChangeResponse) -> String {
@@ -111,7 +131,7 @@ struct ScheduleRendering {
                 + "cancel \(id)'"
         case .applied:
             return "applied change set \(id), revision \(response.revision): undo it with "
-                + "'bandera undo \(id)'"
+                + "'\(Invocation.current.suggesting("undo \(id)"))'"
         case .some(let state): return "change set \(id) is \(state.rawValue)"
         case nil:
             guard response.state == ChangeResponse.planned else { return "nothing to change" }

@@ -101,7 +101,8 @@ enum TenancyRendering {
                     ", \($0.environment): \($0.role.rawValue)"
                 }
                 return [
-                    member.organization, member.name,
+                    member.organization,
+                    member.name + (member.displayName.map { " (\($0))" } ?? ""),
                     member.role.rawValue + exceptions.joined(),
                 ]
             }

@@ -16,6 +16,30 @@ enum WriteRendering {
         return Document(text: "\(text)\n\(note)", json: answer)
     }
 
+    /// The same with the differences that it has `made`, in one line unless the output is wide, and the next step.
+    static func document(
+        _ answer: WriteAnswer,
+        of command: Command,
+        made: [Difference]?,
+        isWide: Bool
+    ) -> Document {
+        guard let made else { return self.document(answer) }
+        var lines = [self.sentence(answer)]
+        if isWide {
+            lines += answer.effects.map(\.line) + made.map(DifferenceRendering.lines)
+        } else if case .createFlag(_, let flag) = command, !flag.enabled || flag.status != .active {
+            lines.append(self.advice(forNew: flag))
+        } else {
+            lines += made.map {
+                $0.kind == answer.kind
+                    ? DifferenceRendering.values($0) : DifferenceRendering.line($0)
+            }
+            .filter { !$0.isEmpty }.map(Table.fitted)
+            lines += answer.effects.map(\.lineWithCommand)
+        }
+        return Document(text: lines.joined(separator: "\n"), json: answer)
+    }
+
     /// The last line of a dry run; `time` is that of a schedule.
     static func dryRunNote(at revision: Revision, time: String = "", approvals: UInt32) -> String {
         let needs =
@@ -24,10 +48,10 @@ enum WriteRendering {
     }
 
     /// The value of a new flag that is off, and the command that turns it on.
-    static func advice(forNew flag: FlagDefinition) -> String {
+    private static func advice(forNew flag: FlagDefinition) -> String {
         let value = flag.variations.first { $0.name == flag.offVariation }?.value.excerpt ?? ""
         return
-            "everybody gets \(Table.printable(value)) until you turn it on: bandera flag on \(flag.key)"
+            "everybody gets \(Table.printable(value)) until you turn it on: \(Invocation.current.suggesting("flag on \(flag.key)"))"
     }
 
     /// A new token and its secret.

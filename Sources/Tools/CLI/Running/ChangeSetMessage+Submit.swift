@@ -10,6 +10,13 @@ extension ChangeSetMessage {
     /// On a terminal it asks before users lose a feature, and then makes only the changes of that plan.
     @discardableResult
     func submit(in session: ClusterSession, on terms: WriteTerms) async throws -> ChangeResponse {
+        try await session.offeringProposal(on: terms) { try await self.send(in: session, on: $0) }
+    }
+
+    private func send(
+        in session: ClusterSession,
+        on terms: WriteTerms
+    ) async throws -> ChangeResponse {
         var request = self
         request.terms.take(terms)
         let mayLose = terms.asksBeforeLoss && !terms.isDryRun && !terms.isProposal
@@ -34,6 +41,13 @@ extension ChangeSetMessage {
         session.answer(
             ScheduleRendering(zone: zone).document(response, isWide: session.settings.isWide)
         )
+        if response.state == ChangeSet.State.proposed.rawValue,
+            let place = response.changes.lazy.compactMap({
+                try? EnvironmentID(parsing: $0.environment)
+            }).first
+        {
+            await session.printLink(toProposal: response.id, in: place)
+        }
         return response
     }
 }

@@ -4,6 +4,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Declarative
 internal import Flags
+internal import Synchronization
 
 /// The settings, the client and the output format of a command that connects to a cluster.
 struct ClusterSession: Sendable {
@@ -26,6 +27,7 @@ struct ClusterSession: Sendable {
         let settings = try options.settings(environment: Files.environment, read: Files.read)
             .about(subject)
         Interruption.endsProgram()
+        Invocation.current.isWide.store(settings.isWide, ordering: .relaxed)
         SecretWarnings.check(settings.credentials)
         if limit == .command || limit == .bulk && options.given.timeout != nil {
             CommandClock.start(settings.timeout)

@@ -76,4 +76,14 @@ extension [UserEffect] {
 extension UserEffect {
     /// The effect in the output for people.
     var line: String { "effect: \(self.message)" }
+
+    /// The same after a change, with the command that it asks for.
+    var lineWithCommand: String {
+        let step = Phrase.turnItOn.english
+        return self.kind == ChangeImpact.Note.Kind.pending.rawValue
+            ? self.line.replacing(
+                "; \(step)",
+                with: "; \(step) with '\(Invocation.current.suggesting("flag on \(self.flag)"))'"
+            ) : self.line
+    }
 }

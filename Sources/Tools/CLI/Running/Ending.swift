@@ -28,13 +28,19 @@ struct Ending: Equatable {
             (self.output, self.complaint) = (text, ProgramVersion.details)
         case .success:
             // The parser answers 'bandera help flags' with the help of the nearest group.
-            self.output = text
+            let path = CommandPath(leading: arguments.drop { $0 == "help" }).names
+            let examples =
+                message.contains("USAGE:") ? CommandExamples.lines(of: path, beside: message) : []
+            self.output =
+                text
+                + (examples.isEmpty ? "" : "EXAMPLES:\n" + examples.map { "  \($0)\n" }.joined())
             if let guess, guess.failure.code == .unknownCommand {
                 self.complaint = "warning: \(guess.failure.what)\nnext: \(guess.failure.next)\n"
             }
         case .validationFailure:
             self.status = .usage
-            self.complaint = text + (guess.map { "next: \($0.failure.next)\n" } ?? "")
+            let next = guess?.failure.next ?? OptionGuess.advice(for: arguments)
+            self.complaint = text + (next.map { "next: \($0)\n" } ?? "")
             self.failure =
                 guess?.failure ?? CommandFailure(.usage, code: .usage, Bandera.message(for: error))
         default:

@@ -20,7 +20,12 @@ struct FlagSurroundings {
 
     /// Reads those of some flags from the cluster.
     init(of flags: [Flag], in place: EnvironmentID, _ session: ClusterSession) async throws {
-        self.init(of: flags)
+        await self.init(
+            schedulesOf: place,
+            showsTimes: flags.contains { $0.start != nil || $0.end != nil },
+            session
+        )
+        for flag in flags { self.flags[flag.key] = flag }
         var open = flags.filter(\.isServing).flatMap(\.targeting.prerequisites)
         while let key = open.popLast()?.flag {
             guard self.flags[key] == nil else { continue }
@@ -28,6 +33,10 @@ struct FlagSurroundings {
             self.flags[key] = flag
             open += flag.targeting.prerequisites
         }
+    }
+
+    /// Reads only the schedules, and the zone if there are any, or if other times are shown.
+    init(schedulesOf place: EnvironmentID, showsTimes: Bool, _ session: ClusterSession) async {
         var request = ChangeSetsRequest(organization: place.organization)
         request.environment = place.environment
         // The token of an SDK may read flags, but no schedules.
@@ -37,9 +46,14 @@ struct FlagSurroundings {
                 self.changes[key] = [self.changes[key], set.at].compactMap(\.self).min()
             }
         }
-        if !self.changes.isEmpty || flags.contains(where: { $0.start != nil || $0.end != nil }) {
+        if !self.changes.isEmpty || showsTimes {
             self.zone = await session.displayZone(of: place.organization)
         }
+    }
+
+    /// Such as `changes at 2027-03-01 09:00 UTC`; `nil` without a schedule.
+    func nextChange(of key: FlagKey) -> String? {
+        self.changes[key.rawValue].map { "changes at \(self.zone.text($0))" }
     }
 
     /// The sentence that says who gets a flag.
@@ -50,7 +64,6 @@ struct FlagSurroundings {
             segment: { _ in nil }
         )
         let text = Recipients(of: flag, in: source, show: self.zone.text).phrase.english
-        return text
-            + (self.changes[flag.key.rawValue].map { "; changes at \(self.zone.text($0))" } ?? "")
+        return text + (self.nextChange(of: flag.key).map { "; \($0)" } ?? "")
     }
 }

@@ -13,10 +13,24 @@ final class Invocation: Sendable {
     let hasOutput = Atomic(false)
     let hasWarnedOfStaleness = Atomic(false)
     let hasWarnedOfExposure = Atomic(false)
+    /// Whether the output has all details, whatever the width of the terminal.
+    let isWide = Atomic(false)
     let warnings = Mutex<Set<String>>([])
     let timeLimit = Mutex<(milliseconds: Int64, deadline: Moment)?>(nil)
+    /// The arguments as their command has read them.
+    let arguments = Mutex<[String]>([])
 
     init(sandbox: CommandSandbox?) { self.sandbox = sandbox }
+
+    /// A command to suggest, with the options that make it act in the same place as this one.
+    func suggesting(_ command: String) -> String {
+        let options = UnparsedOptions(self.arguments.withLock { $0 })
+        let place = options.target ?? options.given.environment?.text
+        return Table.printable(
+            "bandera \(command)" + (place.map { " -e \($0)" } ?? "")
+                + (options.profile.map { " --profile \($0)" } ?? "")
+        )
+    }
 }
 
 /// Replaces the process for a command: its variables, streams, clock and connections, without a terminal.

@@ -66,19 +66,24 @@ struct Mutation: Sendable {
             return try await ChangeRequest([self.command], of: self.organization, on: terms)
                 .submit(in: session, on: terms).revision
         }
-        var response = try await self.write(in: session, on: terms)
-        let isShown = !terms.isDryRun && !terms.isProposal && session.format == .table
-        guard isShown, !session.settings.isWide, case .createFlag(_, let flag) = self.command else {
-            session.answer(WriteRendering.document(self.answer(response, on: terms)))
-            if isShown { await self.printDifferences(at: response.revision, in: session) }
+        return try await session.offeringProposal(on: terms) { terms in
+            let response = try await self.write(in: session, on: terms)
+            let answer = self.answer(response, on: terms)
+            let isMade = !terms.isDryRun && !terms.isProposal && session.format == .table
+            let made = isMade ? await self.differences(at: response.revision, in: session) : nil
+            session.answer(
+                WriteRendering.document(
+                    answer,
+                    of: self.command,
+                    made: made,
+                    isWide: session.settings.isWide
+                )
+            )
+            if terms.isProposal, !terms.isDryRun, let environment {
+                await session.printLink(toProposal: response.revision, in: environment)
+            }
             return response.revision
         }
-        // A new flag gets its next step, in place of its fields.
-        let isOff = !flag.enabled || flag.status != .active
-        if isOff { response.effects = [] }
-        session.answer(WriteRendering.document(self.answer(response, on: terms)))
-        if isOff { StandardStreams.output(WriteRendering.advice(forNew: flag) + "\n") }
-        return response.revision
     }
 
     /// Whether the change can only wait as a change set.
@@ -99,14 +104,14 @@ struct Mutation: Sendable {
         return answer
     }
 
-    /// Prints what was before and after, for people; nothing when it cannot be read.
-    private func printDifferences(at revision: Revision, in session: ClusterSession) async {
-        let before = Revision(max(revision.rawValue, 1) - 1)
-        let rows = await self.changes(since: before, in: session)
-        for row in rows where row.revision == revision && row.kind != ChangeSet.kind {
-            guard let change = try? Difference(row), !change.isEmpty else { continue }
-            StandardStreams.output(DifferenceRendering.lines(change) + "\n")
-        }
+    /// The differences that the change has made; empty if they cannot be read.
+    private func differences(
+        at revision: Revision,
+        in session: ClusterSession
+    ) async -> [Difference] {
+        await self.changes(since: Revision(max(revision.rawValue, 1) - 1), in: session)
+            .filter { $0.revision == revision && $0.kind != ChangeSet.kind }
+            .compactMap { try? Difference($0) }.filter { !$0.isEmpty }
     }
 
     /// Sends the change; if the object was changed in the meantime, the error lists how.

@@ -17,6 +17,15 @@ enum StandardStreams {
     /// Whether standard error is a terminal.
     static var isErrorTerminal: Bool { self.isTerminal(STDERR_FILENO) }
 
+    /// The columns that tables must fit; `nil` if the output is wide, or goes to no terminal.
+    static var width: Int? {
+        guard !Invocation.current.isWide.load(ordering: .relaxed) else { return nil }
+        guard Invocation.current.sandbox == nil else {
+            return Files.environment["COLUMNS"].flatMap { Int($0) }
+        }
+        return self.isOutputTerminal ? Terminal.reportedSize?.columns : nil
+    }
+
     /// Prints to standard output.
     static func output(_ text: String) {
         if !text.isEmpty { Invocation.current.hasOutput.store(true, ordering: .relaxed) }

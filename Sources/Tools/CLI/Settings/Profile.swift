@@ -14,6 +14,8 @@ struct Profile: Equatable, Sendable {
     var timeout: String?
     var environment: String?
     var output: String?
+    /// The panel at which `bandera login` has made it.
+    var url: String?
 
     /// The profile that is used when none is named, if its file exists.
     static let defaultName = "default"
@@ -67,7 +69,7 @@ struct Profile: Equatable, Sendable {
 extension Profile {
     private static let names = [
         "endpoints", "ca", "certificate", "key", "token", "region", "cluster", "timeout",
-        "environment", "output",
+        "environment", "output", "url",
     ]
 
     private init(_ file: Value) throws(FlagsError) {
@@ -82,7 +84,30 @@ extension Profile {
             cluster: try reader.textIfAny("cluster"),
             timeout: try reader.textIfAny("timeout"),
             environment: try reader.textIfAny("environment"),
-            output: try reader.textIfAny("output")
+            output: try reader.textIfAny("output"),
+            url: try reader.textIfAny("url")
         )
+    }
+
+    /// Writes a profile that has a token, so that only its owner can read it; `authority` goes into a file beside it.
+    func save(at path: String, authority: String?) throws {
+        try Files.makeFolder(String(path[..<(path.lastIndex(of: "/") ?? path.startIndex)]))
+        let beside = path.dropLast(".json".count) + ".ca.pem"
+        if let authority { try NodeFolder.write(authority, to: String(beside)) }
+        let texts = [
+            ("ca", authority == nil ? self.authority : String(beside)), ("token", self.token),
+            ("region", self.region),
+            ("cluster", self.cluster), ("timeout", self.timeout), ("environment", self.environment),
+            ("output", self.output),
+            ("url", self.url),
+        ]
+        let fields = texts.compactMap { name, text in
+            text.map { Value.Field(name: name, value: .string($0)) }
+        }
+        let document = Value.object(
+            (fields + [Value.Field(name: "endpoints", value: .texts(self.endpoints ?? []))])
+                .sortedByName()
+        )
+        try NodeFolder.write(JSONIndentation.indented(document.json) + "\n", to: path, mode: 0o600)
     }
 }

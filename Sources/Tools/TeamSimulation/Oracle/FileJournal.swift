@@ -56,6 +56,14 @@ struct FileJournal {
         for id in self.bases.keys where !turn.ran.isEmpty { self.bases[id]?.isPending = false }
         guard let call = turn.call, let answer = turn.answer, answer.isSuccess else { return }
         let set = UInt64(answer.body["id"].text).map { Revision($0) }
+        if call.hasSource, call.query.contains("prune") {
+            // The source forgets a flag that is gone from both its files and the cluster.
+            let named = call.entries.map { id, _ in id }
+            self.bases = self.bases.filter { id, _ in
+                turn.before.flag(id) != nil || named.contains(id)
+                    || !named.contains { $0.environment == id.environment }
+            }
+        }
         for (id, entry) in call.entries {
             self.sent[id] = (entry, set)
             let isLeftOut = answer.body["drift"].items.contains {

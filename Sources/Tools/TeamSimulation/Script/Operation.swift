@@ -2,7 +2,7 @@
 package enum Operation: String, CaseIterable, Sendable {
     case createFlag, updateFlag, putFlag, archiveFlag, deleteFlag, cloneFlag, restoreFlag,
         emergencyRollback
-    case setOverride, removeOverride, putSegment, removeSegment
+    case setOverride, removeOverride, putSegment, removeSegment, addToSegment, removeFromSegment
     case startRelease, controlRelease, startExperiment, stopExperiment
     case makeChanges, promoteFlags, applyFile, exportFile, undo
     case decideProposal, commentOnProposal, cancelChangeSet, acknowledgeAlert
@@ -26,7 +26,7 @@ package enum Operation: String, CaseIterable, Sendable {
             .removeMember, .erasePerson, .updateEnvironment:
             6
         case .startExperiment, .cancelChangeSet, .resubmit, .revokeToken, .putFlag,
-            .cloneFlag, .undoLast:
+            .cloneFlag, .undoLast, .addToSegment, .removeFromSegment:
             4
         default: 1
         }
@@ -39,7 +39,8 @@ package enum Operation: String, CaseIterable, Sendable {
             .restoreFlag, .setOverride, .removeOverride,
             .putSegment, .removeSegment, .startRelease, .startExperiment, .stopExperiment,
             .makeChanges, .promoteFlags,
-            .applyFile, .undo, .updateEnvironment, .retryRelease, .switchFlag, .undoLast:
+            .applyFile, .undo, .updateEnvironment, .retryRelease, .switchFlag, .undoLast,
+            .addToSegment, .removeFromSegment:
             true
         default: false
         }

@@ -60,6 +60,7 @@ package struct APIDoor: WebDoor {
     private func watch(_ request: WatchRequest, for call: WebCall) throws(Status) {
         var request = request
         if request.context == nil { request.level = try call.request.level() }
+        request.acceptsEdits = request.level > 0 && call.request.header("bandera-edits") == "1"
         call.explainsEnd = request.level == 0
         let stream: any WatchClient =
             request.level == 0
@@ -174,9 +175,8 @@ package struct APIDoor: WebDoor {
                 set.changes[index].command = set.changes[index].command.replacing(in: store)
             }
             request = set
-        case .switchFlag, .promote, .cloneFlag, .undo, .resubmit, .retryRelease, .apply:
-            request = found.asked.request
         case .putChannel, .removeChannel: request = found.asked.request
+        case _ where found.asked.request is any ChangeSetMessage: request = found.asked.request
         case _ where found.asked.request is any ResourceWrite: request = found.asked.request
         default: return (found.asked, [])
         }

@@ -202,7 +202,7 @@ struct APIParameters {
         let isSwitch = APIRoute.switches.contains(parameter.name)
         let others = [
             "dry_run", "proposal", "prune", "compare", "all", "compiled", "overwrite",
-            "inclusive_coverage",
+            "inclusive_coverage", "only",
         ]
         guard isSwitch || others.contains(parameter.name) else {
             return .string(parameter.value)

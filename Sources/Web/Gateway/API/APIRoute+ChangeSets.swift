@@ -7,7 +7,8 @@ internal import Service
 extension APIRoute {
     static let ofChangeSets: [APIRoute] = [
         .makeChanges, .getChangeSet, .undo, .promoteFlags, .cloneFlag, .compareEnvironments,
-        .resubmit, .retryRelease, .switchFlag, .undoLast,
+        .resubmit, .retryRelease, .switchFlag, .undoLast, .editSegment("add"),
+        .editSegment("remove"),
     ]
 
     static let terms = ["reason", "dry_run", "proposal", "at", "digest", "listed"]
@@ -153,6 +154,33 @@ extension APIRoute {
             )
         }
         return .read(request, MethodCall.switchFlag)
+    }
+
+    /// The router adds the body, which is a file.
+    private static func editSegment(_ verb: String) -> APIRoute {
+        APIRoute(
+            .post,
+            [
+                .word("environments"), .pair("environment"), .word("segments"), .name("key"),
+                .word(verb),
+            ],
+            body: .none,
+            names: ["environment", "key", "column"] + (verb == "add" ? ["attribute", "only"] : [])
+                + Self.terms
+        ) { reader throws(FlagsError) in
+            let environment = try reader.environment("environment")
+            let request = EditSegmentRequest(
+                organization: environment.organization,
+                environment: environment.environment,
+                key: try reader.text("key"),
+                column: try reader.text("column", default: ""),
+                attribute: try reader.text("attribute", default: ""),
+                isRemoval: verb == "remove",
+                isExclusive: try reader.bool("only", default: false),
+                terms: try ChangeTerms(reading: reader)
+            )
+            return .read(request, MethodCall.editSegment)
+        }
     }
 
     private static let promoteFlags = APIRoute(

@@ -89,6 +89,9 @@ package enum APIRouter {
         case .read(.apply(var set)):
             set.files = [FileText(name: "body", content: request.body)]
             return Found(packer: call.packer, asked: .apply(set))
+        case .read(.editSegment(var set)):
+            set.file = request.body
+            return Found(packer: call.packer, asked: .editSegment(set))
         case .read(let asked):
             return Found(packer: call.packer, asked: asked)
         case .administer(let action):

@@ -79,6 +79,7 @@ package struct ToolCall {
             throw FlagsError(.invalidText, "reason must not be empty")
         }
         let (reason, isDryRun) = ("Assistant: \(given)", try reader.bool("dry_run", default: false))
+        var request = asked.request
         switch asked {
         case .write(var write):
             (write.reason, write.isDryRun, write.writesFloats) = (
@@ -87,23 +88,20 @@ package struct ToolCall {
             if reader.has("if_revision") { write.basedOn = try reader.revision("if_revision") }
             return write
         case .change(var set):
-            (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
             set.markFloats(at: self.floatParts)
-            return set
-        case .promote(var set):
-            (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
-            return set
-        case .switchFlag(var set):
-            (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
-            return set
+            request = set
         case .apply(var set):
-            (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
             set.files = [FileText(name: "file", content: Array(try reader.text("file").utf8))]
             // The policy checks each change.
             set.terms.listed = .max
-            return set
-        default: throw FlagsError(.invalidDocument, "assistants cannot make this change")
+            request = set
+        default: break
         }
+        guard var set = request as? any ChangeSetMessage else {
+            throw FlagsError(.invalidDocument, "assistants cannot make this change")
+        }
+        (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
+        return set
     }
 
     private func read(

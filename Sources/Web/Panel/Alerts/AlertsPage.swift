@@ -121,10 +121,10 @@ struct AlertWords: PanelView {
     var acknowledgement: HTML {
         guard self.alert.acknowledgedAt == nil else {
             return
-                "<small>\(self.say("Acknowledged by", "Confirmada por")) \(self.person(self.alert.acknowledgedBy))</small>"
+                "<small>\(self.say("Acknowledged by", "Vista por")) \(self.person(self.alert.acknowledgedBy))</small>"
         }
         return self.button(
-            self.tell("Acknowledge", "Confirmar"),
+            self.tell("Acknowledge", "Marcar como vista"),
             AlertAcknowledgeAction.self,
             [("id", self.alert.id.description)]
         )

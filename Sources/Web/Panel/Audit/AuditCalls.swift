@@ -80,7 +80,7 @@ struct AuditCalls: PanelView {
     private func row(_ calls: HourlyCalls) -> HTML {
         """
         <tr><td>\(self.format.time(calls.start))</td>\
-        <th scope="row">\(self.person(calls.actor))<small>\(self.credential(of: calls.actor))</small></th>\
+        <th scope="row">\(self.login(calls.actor))<small>\(self.credential(of: calls.actor))</small></th>\
         <td><code>\(calls.method)</code></td><td class="r num">\(self.format.whole(calls.count))</td></tr>
         """
     }

@@ -26,7 +26,7 @@ struct AuditEntry: PanelView {
             <div class="more">\(self.difference)
             \(self.sentence.experimentEntry?.details ?? "")\(if: self.sentence.changeSet == nil, self.parts)
             <div class="acts">\(if: self.sentence.objectLink != nil, open)\(self.undo)</div>
-            <small>\(self.person(row.actor)) \(self.credential(of: row.actor)) · \(if: row.changeSet != .zero, "\(self.say("change set", "conjunto de cambios")) \(row.changeSet.description) · ")hash <code>\(String(row.hash.prefix(16)))</code></small></div></details></li>
+            <small>\(self.login(row.actor)) \(self.credential(of: row.actor)) · \(if: row.changeSet != .zero, "\(self.say("change set", "conjunto de cambios")) \(row.changeSet.description) · ")hash <code>\(String(row.hash.prefix(16)))</code></small></div></details></li>
             """
     }
 

@@ -25,7 +25,7 @@ struct ChangeCommit: Sendable {
         var request = request
         request.terms.reason = self.reason
         request.terms.isProposal = run.needsApproval
-        request.terms.listed = 1
+        (request.terms.isDryRun, request.terms.listed) = (false, 1)
         // The node drafts such a request again, and must not commit other changes than those reviewed.
         if !(request is ChangeRequest) {
             request.terms.digest = try PreparedChangeSet(run.plan, request.terms).answer.digest

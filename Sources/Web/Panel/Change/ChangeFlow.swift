@@ -69,7 +69,9 @@ struct ChangeFlow: PanelView {
             run = try self.context.plan(change.writes)
         }
         // A change that has no effect today can still take back a scheduled one.
-        let last = self.lastSchedule(of: change.writes.compactMap(\.command.changedFlag))
+        let last = self.lastSchedule(
+            of: change.flag.map { [$0] } ?? change.writes.compactMap(\.command.changedFlag)
+        )
         let mustWait = run.plan.writes.isEmpty && last != nil
         let form = mustWait ? form.adding("_when", "later") : form
         var timeProblem: PanelFailure?

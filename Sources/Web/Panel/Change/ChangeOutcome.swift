@@ -87,7 +87,7 @@ struct ChangeOutcome: PanelView {
                     "Nada cambia hasta que otra persona apruebe la propuesta."
                 ))\(deadline ?? "")</p>
                 <div class="acts">\(self.backButton(self.say("Close", "Cerrar")))\
-                <a class="button go" href="\(self.link(.releases))">\(self.say("See the proposal", "Ver la propuesta"))</a></div>
+                <a class="button go" href="\(self.link(.approvals))">\(self.say("See the proposal", "Ver la propuesta"))</a></div>
                 """
         )
     }

@@ -39,7 +39,9 @@ struct ChangeReview: PanelView {
     }
 
     /// Whether the reader can choose a time for the change.
-    var isSchedulable: Bool { self.canSchedule(self.change, self.run) }
+    var isSchedulable: Bool {
+        self.change.choices != nil || self.canSchedule(self.change, self.run)
+    }
 
     /// Identifies what the reader has seen.
     private var fingerprint: String {
@@ -47,7 +49,7 @@ struct ChangeReview: PanelView {
         let gains = self.run.plan.impact.impacts.map { "\($0.flag) \($0.gain) \($0.change)" }
         return SHA256.hex(
             Array(
-                "\(self.run.needsApproval) \(self.run.plan.writes.count) \(self.difference.text)\(self.change.effect)\(self.notes(.loss))\(self.notes(.targeting))\(gains)"
+                "\(self.run.needsApproval) \(self.run.plan.writes.count) \(self.difference.text)\(self.change.effect)\(self.notes(.loss))\(self.notes(.targeting))\(gains)\(self.run.plan.summary?.english ?? "")"
                     .utf8
             )
         )
@@ -78,7 +80,10 @@ struct ChangeReview: PanelView {
 
     func step(objection: String = "", timeProblem: PanelFailure? = nil) -> ChangeStep {
         let back = self.backButton(self.say("Back", "Volver"))
-        guard !self.run.plan.writes.isEmpty || self.change.summary != nil else {
+        guard
+            !self.run.plan.writes.isEmpty || self.change.summary != nil
+                || self.change.choices != nil
+        else {
             let text = self.say("This would change nothing.", "Esto no cambiaría nada.")
             return ChangeStep(
                 title: self.change.title,
@@ -103,9 +108,10 @@ struct ChangeReview: PanelView {
                 <form method="post" action="\(self.context.address.link)">
                 \(self.form.carried)\(HTML.hidden([("_seen", self.fingerprint)]))
                 \(if: !objection.isEmpty, .notice(.warn, "\(objection)"))
+                \(self.change.choices.map { "<div class=\"choices\" data-again>\($0)</div>" } ?? HTML(""))
                 <div data-effect>\(self.effects)</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
-                \(if: !self.run.plan.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
+                \(if: !self.run.plan.writes.isEmpty || self.change.choices != nil, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
                 \(if: self.isSchedulable, ScheduleField(context: self.context).html(self.form, problem: timeProblem?.detail))
                 <div data-approvers>\(ApproversView(context: self.context).notice(for: self.run))</div>
                 \(if: self.needsRenewal(for: self.change), self.renewalNotice)
@@ -123,15 +129,26 @@ struct ChangeReview: PanelView {
         let notes = self.consequences(
             self.run.plan.impact,
             isProposed: self.run.needsApproval,
-            isScheduled: self.run.plan.at != nil
+            isScheduled: self.run.plan.at != nil,
+            omittingGainOf: self.run.plan.summary == nil ? nil : self.change.flag
         )
+        let result = self.run.plan.summary.map {
+            "\(if: self.run.plan.at != nil && notes.text.isEmpty, self.atScheduledTime)<p data-result><b>\($0.text(in: self.format.language)).</b></p>"
+                as HTML
+        }
+        let advice: HTML = "\(each: self.change.advice, { "<p class=\"any\">\($0)</p>" })"
+        // A sentence about the result says what the fields would.
+        let (shown, folded): ([HTML], HTML) =
+            result != nil
+            ? ([reach], "\(self.difference)\(advice)")
+            : (isLong ? [reach, self.difference] : [self.difference, reach], advice)
         return """
-            \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")\(self.change.preface)
+            \(result ?? "")\(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")\(self.change.preface)
             \(notes)
             \(each: self.startHints, { .notice(.warn, "\($0)") })
             \(self.warnings)
-            \(isLong ? [reach, self.difference] : [self.difference, reach])\(self.sentences)
-            \(each: self.change.advice, { "<p class=\"any\">\($0)</p>" })
+            \(shown)\(self.sentences)
+            \(if: !folded.text.isEmpty, "<details class=\"data\"><summary>\(self.say("Details", "Detalles"))</summary>\(folded)</details>")
             """
     }
 
@@ -164,15 +181,27 @@ extension PanelView {
     }
 
     /// The sentences about who gains and loses a flag, and when.
-    func consequences(_ impact: ChangeImpact, isProposed: Bool, isScheduled: Bool) -> HTML {
-        let notes = (isProposed && !isScheduled ? impact.onceApproved : impact).notes
+    ///
+    /// - Parameter said: a flag of which another sentence says who gets it.
+    func consequences(
+        _ impact: ChangeImpact,
+        isProposed: Bool,
+        isScheduled: Bool,
+        omittingGainOf said: FlagKey? = nil
+    ) -> HTML {
+        let notes = (isProposed && !isScheduled ? impact.onceApproved : impact).notes.filter {
+            $0.flag != said?.rawValue || ![.gain, .unchanged].contains($0.kind)
+        }
         let lines = notes.map { note -> HTML in
             let text = self.clusterMessage(note.text)
             let isWarning = [.loss, .pending, .targeting].contains(note.kind)
             return
                 "<p data-impact=\"\(note.kind.rawValue)\">\(if: isWarning, "<b>\(text).</b>")\(if: !isWarning, "\(text).")</p>"
         }
-        let lead = self.tell("<p>At the scheduled time:</p>", "<p>A la hora programada:</p>")
-        return "\(if: isScheduled && !lines.isEmpty, lead)\(lines)"
+        return "\(if: isScheduled && !lines.isEmpty, self.atScheduledTime)\(lines)"
+    }
+
+    fileprivate var atScheduledTime: HTML {
+        self.tell("<p>At the scheduled time:</p>", "<p>A la hora programada:</p>")
     }
 }

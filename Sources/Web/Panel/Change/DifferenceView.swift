@@ -67,8 +67,8 @@ struct DifferenceView: PanelView {
                 : [
                     Row(
                         label: words.label(name),
-                        removed: before == .null ? [] : removed,
-                        added: after == .null ? [] : added,
+                        removed: before == .null ? [] : self.first(removed),
+                        added: after == .null ? [] : self.first(added),
                         isList: [was, now].contains { if case .array = $0 { true } else { false } }
                     )
                 ]
@@ -76,6 +76,11 @@ struct DifferenceView: PanelView {
         let (was, now) = (self.typeOfFlag(old), self.typeOfFlag(new))
         guard was != now else { return rows }
         return [Row(label: self.say("Type", "Tipo"), removed: was, added: now)] + rows
+    }
+
+    private func first(_ texts: [String]) -> [String] {
+        let rest = texts.count - PanelLimits.changedEntriesMax
+        return rest > 0 ? texts.prefix(PanelLimits.changedEntriesMax) + [self.more(rest)] : texts
     }
 
     /// The name of the type of a flag's document; none for any other document.
@@ -101,7 +106,13 @@ struct DifferenceView: PanelView {
             }
         } else {
             items = all.prefix(PanelLimits.differencesMax).map {
-                "<li><b>\($0.subject)</b>\(self.lines($0.before, $0.after))</li>"
+                let lines = self.lines($0.before, $0.after)
+                guard $0.before == .null, ["flag", "segment"].contains($0.kind) else {
+                    return "<li><b>\($0.subject)</b>\(lines)</li>"
+                }
+                // All fields of a new object would bury the rest of the review.
+                return
+                    "<li><details><summary><b>\($0.subject)</b> \(self.say("new", "nuevo"))</summary>\(lines)</details></li>"
             }
         }
         if all.count > PanelLimits.differencesMax {

@@ -103,7 +103,7 @@ struct FieldWords: PanelView {
         case "schema": return ValueText.leaves(value, path: "")
         case "environment_roles":
             let exception = try EnvironmentRole(document: value)
-            return ["\(exception.environment): \(exception.role.rawValue)"]
+            return ["\(exception.environment): \(self.name(of: exception.role))"]
         default: return nil
         }
     }

@@ -45,6 +45,10 @@ struct PanelChange {
     var advice: [String] = []
     /// Replaces the list of differences; it may contain further inputs.
     var summary: HTML?
+    /// Inputs of the review, each of which has it planned again.
+    var choices: HTML?
+    /// The flag that `request` changes.
+    var flag: FlagKey?
     /// The page to open afterwards, given the last revision; `nil` stays on the page.
     var destination: ((Revision) -> String)?
     /// Shown once after the commit, such as the secret of a token.

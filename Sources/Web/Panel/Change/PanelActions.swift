@@ -6,6 +6,7 @@ enum PanelActions {
             FlagCreateAction.self, FlagEditAction.self, FlagSwitchAction.self, FlagBulkAction.self,
             FlagLifecycleAction.self, FlagOverrideAction.self,
             FlagRestoreAction.self, SegmentSaveAction.self, SegmentRemoveAction.self,
+            SegmentListAction.self,
             ReleaseStartAction.self, ReleaseControlAction.self, ProposalDecideAction.self,
             EmergencyRollbackAction.self, AlertAcknowledgeAction.self,
             ReleasePlanSaveAction.self, ReleasePlanRemoveAction.self,
@@ -30,7 +31,8 @@ enum PanelActions {
             // People.
             AddMembersAction.self, ChangeRolesAction.self, RemoveMemberAction.self,
             InviteMemberAction.self, WithdrawInvitationAction.self,
-            SignOutMemberAction.self, EraseMemberAction.self, CreateTokenAction.self,
+            NameMemberAction.self, SignOutMemberAction.self, EraseMemberAction.self,
+            CreateTokenAction.self,
             RevokeTokenAction.self, RenewTokenAction.self,
         ]
     }

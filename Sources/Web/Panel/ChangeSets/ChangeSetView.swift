@@ -27,6 +27,42 @@ struct ChangeSetView: PanelView {
         return all.isEmpty ? self.size : all.joined(separator: ", ")
     }
 
+    /// Its act, such as `Turn off quick_pay`; `nil` unless it only switches or releases one flag.
+    var headline: String? {
+        let commands = self.store.parts(of: self.set.id, in: self.environment).map(\.command)
+        guard commands.count == self.set.count, self.set.flags.count == 1,
+            let flag = self.store.flag(self.environment, FlagKey(self.set.flags[0]))
+        else { return nil }
+        var (patch, plan): (FlagPatch, ReleasePlan?) = (FlagPatch(), nil)
+        for command in commands {
+            switch command {
+            case .updateFlag(self.environment, _, let own) where patch == FlagPatch(): patch = own
+            case .startRelease(self.environment, _, let own): plan = own
+            default: return nil
+            }
+        }
+        var rest = patch
+        (rest.enabled, rest.status, rest.rollout) = (nil, nil, nil)
+        guard rest == FlagPatch(), [nil, .active].contains(patch.status) else { return nil }
+        let name = flag.key.rawValue
+        if let plan {
+            guard let share = plan.steps.first?.rollout.map(self.flagWords.percent) else {
+                return nil
+            }
+            return self.say(
+                "Release \(name), starting at \(share)",
+                "Lanzar \(name), empezando por el \(share)"
+            )
+        }
+        if patch.enabled == false { return self.say("Turn off \(name)", "Apagar \(name)") }
+        if patch.enabled == true || patch.status != nil {
+            return self.say("Turn on \(name)", "Encender \(name)")
+        }
+        return patch.rollout.map(self.flagWords.percent).map {
+            self.say("Set \(name) to \($0)", "Poner \(name) al \($0)")
+        }
+    }
+
     /// The number of its changes.
     var size: String { self.count(self.set.count, ("change", "changes"), ("cambio", "cambios")) }
 
@@ -101,9 +137,13 @@ struct ChangeSetView: PanelView {
             "<p class=\"any\">If the changes that are scheduled earlier run:</p>",
             "<p class=\"any\">Si se ejecutan los cambios programados antes:</p>"
         )
+        // The headline and the effects say what the fields would.
+        let isFolded = page == nil && !effects.text.isEmpty && self.headline != nil
+        let details: HTML =
+            "<details class=\"data\"><summary>\(self.say("Details", "Detalles"))</summary>\(lines)</details>"
         return """
-            \(if: plan.followsSchedules, assumption)\(lines)\(each: plan.writes.map(\.command), self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden)) \(self.allChanges)</p>")\
-            \(effects)\(if: self.set.conflict == nil, self.notices(warnings))
+            \(if: plan.followsSchedules, assumption)\(isFolded ? [] : lines)\(each: plan.writes.map(\.command), self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden)) \(self.allChanges)</p>")\
+            \(effects)\(if: self.set.conflict == nil, self.notices(warnings))\(if: isFolded, details)
             """
     }
 

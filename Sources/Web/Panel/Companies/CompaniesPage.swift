@@ -35,7 +35,7 @@ struct CompaniesPage: PanelPage {
         let name = self.say("New company", "Nueva empresa")
         let buttons: HTML = """
             \(self.opener("\(icon: .plus)\(name)", dialog: "new-company", needs: .manageTenancy))
-            \(self.opener("\(icon: .up)\(self.say("Import CSV…", "Importar CSV…"))", dialog: "import", needs: .manageTenancy, class: "button go"))
+            \(self.opener("\(icon: .up)\(self.say("Import…", "Importar…"))", dialog: "import", needs: .manageTenancy, class: "button go"))
             """
         let first = self.empty(
             self.say("Add your customers", "Agrega a tus clientes"),

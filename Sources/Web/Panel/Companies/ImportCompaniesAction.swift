@@ -5,7 +5,7 @@ internal import Markup
 internal import Spreadsheets
 internal import Views
 
-/// Creates and updates companies from a CSV file; rows with errors are skipped.
+/// Creates and updates companies from a CSV or Excel file; rows with errors are skipped.
 struct ImportCompaniesAction: PanelAction {
     static let name = "import-companies"
     static let right = AccessAction.manageTenancy
@@ -23,8 +23,8 @@ struct ImportCompaniesAction: PanelAction {
         return """
             <dialog id="import" class="broad" aria-labelledby="import-title">
             <form method="post" action="\(self.link(to: Self.self))" enctype="multipart/form-data"><h2 id="import-title">\(title)</h2>
-            <label class="drop">\(icon: .page)<b>\(self.say("Drop a CSV file, or choose one", "Suelta un archivo CSV o elige uno"))</b>\
-            <small>\(hint)</small><input type="file" name="file" accept=".csv,.tsv,.txt,text/csv" required></label>
+            <label class="drop">\(icon: .page)<b>\(self.say("Drop a CSV or Excel file, or choose one", "Suelta un archivo CSV o Excel, o elige uno"))</b>\
+            <small>\(hint)</small><input type="file" name="file" accept="\(SegmentListAction.fileTypes)" required></label>
             <div class="acts"><a class="button" href="\(self.link(.companies, query: [("download", "template")]))" download>\
             \(self.say("Download a template", "Descargar una plantilla"))</a>
             \(self.cancelButton(dialog: "import"))

@@ -60,7 +60,10 @@ package struct PanelAddress: Hashable, Sendable {
         flag: String,
         in environment: EnvironmentID
     ) -> String {
-        Self(environment, .releases).link + (id.map { "#proposal-\($0)" } ?? "#release-\(flag)")
+        id.map { Self(environment, .approvals).link + "#proposal-\($0)" } ?? Self(
+            environment,
+            .releases
+        ).link + "#release-\(flag)"
     }
 
     /// The link to the rows of some revisions in the audit log.

@@ -86,19 +86,30 @@ struct PanelFailure {
     }
 
     /// What stands in place of a page.
-    var contents: HTML {
+    var contents: HTML { self.contents(offering: "") }
+
+    private func contents(offering action: HTML) -> HTML {
         """
         <div class="empty"><h1>\(self.title)</h1><p data-problem>\(self.detail)</p>
-        <p class="acts"><a class="button" href="\(PanelAddress.home)">\
+        <p class="acts">\(action)<a class="button" href="\(PanelAddress.home)">\
         \(self.language.either("Go to the start page", "Ir al inicio"))</a></p></div>
         """
     }
 
     /// A page without navigation, for a reader who has no access to the address.
-    func page(theme: String) -> WebResponse {
+    func page(theme: String, at address: ReturnAddress) -> WebResponse {
+        // A browser has the session of one organization.
+        let signIn = address.organization.flatMap { id -> HTML? in
+            guard self.status.code == .permissionDenied else { return nil }
+            return
+                "<a class=\"button go\" href=\"\(address.signIn())\">\(self.language.either("Sign in to \(id)", "Entrar a \(id)"))</a>"
+        }
         let document = PanelDocument(language: self.language, title: self.title, theme: theme)
         return .page(
-            document.html("<main id=\"main\">\(self.contents)</main>", class: "bare"),
+            document.html(
+                "<main id=\"main\">\(self.contents(offering: signIn ?? ""))</main>",
+                class: "bare"
+            ),
             status: self.status.httpStatus
         )
     }

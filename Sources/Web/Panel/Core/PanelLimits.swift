@@ -80,4 +80,10 @@ enum PanelLimits {
 
     /// After an update, a live page rests this many times as long as the update took.
     static let liveRestFactor = 2
+    /// The entries that a difference shows as added to a list, and as removed.
+    static let changedEntriesMax = 200
+    /// The members of a segment that its editor lists.
+    static let editedMembersMax = 5_000
+    /// How long a browser keeps the key of an authenticator app that is being set up.
+    static let enrollmentSeconds: Int64 = 3_600
 }

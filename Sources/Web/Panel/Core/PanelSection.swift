@@ -7,7 +7,7 @@ enum PanelSection: String, CaseIterable, Sendable {
     case overview = ""
     case flags, releases, alerts, plans, companies, segments, playground, analytics, cluster
     case report, people, audit, branding, organizations, settings, search, emergency, experiments
-    case notifications, events
+    case notifications, events, approvals
     case newFlag = "new-flag"
     /// Answers inputs: see `SuggestionRoute`.
     case suggestions
@@ -18,7 +18,8 @@ enum PanelSection: String, CaseIterable, Sendable {
     /// The entries of the navigation; `NavigationGroup` puts them into groups.
     static let navigation: [Self] = [
         .platform,
-        .overview, .flags, .releases, .experiments, .alerts, .plans, .companies, .segments,
+        .overview, .flags, .releases, .approvals, .experiments, .alerts, .plans, .companies,
+        .segments,
         .playground,
         .analytics, .events, .cluster, .report, .people, .notifications, .audit, .branding,
         .organizations,
@@ -40,6 +41,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case (.releases, 0): ReleasesPage.self
         case (.releases, 1) where rest[0] == "new": ReleaseStartPage.self
         case (.releases, 1): ChangeSetPage.self
+        case (.approvals, 0): ApprovalsPage.self
         case (.experiments, 0): ExperimentsPage.self
         case (.experiments, 1) where rest[0] == "new": ExperimentStartPage.self
         case (.experiments, 1): ExperimentPage.self
@@ -86,7 +88,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .overview, .report: .overview(OverviewRequest(organization: organization))
         case .flags, .newFlag, .playground, .emergency, .suggestions:
             .listFlags(ListFlagsRequest(environment: id))
-        case .releases, .alerts: .releases(ReleasesRequest(environment: id))
+        case .releases, .approvals, .alerts: .releases(ReleasesRequest(environment: id))
         case .experiments: .experiments(ExperimentsRequest(environment: id))
         case .segments: .segments(SegmentsRequest(environment: id))
         case .analytics: .metrics(MetricsRequest(environment: id))
@@ -114,6 +116,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .overview: (.home, say("Overview", "Resumen"))
         case .flags: (.flag, "Flags")
         case .releases: (.steps, say("Releases", "Lanzamientos"))
+        case .approvals: (.check, say("Approvals", "Aprobaciones"))
         case .experiments: (.split, say("Experiments", "Experimentos"))
         case .alerts: (.bolt, say("Alerts", "Alertas"))
         case .plans: (.grid, say("Plans", "Planes"))

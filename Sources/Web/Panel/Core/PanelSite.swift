@@ -38,7 +38,13 @@ package struct PanelSite: Sendable {
             let failure = PanelFailure(error, language: self.visit.language())
             response =
                 failure.status.code == .unauthenticated
-                ? SignInRoute.redirect(from: self.request) : failure.page(theme: self.visit.theme)
+                ? SignInRoute.redirect(from: self.request)
+                : failure.page(
+                    theme: self.visit.theme,
+                    at: ReturnAddress(
+                        address: self.request.verb == "GET" ? self.request.address : nil
+                    )
+                )
         }
         response.headers += self.visit.headers
         // Answers to forms can contain secrets, which their compressed length could reveal.

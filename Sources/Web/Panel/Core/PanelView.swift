@@ -37,8 +37,13 @@ extension PanelView {
         return "\(self.format.whole(number)) \(noun)"
     }
 
-    /// The name of an actor of the history, such as `ana` for `member/acme/ana`.
+    /// The full name of an actor of the history, or else their `login`.
     func person(_ actor: String) -> String {
+        self.store.displayName(of: ActorID(Principal(actor).actor)) ?? self.login(actor)
+    }
+
+    /// The unique name of an actor of the history, such as `ana` for `member/acme/ana`.
+    func login(_ actor: String) -> String {
         let recorded = Principal(actor)
         return recorded.isCluster
             ? self.say("The cluster", "El clúster")

@@ -15,6 +15,8 @@ struct PanelVisit: Sendable {
         /// The organization of the last password, and the proof that it has worked in this browser.
         case organization = "bandera_organization"
         case browser = "bandera_known_browser"
+        /// The key of an authenticator app that is being set up.
+        case enrollment = "bandera_enrollment"
         case language = "bandera_language"
         /// The time zone that the reader has chosen.
         case timeZone = "bandera_zone"

@@ -1,7 +1,9 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Changes
 internal import Flags
+internal import Markup
 internal import Views
 
 /// Creates or changes a segment.
@@ -21,7 +23,10 @@ struct SegmentSaveAction: PanelAction {
             excluded: form.texts("excluded"),
             rules: try form.groups("rule").map(RuleFields(context: self.context).clauses)
         )
-        let current = form.has("_base") ? try self.segment(named: key) : nil
+        var current = form.has("_base") ? try self.segment(named: key) : nil
+        // The editor leaves a long list out.
+        let hidden = form.has("included") ? [] : current?.definition.included ?? []
+        if !hidden.isEmpty { current?.definition.included = [] }
         self.directory.resolve(
             &draft,
             from: current?.definition,
@@ -33,20 +38,81 @@ struct SegmentSaveAction: PanelAction {
                 code: .alreadyExists
             )
         }
-        let merged =
+        var merged =
             try current.map { try form.merge(draft, with: $0.definition, by: $0.updatedBy) }
             ?? draft
-        let write = WriteRequest(
-            command: .putSegment(self.environment, merged),
-            basedOn: current?.revision ?? .zero
-        )
+        merged.included += hidden
         var change = PanelChange(
             title: self.say("Save \(key)", "Guardar \(key)"),
             verb: self.here("Save", "Guardar"),
-            writes: merged == current?.definition ? [] : [write],
+            writes: try merged.changes(in: self.environment, self.storedSegment).map(
+                WriteRequest.init
+            ),
             destination: { _ in self.link(.segments, key) }
         )
         change.sentences = draft.rules.map { ("rule", self.flagWords.clauses($0)) }
+        return change
+    }
+}
+
+/// Adds typed IDs, or those of a file, to a segment, or removes them.
+struct SegmentListAction: PanelAction {
+    static let name = "segment-list"
+    static let right = AccessAction.prepare
+    let context: PanelContext
+
+    /// The dialog; without a segment, it asks for the key of a new one.
+    func dialog(for key: String?) -> HTML {
+        let modes = [
+            ("add", self.say("Add them", "Agregarlos")),
+            ("remove", self.say("Remove them", "Quitarlos")),
+            ("only", self.say("Replace the list", "Reemplazar la lista")),
+        ]
+        let kinds = [
+            ("", self.say("Users", "Usuarios")), ("company", self.say("Companies", "Empresas")),
+            ("email", self.say("Email addresses", "Correos")),
+        ]
+        let target: HTML =
+            key.map {
+                "\(HTML.hidden([("key", $0)]))\(HTML.choice(self.say("Action", "Acción"), "mode", modes, chosen: "add"))"
+            }
+            ?? "\(HTML.field(self.say("New segment", "Nuevo segmento"), "key", "", "required class=\"code\""))\(HTML.choice(self.say("The IDs are", "Los ID son"), "attribute", kinds, chosen: ""))"
+        let (id, size) = (key == nil ? "new-list" : "list", PanelLimits.formBytesMax / 1_000_000)
+        return """
+            <dialog id="\(id)" class="broad" aria-labelledby="\(id)-title">
+            <form method="post" action="\(self.link(to: Self.self))" enctype="multipart/form-data">
+            <h2 id="\(id)-title">\(key ?? self.say("Segment from a file", "Segmento desde un archivo"))</h2>
+            <label class="drop">\(icon: .page)<b>\(self.say("Drop a text, CSV or Excel file, or choose one", "Suelta un archivo de texto, CSV o Excel, o elige uno"))</b>\
+            <small>\(self.say("Up to \(size) MB.", "Hasta \(size) MB."))</small><input type="file" name="file" accept="\(Self.fileTypes)"></label>
+            \(HTML.textArea(self.say("Or one ID on each line", "O un ID en cada línea"), "ids", ""))
+            <div class="row">\(target)\(HTML.field(self.say("Column (optional)", "Columna (opcional)"), "column"))</div>
+            <div class="acts">\(self.cancelButton(dialog: id))<button class="button go">\(self.say("Review…", "Revisar…"))</button></div></form></dialog>
+            """
+    }
+
+    /// The files that a browser offers for a table.
+    static let fileTypes = ".xlsx,.csv,.tsv,.txt,text/csv"
+
+    func change(_ form: PanelForm) -> PanelChange {
+        let key = form["key"]
+        var change = PanelChange(
+            title: self.say("Change the list of \(key)", "Cambiar la lista de \(key)"),
+            verb: self.here("Save", "Guardar"),
+            writes: [],
+            destination: { _ in self.link(.segments, key) }
+        )
+        change.request = EditSegmentRequest(
+            organization: self.environment.organization,
+            environment: self.environment.environment,
+            key: key,
+            ids: form.lines("ids"),
+            file: form.file("file"),
+            column: form["column"],
+            attribute: form["attribute"],
+            isRemoval: form["mode"] == "remove",
+            isExclusive: form["mode"] == "only",
+            terms: ChangeTerms(isDryRun: true)
+        )
         return change
     }
 }
@@ -58,7 +124,8 @@ struct SegmentRemoveAction: PanelAction {
     let context: PanelContext
 
     func change(_ form: PanelForm) throws -> PanelChange {
-        let segment = try self.segment(named: form["key"])
+        let key = try self.segment(named: form["key"]).key
+        let segment = try self.existing(self.storedSegment(key))
         return PanelChange(
             title: self.say("Delete \(segment.key)", "Eliminar \(segment.key)"),
             verb: self.here("Delete", "Eliminar"),
@@ -67,7 +134,10 @@ struct SegmentRemoveAction: PanelAction {
                     command: .removeSegment(self.environment, key: segment.key),
                     basedOn: segment.revision
                 )
-            ],
+            ]
+                + segment.partRemovals(in: self.environment, self.storedSegment).map(
+                    WriteRequest.init
+                ),
             destination: { _ in self.link(.segments) },
             isDestructive: true
         )
@@ -75,8 +145,11 @@ struct SegmentRemoveAction: PanelAction {
 }
 
 extension PanelView {
+    func storedSegment(_ key: String) -> Segment? { self.store.segment(self.environment, key) }
+
+    /// A segment with the entries of its parts.
     func segment(named key: String) throws -> Segment {
-        guard let segment = self.store.segment(self.environment, key) else {
+        guard let segment = self.storedSegment(key)?.joined(self.storedSegment) else {
             throw InputError(
                 self.say(
                     "There is no segment “\(key)” in \(self.environment).",

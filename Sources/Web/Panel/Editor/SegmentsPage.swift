@@ -1,3 +1,4 @@
+internal import Advice
 internal import Flags
 internal import Gateway
 internal import Markup
@@ -12,7 +13,7 @@ struct SegmentsPage: PanelPage {
 
     init(_ context: PanelContext) throws {
         self.context = context
-        self.segments = context.store.segments(in: context.environment)
+        self.segments = context.store.segments(in: context.environment).joined
         let first = context.parameter("new").isEmpty ? self.segments.first : nil
         self.chosen = try context.address.rest.first.map(context.segment(named:)) ?? first
     }
@@ -20,8 +21,14 @@ struct SegmentsPage: PanelPage {
     var scripts: [String] { ["edit.js"] }
 
     var contents: HTML {
+        let lists = SegmentListAction(context: self.context)
+        let upload = self.opener(
+            self.tell("From a file…", "Desde un archivo…"),
+            dialog: "new-list",
+            needs: .prepare
+        )
         let create: HTML = """
-            <a class="button" href="\(self.link(.segments, query: [("new", "1")]))"\(self.needs(.prepare))>\
+            \(if: self.hasChangeSets, upload)<a class="button" href="\(self.link(.segments, query: [("new", "1")]))"\(self.needs(.prepare))>\
             \(icon: .plus)\(self.say("New segment", "Nuevo segmento"))</a>
             """
         guard !self.segments.isEmpty || !self.context.parameter("new").isEmpty else {
@@ -30,15 +37,16 @@ struct SegmentsPage: PanelPage {
                 "Un segmento es una lista de usuarios o empresas que comparten las reglas de varios flags, como los clientes piloto."
             )
             return
-                "<div class=\"head\"><h1>\(self.title)</h1></div>\(self.empty(self.say("No segments yet", "Aún no hay segmentos"), text, action: create))"
+                "<div class=\"head\"><h1>\(self.title)</h1></div>\(self.empty(self.say("No segments yet", "Aún no hay segmentos"), text, action: create))\(lists.dialog(for: nil))"
         }
         let pagination = Pagination(self.context, total: self.segments.count)
         return """
-            <div class="head"><h1>\(self.title)</h1>\(create)</div>
+            <div class="head"><h1>\(self.title)</h1><div class="acts">\(create)</div></div>
             <div id="scheduled">\(self.chosen.map { ComingChanges(self.context, ofSegment: $0.key).html } ?? "")</div>
             <div class="panes"><nav aria-label="\(self.title)"><ul class="picks">\(each: self.segments[pagination.range], self.entry)</ul>
             \(pagination.footer(csv: "segments"))</nav>\(self.editor)</div>
             <form id="remove" method="post" action="\(self.link(to: SegmentRemoveAction.self))"></form>
+            \(lists.dialog(for: nil))\(self.chosen.map { lists.dialog(for: $0.key) } ?? "")
             """
     }
 
@@ -81,7 +89,23 @@ struct SegmentsPage: PanelPage {
     }
 
     private var editor: HTML {
-        let segment = self.chosen?.definition ?? SegmentDefinition(key: "", attribute: "company")
+        var segment = self.chosen?.definition ?? SegmentDefinition(key: "", attribute: "company")
+        let members = self.members(of: segment)
+        let isLong = segment.included.count > PanelLimits.editedMembersMax && self.hasChangeSets
+        if isLong { segment.included = [] }
+        let typed: HTML = """
+            \(self.listField(FieldWords(context: self.context).label("included"), "included", segment.included, by: "attribute"))
+            <small>\(self.say(
+                "To add many, paste a column from a spreadsheet. Names and IDs both work.",
+                "Para agregar varios, pega una columna de una hoja de cálculo. Sirven nombres e ID."
+            ))</small>
+            """
+        let upload = self.opener(
+            "\(icon: .page)\(self.say("Add or remove a list…", "Agregar o quitar una lista…"))",
+            dialog: "list",
+            needs: .prepare,
+            class: "link"
+        )
         let (label, rules) = (
             FieldWords(context: self.context).label, RuleFields(context: self.context)
         )
@@ -109,11 +133,7 @@ struct SegmentsPage: PanelPage {
             <div><h2>\(self.chosen?.key ?? self.say("New segment", "Nuevo segmento"))</h2>\
             <p class="any">\([segment.name, segment.description].filter { !$0.isEmpty }.joined(separator: ". "))</p></div>\(self.readOnlyNotice(.prepare))
             \(self.chosen == nil ? "<div class=\"row\">\(HTML.field(label("key"), "key", "", "required class=\"code\""))\(attribute)</div>" : self.uses(segment))
-            \(self.listField(label("included"), "included", segment.included, by: "attribute"))
-            <small>\(self.say(
-                "To add many, paste a column from a spreadsheet. Names and IDs both work.",
-                "Para agregar varios, pega una columna de una hoja de cálculo. Sirven nombres e ID."
-            ))</small>
+            \(isLong ? "<p><b>\(members)</b></p>" : typed)\(if: self.chosen != nil && self.hasChangeSets, upload)
             \(self.listField(label("excluded"), "excluded", segment.excluded, by: "attribute"))
             <h3>\(label("rules")) <small>\(self.say("those who match are members too", "quienes coinciden también son miembros"))</small></h3>
             \(list)<details class="about"><summary>\(self.say("Details", "Detalles"))</summary><div class="edit">

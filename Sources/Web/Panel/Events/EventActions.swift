@@ -24,7 +24,7 @@ struct EventSettingsAction: PanelAction {
         let readers = HTML.choice(
             self.say("Least role that may read them", "Rol mínimo para verlos"),
             "readers",
-            RoleGuide.memberRoles.map { ($0.rawValue, $0.rawValue) },
+            RoleGuide.memberRoles.map { ($0.rawValue, self.name(of: $0)) },
             chosen: settings.readers
         )
         let discard: HTML = """

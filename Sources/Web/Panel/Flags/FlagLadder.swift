@@ -16,12 +16,12 @@ struct FlagLadder: PanelView {
         }
         let used = FlagSteps.Step.allCases.filter { !unused.contains($0) }
         return """
-            <ol class="ladder\(if: !self.flag.isOn, " idle")">\(each: used, self.row)</ol>
+            <ol class="ladder\(if: !self.flag.isOn, " idle")">\(each: used.enumerated(), { self.row($0.element, number: $0.offset + 1) })</ol>
             \(if: !unused.isEmpty && !self.flag.isArchived, "<div class=\"unused\">\(each: unused, self.addition)</div>")
             """
     }
 
-    private func row(_ step: FlagSteps.Step) -> HTML {
+    private func row(_ step: FlagSteps.Step, number: Int) -> HTML {
         let edit = self.editLink(step, "\(icon: .edit)\(self.say("Edit", "Editar"))")
         let body: HTML =
             switch step {
@@ -40,6 +40,7 @@ struct FlagLadder: PanelView {
             "\(self.say("if not", "si no")), \(FlagWords.badge(self.flag.offVariation, of: self.flag))"
         let details = self.steps.details(
             step,
+            number: number,
             title: self.steps.question(step),
             summary: step == .rules ? "" : nil,
             isOpen: step == .rules || step == .rollout,

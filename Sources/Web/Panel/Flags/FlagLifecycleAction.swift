@@ -4,7 +4,7 @@ internal import Flags
 internal import Markup
 internal import Views
 
-/// Pauses, completes, reopens, archives or deletes a flag.
+/// Pauses, retires, reopens, archives or deletes a flag.
 struct FlagLifecycleAction: PanelAction {
     static let name = "flag-lifecycle"
     static let right = AccessAction.prepare
@@ -17,7 +17,7 @@ struct FlagLifecycleAction: PanelAction {
             switch self {
             case .pause: ("Pause", "Pausar")
             case .resume: ("Resume", "Reanudar")
-            case .complete: ("Complete", "Terminar")
+            case .complete: ("Retire", "Retirar")
             case .reopen: ("Reopen", "Reabrir")
             case .archive: ("Archive", "Archivar")
             case .unarchive: ("Unarchive", "Desarchivar")

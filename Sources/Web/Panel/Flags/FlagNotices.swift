@@ -37,8 +37,8 @@ struct FlagNotices: PanelView {
             )
         }
         let proposed = self.tell(
-            "<p>A change of this flag <a href=\"\(releases)\">waits for approval</a>.</p>",
-            "<p>Un cambio de este flag <a href=\"\(releases)\">espera aprobación</a>.</p>"
+            "<p>A change of this flag <a href=\"\(self.link(.approvals))\">waits for approval</a>.</p>",
+            "<p>Un cambio de este flag <a href=\"\(self.link(.approvals))\">espera aprobación</a>.</p>"
         )
         let rolledBack = self.tell(
             "<p>To use this flag again, restore a revision from its history, or choose More, Reopen.</p>",

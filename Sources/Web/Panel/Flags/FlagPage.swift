@@ -109,7 +109,15 @@ struct FlagPage: PanelPage {
         }
         let across: HTML =
             "<a class=\"button\" href=\"\(self.link(.flags, self.title, "environments"))\">\(icon: .globe)\(self.say("Environments", "Entornos"))</a>"
+        let isOpen =
+            flag.isOn && flag.release == nil && flag.experiment == nil && self.hasChangeSets
+        let more = self.button(
+            "\(icon: .plus)\(self.say("Turn on for…", "Encender para…"))",
+            FlagSwitchAction.self,
+            [("switch", "on \(flag.key)"), ("who", "some")]
+        )
         let links: HTML = """
+            \(if: isOpen, more)
             <a class="button" href="\(self.link(.flags, self.title, "edit"))"\(if: !self.context.may(.prepare), self.needs(flag.rightToEdit))>\(icon: .edit)\(self.say("Edit", "Editar"))</a>
             \(if: self.store.environments(of: self.environment.organization).count > 1, across)
             \(if: flag.release == nil && flag.experiment == nil, ReleaseStartPage.link(self.context, flag: self.title))

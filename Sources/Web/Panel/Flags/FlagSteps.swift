@@ -108,6 +108,7 @@ struct FlagSteps: PanelView {
     /// A step that unfolds.
     func details(
         _ step: Step,
+        number: Int? = nil,
         title: String,
         summary: String? = nil,
         isOpen: Bool,
@@ -115,7 +116,7 @@ struct FlagSteps: PanelView {
         _ body: HTML
     ) -> HTML {
         """
-        <details\(if: isOpen, " open")><summary><span class="no">\(step.rawValue)</span><span class="q"><b>\(title)</b>\
+        <details\(if: isOpen, " open")><summary><span class="no">\(number ?? step.rawValue)</span><span class="q"><b>\(title)</b>\
         <span data-words="step">\(summary ?? self.summary(step))</span></span><span class="then">\(then)</span>\(icon: .down)</summary>
         <div class="edit">\(body)</div></details>
         """

@@ -12,7 +12,7 @@ struct FlagSwitchAction: PanelAction {
     static let isProposable = true
     let context: PanelContext
 
-    func change(_ form: PanelForm) throws -> PanelChange {
+    func change(_ form: PanelForm) async throws -> PanelChange {
         let parts = form["switch"].split(separator: " ")
         guard parts.count == 2 else { throw Status.unreadableForm }
         let (isOn, flag) = (parts[0] == "on", try self.flag(named: String(parts[1])))
@@ -26,6 +26,11 @@ struct FlagSwitchAction: PanelAction {
             change.undo = ChangeUndoAction(context: self.context).button
         }
         change.isDestructive = !isOn
+        if isOn, self.hasChangeSets {
+            let fields = try await RecipientFields(self.context, flag: flag, form)
+            (change.writes, change.request) = ([], fields.request)
+            (change.choices, change.flag) = (fields.html, flag.key)
+        }
         return change
     }
 

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Changes
 internal import Flags
 internal import Markup
 internal import Service
@@ -23,10 +24,6 @@ struct NewFlagPage: PanelPage {
             ("temporary", self.say("Temporary", "Temporal")),
             ("permanent", self.say("Permanent", "Permanente")),
         ]
-        let starts = [
-            ("draft", self.say("Draft", "Borrador")),
-            ("release", self.say("Release", "Lanzamiento")),
-        ]
         let places = [
             ("here", self.say("Only ", "Solo ") + self.placeName(self.environment)),
             ("every", self.say("All environments", "Todos los entornos")),
@@ -43,10 +40,6 @@ struct NewFlagPage: PanelPage {
         let end = self.format.date(self.context.now.advanced(by: 90 * 86_400_000))
         let until: HTML =
             "<label data-if=\"temporary\">\(self.say("until", "hasta")) <input type=\"date\" name=\"until\" value=\"\(end)\"></label>"
-        let next: HTML = """
-            <small data-if="draft">\(self.say("Nobody gets it yet.", "Nadie lo recibe todavía."))</small>
-            <small data-if="release">\(self.say("Next: choose the steps.", "Después: elige los pasos."))</small>
-            """
         return """
             <form class="fast" method="post" action="\(self.link(to: FlagCreateAction.self))">
             \(self.flagCrumbs())<h1>\(self.title)</h1>\(self.readOnlyNotice(.prepare))
@@ -58,11 +51,12 @@ struct NewFlagPage: PanelPage {
             \(self.choice(self.say("Available to", "Disponible para"), "clients", clients, "<small data-if=\"all\">\(exposed)</small>"))
             \(self.choice(self.say("Lifetime", "Duración"), "life", lives, until))
             <div class="choose"><label for="owner">\(self.say("Owner", "Responsable"))</label>\
-            <div><input id="owner" name="owner" autocomplete="off" data-suggest="person" value="\(self.person(self.context.caller.actor))"></div></div>
+            <div><input id="owner" name="owner" autocomplete="off" data-suggest="person" value="\(self.login(self.context.caller.actor))"></div></div>
             \(if: hasOthers, self.choice(self.say("Create in", "Crear en"), "places", places))
-            \(self.choice(self.say("Start as", "Empezar como"), "start", starts, next))
             <details class="data"><summary>\(self.say("Advanced", "Avanzado"))</summary>\(ValueFields(context: self.context).bucketing(of: nil))</details>
-            <div class="acts"><button class="button go"\(self.needs(.prepare))>\(self.say("Create flag…", "Crear flag…"))</button>
+            <div class="acts"><button class="button go"\(self.needs(.prepare))>\(self.say("Create flag", "Crear flag"))</button>
+            <button class="button" name="start" value="on"\(self.needs(self.proposable(.release)))>\(self.say("Create and turn on…", "Crear y encender…"))</button>
+            <button class="button" name="start" value="release"\(self.needs(.prepare))>\(self.say("Create and release…", "Crear y lanzar…"))</button>
             <a class="button" href="\(self.link(.flags))">\(self.say("Cancel", "Cancelar"))</a></div></form>
             """
     }
@@ -94,7 +88,7 @@ struct NewFlagPage: PanelPage {
     }
 }
 
-/// Creates a flag as a draft.
+/// Creates a flag: as a draft, or on for everybody.
 struct FlagCreateAction: PanelAction {
     static let name = "flag-create"
     static let right = AccessAction.prepare
@@ -120,14 +114,16 @@ struct FlagCreateAction: PanelAction {
         let others = self.store.environments(of: self.environment.organization).map(\.id).filter {
             isEverywhere && $0 != self.environment
         }
-        return PanelChange(
+        var own = flag
+        if form["start"] == "on" { (own.enabled, own.status, own.rollout) = (true, .active, .all) }
+        var change = PanelChange(
             title: self.say("Create \(key)", "Crear \(key)"),
             verb: isEverywhere
                 ? self.say("Create in all environments", "Crear en todos los entornos")
                 : self.here("Create", "Crear"),
             writes: ([self.environment] + others).map {
                 WriteRequest(
-                    command: .createFlag($0, flag),
+                    command: .createFlag($0, $0 == self.environment ? own : flag),
                     choosesClientSide: true,
                     writesFloats: form["type"] == "number"
                         && Value.isFloat(form["on"] + form["off"])
@@ -138,6 +134,13 @@ struct FlagCreateAction: PanelAction {
                     ? self.link(.releases, "new", query: [("flag", key)]) : self.link(.flags, key)
             }
         )
+        // Nobody gets such a draft, so only a warning is worth a review.
+        if own == flag, others.isEmpty, flag.variations.first?.value.kind == .bool,
+            !form.has("_seen")
+        {
+            change.isImmediate = try self.context.plan(change.writes).plan.warnings.isEmpty
+        }
+        return change
     }
 
     private func readValues(_ form: PanelForm, into flag: inout FlagDefinition) throws {

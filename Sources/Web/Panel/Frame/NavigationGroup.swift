@@ -8,7 +8,7 @@ enum NavigationGroup: String, CaseIterable {
     init(_ section: PanelSection) {
         self =
             switch section {
-            case .overview, .flags, .releases, .experiments, .alerts: .daily
+            case .overview, .flags, .releases, .approvals, .experiments, .alerts: .daily
             case .plans, .companies, .segments, .playground: .audience
             case .analytics, .events, .report, .audit: .insights
             case .platform, .cluster: .operations

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 internal import Markup
@@ -82,9 +83,10 @@ struct PanelNavigation: PanelView {
         let (store, id) = (self.store, self.environment)
         return switch section {
         case .flags: store.view(of: id)?.unarchivedCount
-        case .releases:
-            store.releases(in: id, includeFinished: false).count
-                + store.proposals(in: id, includeFinished: false).count
+        case .releases: store.releases(in: id, includeFinished: false).count
+        case .approvals:
+            store.proposals(in: id, includeFinished: false).count
+                + store.releases(in: id, includeFinished: false).count(where: \.lacksApproval)
         case .experiments:
             store.experiments(in: id).count { $0.experiment.isRunning && !$0.experiment.isRelease }
         case .alerts: self.alerts(includeAcknowledged: false).count
@@ -108,7 +110,7 @@ struct PanelNavigation: PanelView {
         return """
             <details class="menu above me">
             <summary><span class="face" aria-hidden="true">\(initials)</span><span class="two">\
-            <b>\(name)</b><small>\(role.rawValue)</small></span>\(icon: .updown)</summary>
+            <b>\(name)</b><small>\(self.name(of: role))</small></span>\(icon: .updown)</summary>
             <div class="sheet"><a href="\(self.link(.settings))">\(icon: settings.icon)\(settings.name)</a>
             <button class="scripted" type="button" commandfor="keys" command="show-modal">\(icon: .key)\
             \(self.say("Keyboard shortcuts", "Atajos de teclado"))<kbd>?</kbd></button>

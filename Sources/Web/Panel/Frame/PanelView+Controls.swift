@@ -15,7 +15,7 @@ extension PanelView {
                 "Tu token está limitado a un entorno."
             )
         }
-        let role = right.leastRole.rawValue
+        let role = self.name(of: right.leastRole)
         let needed = self.say("Requires the role \(role).", "Requiere el rol \(role).")
         let names = self.store.members(who: question).joined(separator: ", ")
         return names.isEmpty ? needed : needed + self.say(" Ask \(names).", " Pídeselo a \(names).")

@@ -14,6 +14,7 @@ extension FieldWords {
         "client_side": ("Available to browsers and apps", "Disponible para navegadores y apps"),
         "companies": ("Companies", "Empresas"),
         "description": ("Description", "Descripción"),
+        "display_name": ("Full name", "Nombre completo"),
         "drill": ("Drill", "Simulacro"),
         "enabled": ("Turned on", "Encendido"),
         "end_date": ("Available until", "Disponible hasta"),

@@ -40,11 +40,7 @@ struct AttentionList: PanelView {
     }
 
     /// Running releases whose step lacks an approval.
-    var unapproved: [Release] {
-        self.releases.filter {
-            $0.state == .running && $0.gate(evaluations: 0).approvalsMissing > 0
-        }
-    }
+    var unapproved: [Release] { self.releases.filter(\.lacksApproval) }
 
     var html: HTML {
         var items: [HTML] = []
@@ -136,7 +132,7 @@ struct AttentionList: PanelView {
                 "Un cambio de \(self.subject(of: proposal)) espera una aprobación"
             ),
             self.origin(proposal.proposedBy, proposal.proposedAt, proposal.reason),
-            self.open(.releases, self.say("Review", "Revisar"))
+            self.open(.approvals, self.say("Review", "Revisar"))
         )
     }
 

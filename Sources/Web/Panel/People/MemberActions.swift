@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
@@ -17,16 +18,17 @@ struct AddMembersAction: PanelAction {
     var html: HTML {
         let fields: HTML = """
             <label class="field">\(self.say("Names or email addresses", "Nombres o correos"))\
-            <textarea name="names" rows="3" required placeholder="camila@acme.example"></textarea>\
-            <small>\(self.say("Up to \(PanelLimits.differencesMax), one per line: letters without accents, digits and . _ - @ + '", "Hasta \(PanelLimits.differencesMax), uno por línea: letras sin acentos, dígitos y . _ - @ + '"))</small></label>
+            <textarea name="names" rows="3" required placeholder="Camila Rojas &lt;camila@acme.example&gt;"></textarea>\
+            <small>\(self.say("Up to \(PanelLimits.differencesMax), one per line. The full name in front is optional.", "Hasta \(PanelLimits.differencesMax), uno por línea. El nombre completo al inicio es opcional."))</small></label>
             \(RoleGuide(context: self.context).field(RoleGuide.memberRoles))
             """
         return self.dialog(Self.name, title: self.title, Self.self, fields)
     }
 
     func change(_ form: PanelForm) throws -> PanelChange {
+        let people = form.lines("names").map(TeamMember.names)
         let (organization, names, limit) = (
-            self.environment.organization, form.lines("names"), PanelLimits.differencesMax
+            self.environment.organization, people.map(\.name), PanelLimits.differencesMax
         )
         guard (1...limit).contains(names.count) else {
             throw InputError(
@@ -46,10 +48,10 @@ struct AddMembersAction: PanelAction {
             )
         }
         let role = try RoleGuide(context: self.context).role(form["role"])
-        let writes = names.map {
-            WriteRequest(
-                command: .putMember(TeamMember(organization: organization, name: $0, role: role))
-            )
+        let writes = people.map { person in
+            var member = TeamMember(organization: organization, name: person.name, role: role)
+            member.displayName = person.displayName
+            return WriteRequest(command: .putMember(member))
         }
         let effect =
             !self.context.hasIdentityProvider
@@ -70,6 +72,41 @@ struct AddMembersAction: PanelAction {
                 ($0, await InviteMemberAction(context: self.context).links(of: names))
             },
             isSensitive: true
+        )
+    }
+}
+
+/// Gives a member a full name, or removes it.
+struct NameMemberAction: PanelAction {
+    static let name = "name-member"
+    static let right = AccessAction.manageAccess
+    let context: PanelContext
+
+    var title: String { self.say("Set a full name", "Poner un nombre completo") }
+
+    /// The dialog with the form.
+    var html: HTML {
+        let fields: HTML = """
+            \(HTML.field(self.say("Member", "Miembro"), "named", "", "required data-suggest=\"person\""))
+            \(HTML.field(self.say("Full name", "Nombre completo"), "display_name"))
+            """
+        return self.dialog(Self.name, title: self.title, Self.self, fields)
+    }
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let name = form["named"].trimmed
+        let members = self.store.members(of: self.environment.organization)
+        guard var member = members.first(where: { MemberName.isSame($0.name, name) }) else {
+            throw InputError(
+                self.say("There is no member \(name).", "No existe el miembro \(name)."),
+                field: "named"
+            )
+        }
+        member.displayName = form["display_name"].trimmed
+        return PanelChange(
+            title: self.title,
+            verb: self.say("Save", "Guardar"),
+            writes: [WriteRequest(command: .putMember(member), basedOn: member.revision)]
         )
     }
 }

@@ -24,7 +24,9 @@ struct MemberList: PanelView {
         let search = TextSearch(context.parameter("q"))
         self.context = context
         self.found = store.members(of: id.organization).filter {
-            search.matches([$0.name, $0.role.rawValue])
+            search.matches([
+                $0.name, $0.displayName ?? "", $0.role.rawValue, context.name(of: $0.role),
+            ])
         }
         let others = store.environments(of: id.organization).map(\.id).filter { $0 != id }
         self.columns = ([id] + others).prefix(PanelLimits.roleColumnsMax).map(\.environment)
@@ -39,10 +41,13 @@ struct MemberList: PanelView {
             [
                 member.name, member.role.rawValue, Self.words(member.environmentRoles),
                 String(self.tokens[member.name] ?? 0), self.signedIn[member.actor]?.rfc3339 ?? "",
+                member.displayName ?? "",
             ]
         }
         return CSVTable(
-            columns: ["member", "role", "environment_roles", "tokens", "signed_in_at"],
+            columns: [
+                "member", "role", "environment_roles", "tokens", "signed_in_at", "display_name",
+            ],
             rows: rows
         )
     }
@@ -105,7 +110,7 @@ struct MemberList: PanelView {
             "<small>\(self.say("Session since", "Sesión desde")) \(self.format.time(start))</small>"
         }
         return """
-            <tr id="member:\(member.name)"><th scope="row">\(member.name)\(if: !elsewhere.isEmpty, "<small>\(elsewhere)</small>")\(since ?? "")</th>
+            <tr id="member:\(member.name)"><th scope="row">\(member.displayName ?? member.name)\(if: member.displayName != nil, "<small>\(member.name)</small>")\(if: !elsewhere.isEmpty, "<small>\(elsewhere)</small>")\(since ?? "")</th>
             \(cells)<td>\(self.credentials(of: member, account))<div class="invite">\(self.invitationButtons(member, account))\(if: since != nil, signOut)</div></td>\
             <td class="r">\(isReader ? you : remove)</td></tr>
             """
@@ -116,7 +121,7 @@ struct MemberList: PanelView {
         let isGeneral = place == RoleCells.general
         let key = RoleCells.key(member.name, place)
         let label = isGeneral ? self.say("Role", "Rol") : place
-        var options = RoleGuide.memberRoles.map { ($0.rawValue, $0.rawValue) }
+        var options = RoleGuide.memberRoles.map { ($0.rawValue, self.name(of: $0)) }
         if !isGeneral { options.insert(("", self.say("same role", "mismo rol")), at: 0) }
         let isDisabled = isLocked || (!isGeneral && member.role == .organizationAdmin)
         return """

@@ -23,6 +23,7 @@ struct PeoplePage: PanelPage {
         let add: HTML = "\(icon: .plus)\(self.say("Invite people…", "Invitar personas…"))"
         let create: HTML = "\(icon: .key)\(self.say("New token…", "Nuevo token…"))"
         let erase = EraseMemberAction(context: self.context)
+        let naming = NameMemberAction(context: self.context)
         let all = self.say("Also revoked and expired", "También revocados y vencidos")
         return """
             <div class="head"><h1>\(self.title)</h1><div class="acts">\(self.downloads)\
@@ -31,12 +32,13 @@ struct PeoplePage: PanelPage {
             \(self.searchField(self.say("Search members and tokens", "Buscar miembros y tokens"), placeholder: self.say("Name or role", "Nombre o rol")))
             \(self.filter("tokens", any: self.say("Valid tokens", "Tokens vigentes"), [("all", all)]))\(self.filterButton)</form>
             <div id="members">\(self.members.html)</div>
-            <p class="acts">\(self.opener("\(erase.title)…", dialog: EraseMemberAction.name, needs: .manageAccess))</p>
+            <p class="acts">\(self.opener("\(naming.title)…", dialog: NameMemberAction.name, needs: .manageAccess))\
+            \(self.opener("\(erase.title)…", dialog: EraseMemberAction.name, needs: .manageAccess))</p>
             <section aria-labelledby="roles"><h2 id="roles">Roles</h2>\(RoleGuide(context: self.context).html)</section>
             <section aria-labelledby="tokens"><div class="head"><h2 id="tokens">Tokens</h2>\
             \(self.opener(create, dialog: CreateTokenAction.name, needs: .manageAccess))</div>
             \(self.tokens.html)</section>
-            \(AddMembersAction(context: self.context).html)\(erase.html)
+            \(AddMembersAction(context: self.context).html)\(naming.html)\(erase.html)
             \(CreateTokenAction(context: self.context).html(members: self.members.found))
             """
     }

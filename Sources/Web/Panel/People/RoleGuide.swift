@@ -19,7 +19,7 @@ struct RoleGuide: PanelView {
 
     var html: HTML {
         let rows = Self.tokenRoles.map { role -> HTML in
-            "<tr><th scope=\"row\"><code>\(role.rawValue)</code></th><td>\(self.permissions(of: role))</td></tr>"
+            "<tr><th scope=\"row\">\(self.name(of: role))<small><code>\(role.rawValue)</code></small></th><td>\(self.permissions(of: role))</td></tr>"
         }
         let note = self.say(
             "Each role of a person includes the roles above it.",
@@ -78,7 +78,7 @@ struct RoleGuide: PanelView {
         .choice(
             self.say("Role", "Rol"),
             "role",
-            others + roles.map { ($0.rawValue, $0.rawValue) },
+            others + roles.map { ($0.rawValue, self.name(of: $0)) },
             chosen: ""
         )
     }
@@ -89,5 +89,20 @@ struct RoleGuide: PanelView {
             throw InputError(self.say("Choose a role.", "Elige un rol."))
         }
         return role
+    }
+}
+
+extension PanelView {
+    /// A role in the reader's language.
+    func name(of role: Role) -> String {
+        switch role {
+        case .viewer: self.say("Viewer", "Lector")
+        case .developer: self.say("Developer", "Desarrollador")
+        case .releaseManager: self.say("Release manager", "Responsable de lanzamientos")
+        case .organizationAdmin: self.say("Administrator", "Administrador")
+        case .superAdmin: self.say("Super admin", "Superadministrador")
+        case .serverSDK: self.say("Server SDK", "SDK de servidor")
+        case .clientSDK: self.say("Client SDK", "SDK de cliente")
+        }
     }
 }

@@ -34,7 +34,7 @@ struct SettingsPage: PanelPage {
                 self.say("Name in the audit log", "Nombre en la auditoría"),
                 "<code>\(caller.actor)</code>"
             ),
-            (self.say("Role here", "Rol aquí"), "<code>\(role.rawValue)</code>"),
+            (self.say("Role here", "Rol aquí"), "\(self.name(of: role))"),
             (
                 self.say("Access to", "Acceso a"),
                 "\(scope.isEmpty ? self.say("All organizations", "Todas las organizaciones") : scope)"

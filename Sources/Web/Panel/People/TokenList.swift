@@ -20,7 +20,10 @@ struct TokenList: PanelView {
         self.found = tokens.filter { token in
             (showsAll || context.store.isValid(token))
                 && search.matches(
-                    [token.id, token.member, token.role.rawValue, token.environment] + token.scopes
+                    [
+                        token.id, token.member, token.role.rawValue, context.name(of: token.role),
+                        token.environment,
+                    ] + token.scopes
                 )
         }
     }
@@ -78,7 +81,7 @@ struct TokenList: PanelView {
         let scopes: HTML =
             " <small>\(self.say("only", "solo")) \(token.scopes.joined(separator: ", "))</small>"
         let cells: [HTML] = [
-            "<code>\(token.role.rawValue)</code>\(if: !token.scopes.isEmpty, scopes)",
+            "\(self.name(of: token.role))\(if: !token.scopes.isEmpty, scopes)",
             token.environment.isEmpty
                 ? "<span class=\"any\">\(self.say("All", "Todos"))</span>" : "\(token.environment)",
             self.expiry(of: token),

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
@@ -9,6 +10,7 @@ struct ExplanationView: PanelView {
     private var user: TrialUser?
     private var answer: (flag: Flag, evaluation: Evaluation, steps: [StepWords])?
     private var hints: [ContextHint] = []
+    private var reason: Phrase?
     private var failure: HTML = ""
     /// Whether a scheduled change comes before the moment.
     private var omitsSchedule = false
@@ -39,6 +41,7 @@ struct ExplanationView: PanelView {
                 return StepWords(context, step, rule: rules)
             }
             self.answer = (flag, response.evaluation, steps)
+            self.reason = response.explanation?.reason(show: context.format.moment)
             self.hints = response.explanation?.hints ?? []
         } catch {
             self.failure = .notice(
@@ -59,7 +62,7 @@ struct ExplanationView: PanelView {
             "Esta respuesta no incluye los cambios programados hasta entonces: consulta la página del flag."
         )
         return """
-            <p class="verdict"><b>\(user.name)</b> \(self.say("gets", "recibe")) \(self.result(evaluation, of: flag))</p><p>\(steps.last?.outcome ?? "")</p>
+            <p class="verdict"><b>\(user.name)</b> \(self.say("gets", "recibe")) \(self.result(evaluation, of: flag))</p><p>\(self.reason.map { "\(self.clusterMessage($0))." } ?? HTML("\(steps.last?.outcome ?? "")"))</p>
             \(user.assumptions)\(if: self.omitsSchedule, .notice(.warn, scheduled))
             \(each: self.hints, { .notice(.warn, "\(label): \($0.phrase.text(in: self.format.language)).") })
             """

@@ -1,3 +1,4 @@
+internal import Advice
 internal import Changes
 internal import Flags
 
@@ -164,16 +165,7 @@ struct StepWords: PanelView {
 
     private func rule(_ id: Int) -> (String, String) {
         let checked = self.step.inputs.filter { $0.name.hasPrefix("clause ") }.map(\.value.fields)
-        let clauses = checked.compactMap { fields in
-            try? Clause(
-                document: .document([
-                    "attribute": fields["attribute"] ?? .null,
-                    "operator": fields["operator"] ?? .null,
-                    "values": fields["values"] ?? .null, "negate": fields["negated"] ?? .null,
-                    "lenient": fields["lenient"] ?? .null,
-                ])
-            )
-        }
+        let clauses = self.step.checkedClauses
         guard let unmet = checked.last, unmet["cause"] != nil,
             let condition = clauses.last.map(self.flagWords.clause)
         else {

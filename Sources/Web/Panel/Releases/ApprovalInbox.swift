@@ -45,7 +45,8 @@ struct ApprovalInbox: PanelView {
             """
     }
 
-    private func row(_ release: Release, _ there: PanelContext) -> HTML {
+    /// A step of a release that waits.
+    func row(_ release: Release, _ there: PanelContext) -> HTML {
         let position = ReleaseWords(context: there).position(release)
         let text = self.say(
             "The release waits for an approval at \(position).",

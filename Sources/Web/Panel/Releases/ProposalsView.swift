@@ -197,7 +197,7 @@ struct ProposalsView: PanelView {
             <button class="button go" name="approve" value="1"\(approvers.attributes(obstacle))>\(self.say("Approve…", "Aprobar…"))</button>
             """
         return """
-            <li id="proposal-\(proposal.id.description)">\(icon: .people)<div><p><b>\(self.subject(of: proposal)) \(place)</b>\(self.person(proposal.proposedBy)), \
+            <li id="proposal-\(proposal.id.description)">\(icon: .people)<div><p><b>\(self.changeSet(of: proposal)?.headline ?? self.subject(of: proposal)) \(place)</b>\(self.person(proposal.proposedBy)), \
             \(self.format.time(proposal.proposedAt))\(if: !proposal.reason.isEmpty, ": “\(proposal.reason)”"). \
             \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(UInt32(needed))).\(isLowered ? confirm : "")</p>\(self.details(proposal, isDetailed: isDetailed))\
             \(if: proposal.state == .outdated, .notice(.warn, conflict ?? outdated))\

@@ -5,7 +5,7 @@ internal import Gateway
 internal import Markup
 internal import Views
 
-/// Changes that wait for approval, scheduled changes, running releases with their controls, and the timeline.
+/// Scheduled changes, running releases with their controls, and the timeline.
 struct ReleasesPage: PanelPage {
     let context: PanelContext
     /// Unfinished ones first.
@@ -23,11 +23,16 @@ struct ReleasesPage: PanelPage {
     }
 
     var contents: HTML {
-        let proposals = ProposalsView(self.context)
+        let proposed = self.store.proposals(in: self.environment, includeFinished: false).count
         let start = ReleaseStartPage.link(self.context, flag: "")
         let coming = ComingChanges(self.context)
-        let waiting: HTML =
-            "\(proposals.open)\(ApprovalInbox(context: self.context).html)\(coming.html)"
+        let text = self.count(
+            proposed,
+            ("change waits for approval", "changes wait for approval"),
+            ("cambio espera aprobación", "cambios esperan aprobación")
+        )
+        let notice = HTML.notice(.people, "<p><a href=\"\(self.link(.approvals))\">\(text)</a></p>")
+        let waiting: HTML = "<div id=\"waiting\">\(if: proposed > 0, notice)</div>\(coming.html)"
         let pagination = Pagination(self.context, total: self.releases.count)
         let shown = Array(self.releases[pagination.range])
         let timeline = ReleaseTimeline(
@@ -42,14 +47,14 @@ struct ReleasesPage: PanelPage {
             )
             return """
                 <div class="head"><h1>\(self.title)</h1></div>\(waiting)
-                \(self.empty(self.say("No releases yet", "Aún no hay lanzamientos"), text, action: start))\(proposals.decided)
+                \(self.empty(self.say("No releases yet", "Aún no hay lanzamientos"), text, action: start))
                 """
         }
         return """
             <div class="head"><h1>\(self.title)</h1>\(start)</div>\(waiting)
             \(each: shown.filter(\.isUnfinished), { RunningRelease(self.context, $0, measurements: self.measurements)?.html ?? "" })
             \(timeline.html)
-            \(if: !self.releases.isEmpty, pagination.footer(csv: "releases"))\(proposals.decided)
+            \(if: !self.releases.isEmpty, pagination.footer(csv: "releases"))
             """
     }
 

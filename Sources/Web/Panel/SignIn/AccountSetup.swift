@@ -48,14 +48,30 @@ struct AccountSetup {
         let page = SignInPage(self.route, self.view)
         // An invitation must not serve to test guesses of the password that it replaces.
         if step == "change", self.session == nil { return nil }
-        let totp = Base64Address.decode(self.form["seed"]).flatMap { TOTP(seed: $0) } ?? TOTP()
+        // A phone can reload the page while its authenticator app is in front.
+        let owner = SHA256.hex(Array("\(self.account.actor) \(self.code)".utf8)) + "."
+        let cookie = self.route.visit[.enrollment]
+        let kept = cookie.hasPrefix(owner) ? String(cookie.dropFirst(owner.count)) : ""
+        let totp =
+            [self.form["seed"], kept].lazy.compactMap(Base64Address.decode).compactMap {
+                TOTP(seed: $0)
+            }.first ?? TOTP()
         do {
             switch (self.route.request.verb, step) {
-            case ("GET", ""): return page.setup(self, totp)
+            case ("GET", ""):
+                var response = page.setup(self, totp)
+                let value = owner + Base64Address.encode(totp.seed)
+                response.headers.append(
+                    self.route.visit.set(.enrollment, value, seconds: PanelLimits.enrollmentSeconds)
+                )
+                return response
             case ("GET", "change"): return page.passwordChange(self)
             case ("POST", "options"): return try await self.passkeyOptions()
             case ("POST", "passkey"): return try await self.addPasskey()
-            case ("POST", "password"): return try await self.setPassword(totp)
+            case ("POST", "password"):
+                var response = try await self.setPassword(totp)
+                response.headers.append(self.route.visit.set(.enrollment, ""))
+                return response
             case ("POST", "change"): return try await self.changePassword()
             case ("POST", "remove"): return try await self.remove()
             default: return nil

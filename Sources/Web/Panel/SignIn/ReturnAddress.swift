@@ -31,6 +31,16 @@ struct ReturnAddress: Equatable {
         self.link = link.utf8.count <= PanelLimits.returnAddressBytesMax ? link : PanelAddress.home
     }
 
+    /// The organization whose page it is; `nil` for a page of none.
+    var organization: String? {
+        let path = self.link.prefix { $0 != "?" }.dropFirst(PanelAddress.home.count).split(
+            separator: "/"
+        )
+        return path.first.map(String.init).flatMap {
+            ["sign-in", PanelAddress.none, Manual.folder].contains($0) ? nil : $0
+        }
+    }
+
     /// A link to a step of signing in that keeps this address.
     func signIn(_ step: [String] = [], query: [(String, String)] = []) -> String {
         let all = query + (self.link == PanelAddress.home ? [] : [("next", self.link)])

@@ -57,8 +57,16 @@ package struct SignInSettings: Sendable {
     let origin: String
     /// By organization.
     let providers: [String: IdentityProvider]
+    /// Reads the certificates by which clients know the nodes, in PEM.
+    let authority: @Sendable () -> String
 
-    package init(address: String, origin: String, providers: [String: ProviderSettings]) {
+    package init(
+        address: String,
+        origin: String,
+        providers: [String: ProviderSettings],
+        authority: @escaping @Sendable () -> String
+    ) {
+        self.authority = authority
         self.address = address
         self.origin = origin
         self.providers = providers.mapValues(IdentityProvider.init)

@@ -11,7 +11,9 @@ extension SignInPage {
     var accountForms: HTML {
         let typed = self.route.typed
         let remembered =
-            typed.has("organization") ? typed["organization"] : self.route.visit[.organization]
+            typed.has("organization")
+            ? typed["organization"]
+            : self.route.next.organization ?? self.route.visit[.organization]
         let organization =
             self.organization.map { HTML.hidden([("organization", $0.id)]) }
             ?? .field(

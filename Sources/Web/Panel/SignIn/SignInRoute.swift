@@ -51,6 +51,11 @@ struct SignInRoute {
             let step = path.dropFirst(2).joined(separator: "/")
             return try await AccountSetup(self, form).response(to: step)
         }
+        if path.starts(with: TerminalKey.path) {
+            return try await TerminalSignIn(route: self, form: form).response(
+                to: Array(path.dropFirst(TerminalKey.path.count))
+            )
+        }
         let (provider, account) = (
             ProviderSignIn(route: self), AccountSignIn(route: self, form: form)
         )

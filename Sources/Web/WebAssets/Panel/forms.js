@@ -130,9 +130,9 @@ on('input', 'form[data-edit], form:has([data-json])', (/** @type {HTMLFormElemen
   }, 150))
 })
 
-// The warnings, effects and approvals of a review are those of the chosen time.
+// The warnings, effects and approvals of a review are those of the chosen time and users.
 let choice = 0
-on('input', '#review :is([name=_when], [name=_at])', async (/** @type {HTMLInputElement} */ { form }) => {
+on('input', '#review :is([name=_when], [name=_at], [data-again] input)', async (/** @type {HTMLInputElement} */ { form }) => {
   const own = ++choice
   const again = Object.assign(document.createElement('button'), { name: '_again' })
   const step = form && (await post(form, again).catch(() => null))

@@ -274,7 +274,7 @@ import Testing
         segment.included = Array(repeating: String(repeating: "u", count: 200), count: 10_000)
         Refused.expect(
             .limitExceeded,
-            "the segment has 2148890 bytes, more than 786432; divide it and name the parts in rules"
+            "the segment has 2148890 bytes, more than 786432; add long lists with 'bandera segment add'"
         ) { () throws(FlagsError) in try segment.validate() }
         segment.included = []
         segment.rules = [[]]

@@ -156,6 +156,16 @@ enum EveryMethod {
             _ = try await client.call(
                 ResubmitRequest(organization: owner, id: Revision(1), terms: ChangeTerms())
             )
+        case .editSegment:
+            _ = try await client.call(
+                EditSegmentRequest(
+                    organization: owner,
+                    environment: place.environment,
+                    key: "list",
+                    ids: ["ana"],
+                    terms: ChangeTerms()
+                )
+            )
         case .switchFlag:
             _ = try await client.call(
                 SwitchFlagRequest(

@@ -10,8 +10,7 @@ struct EvaluateCommand: AsyncParsableCommand {
         commandName: "evaluate",
         abstract: "Evaluate a flag for a user.",
         discussion: """
-            The output shows the value, the reason, and the node, region and revision that it \
-            comes from:
+            The output is the value and the reason for it; -o wide adds the node and the revision.
 
               bandera evaluate crm_advanced_features --user ana --plan PREMIUM \\
                 --role ADMIN --user-region CO --served-by CO
@@ -77,11 +76,52 @@ struct EvaluateCommand: AsyncParsableCommand {
                 asOf: self.past.revision,
                 time: time
             )
-            let response = try await session.client.evaluate(request)
-            session.answer(EvaluationRendering.document(request.document(of: response)))
+            self.who.warnOfRegion(in: self.connection, session)
+            let response = try await self.answer(request, in: session)
             await self.warnOfFallback(response, session.client)
             try Self.expectValue(response, of: key, isPast: self.past.isPast)
         }
+    }
+
+    /// Evaluates, and prints the result; for people, with the reason in a sentence.
+    private func answer(
+        _ request: EvaluateRequest,
+        in session: ClusterSession
+    ) async throws -> EvaluateResponse {
+        guard session.format == .table, !session.settings.isWide, !self.explain else {
+            let response = try await session.client.evaluate(request)
+            session.answer(EvaluationRendering.document(request.document(of: response)))
+            return response
+        }
+        var explained = request
+        explained.wantsExplanation = true
+        let response: EvaluateResponse
+        do throws(BanderaError) {
+            response = try await session.client.evaluate(explained)
+        } catch {
+            // The token of a browser gets values, but no steps.
+            guard error.code == .unauthorized else { throw error }
+            response = try await session.client.evaluate(request)
+        }
+        let state = response.explanation?.steps.last
+        let surroundings = await FlagSurroundings(
+            schedulesOf: request.environment,
+            showsTimes: state?.name == "state"
+                && state?.inputs.contains { ["start", "end"].contains($0.name) } == true,
+            session
+        )
+        var notes =
+            surroundings.nextChange(of: request.key).map {
+                ["the flag \($0), which this answer does not include"]
+            } ?? []
+        if !self.servedBy.isEmpty || self.atLeast != nil {
+            notes.append(
+                "served by \(EvaluationRendering.origin(of: response)), at revision \(response.revision)"
+            )
+        }
+        let text = EvaluationRendering.summary(response, in: surroundings.zone, notes: notes)
+        session.answer(Document(text: text, json: request.document(of: response)))
+        return response
     }
 
     /// Warns if the answer does not come from the region of `--served-by`, or the one it is mapped to.

@@ -45,7 +45,8 @@ struct FlagCommand: AsyncParsableCommand {
 /// The flag that a command is about.
 struct FlagArgument: ParsableArguments {
     @Argument(
-        help: ArgumentHelp("The flag's key, such as crm_advanced_features.", valueName: "key")
+        help: ArgumentHelp("The flag's key, such as crm_advanced_features.", valueName: "key"),
+        completion: .flags
     )
     var key: String
 

@@ -14,7 +14,7 @@ struct FlagCreateCommand: AsyncParsableCommand {
         abstract: "Create a flag.",
         discussion: """
               bandera flag create dark_mode --on
-              bandera flag create theme --variation on=blue --variation off=grey
+              bandera flag create theme --value blue --default grey
 
             Without --on, nobody gets the flag until you run 'bandera flag on'.
             """
@@ -31,6 +31,7 @@ struct FlagCreateCommand: AsyncParsableCommand {
     @ArgumentParser.Flag(help: "Enable the flag.")
     var enabled = false
 
+    @OptionGroup var values: ValueOptions
     @OptionGroup var fields: FlagFieldOptions
 
     @Option(
@@ -64,9 +65,15 @@ struct FlagCreateCommand: AsyncParsableCommand {
         let definition = try self.connection.reading { () throws(CommandFailure) in
             try self.definition(in: zone)
         }
+        if self.values.fallback != nil, Set(definition.variations.map(\.value)).count == 1 {
+            let update = "flag update \(definition.key) --variation on=VALUE --variation off=VALUE"
+            StandardStreams.warn(
+                "without --value, the flag has the same value on and off; change that with '\(Invocation.current.suggesting(update))'"
+            )
+        }
         var terms = self.change.terms
         terms.choosesClientSide = self.fields.targeting.clientSide == true
-        terms.writesFloats = self.fields.writesFloats
+        terms.writesFloats = try self.allFields().writesFloats
         guard !self.allEnvironments else {
             return try await self.createEverywhere(definition, on: terms)
         }
@@ -88,6 +95,12 @@ struct FlagCreateCommand: AsyncParsableCommand {
         }
     }
 
+    private func allFields() throws(CommandFailure) -> FlagFieldOptions {
+        var fields = self.fields
+        fields.variations = try self.values.variations(beside: fields.variations)
+        return fields
+    }
+
     /// The checked definition that the options describe.
     func definition(
         in zone: TimeZoneRules = .utc
@@ -98,8 +111,11 @@ struct FlagCreateCommand: AsyncParsableCommand {
             salt: self.salt,
             bucketBy: self.bucketBy
         )
-        let patch = try self.fields.patch(in: zone)
+        let patch = try self.allFields().patch(in: zone)
         patch.fill(&definition)
+        if self.values.values != nil, patch.offVariation == nil {
+            definition.offVariation = definition.variations.last?.name ?? ""
+        }
         definition.chooseVariationsByName()
         do throws(FlagsError) {
             definition = try definition.validated()

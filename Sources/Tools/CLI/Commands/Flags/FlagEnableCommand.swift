@@ -8,7 +8,7 @@ struct FlagEnableCommand: AsyncParsableCommand {
         commandName: "enable",
         abstract: "Enable a flag.",
         discussion:
-            "This sets only the field 'enabled'. To give users the flag, use 'bandera flag on'."
+            "This sets only the field 'enabled'. To give users the flag, use 'bandera flag on'; with that command's options, such as --user, this is the same."
     )
 
     @OptionGroup var flag: FlagArgument

@@ -2,6 +2,8 @@ internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Flags
+internal import TimeZones
 
 /// The command `bandera flag explain`.
 struct FlagExplainCommand: AsyncParsableCommand {
@@ -57,7 +59,10 @@ struct FlagExplainCommand: AsyncParsableCommand {
                 evaluation: request.document(of: response),
                 levels: levels
             )
-            session.answer(EvaluationRendering.document(answer))
+            self.who.warnOfRegion(in: self.connection, session)
+            let hasDates = flag.start != nil || flag.end != nil
+            let zone = hasDates ? await session.tableZone(of: environment.organization) : .utc
+            session.answer(EvaluationRendering.document(answer, in: zone))
             try EvaluateCommand.expectValue(response, of: key, isPast: self.past.isPast)
         }
     }

@@ -1,4 +1,5 @@
 internal import Administration
+internal import Advice
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
@@ -10,7 +11,9 @@ struct SegmentCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "segment",
         abstract: "Manage segments: named groups of users for targeting rules.",
-        subcommands: [Put.self, Get.self, List.self, Remove.self]
+        subcommands: [
+            SegmentAddCommand.self, SegmentRemoveCommand.self, Put.self, Get.self, List.self,
+        ]
     )
 
     /// The command `bandera segment put`.
@@ -18,11 +21,8 @@ struct SegmentCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Create or update a segment. Fields that are not set keep their values.",
             discussion: """
-                A rule is a list of clauses. A user is in the segment if all clauses of at least \
-                one rule match:
-
-                  bandera segment put beta --include ana,luis --rule \\
-                    '[{"attribute":"plan","operator":"in","values":["ENTERPRISE"]}]'
+                A user is in the segment if it lists them, or if one of its rules matches. \
+                To add or remove some IDs, use 'bandera segment add' and 'bandera segment remove'.
                 """
         )
 
@@ -34,7 +34,7 @@ struct SegmentCommand: AsyncParsableCommand {
             name: [.short, .long],
             help: ArgumentHelp(
                 "A YAML or JSON file that replaces the whole segment, instead of the options for "
-                    + "its fields.",
+                    + "its fields. A text, CSV or Excel file replaces only its IDs.",
                 valueName: "file"
             ),
             completion: .file(extensions: ["yaml", "yml", "json"])
@@ -47,57 +47,52 @@ struct SegmentCommand: AsyncParsableCommand {
         func run() async throws {
             let key = self.segment.key
             let changes = try self.fields.changes()
+            guard self.file == nil || changes == SegmentChanges() else {
+                throw CommandFailure.usage(
+                    Texts.cannotCombine("--file", "options for the fields of the segment")
+                )
+            }
+            if let file, IDOptions.extensions.contains(where: file.lowercased().hasSuffix) {
+                var request = try IDOptions.request(for: key, ids: [], file: file)
+                // A new segment loses no ID, even if somebody creates it at the same moment.
+                request.isExclusive = self.change.basis.ifRevision != 0
+                return try await request.run(self.connection, on: self.change.terms)
+            }
             let replacement = try self.connection.reading { () throws(CommandFailure) in
-                try self.replacement(changes)
+                guard let file else { return nil as SegmentDefinition? }
+                return try CommandFailure.catching { try DeclarativeFile.read(file).segment(key) }
             }
-            try await Mutation.run(
+            try await ClusterSession.run(
                 self.connection,
-                doing: Texts.cannot("put", "segment \(key)"),
-                on: self.change.terms
+                doing: Texts.cannot("put", "segment \(key)")
             ) { session in
-                let environment = try session.settings.requiredEnvironment()
-                let (definition, basis) =
-                    if let replacement {
-                        (replacement, nil as Revision?)
-                    } else {
-                        try await self.changed(by: changes, in: environment, session)
-                    }
-                let command = Command.putSegment(environment, definition)
-                var mutation = Mutation("put", "segment", key, in: environment, command)
-                mutation.basis = basis
-                return mutation
+                let place = try session.settings.requiredEnvironment()
+                let lookup = try await session.client.segments(in: place).segments.lookup
+                let known = lookup(key)?.joined(lookup)
+                let wanted =
+                    replacement
+                    ?? changes.applied(to: known?.definition ?? SegmentDefinition(key: key))
+                let (stored, parts) = try CommandFailure.checking { () throws(FlagsError) in
+                    (try wanted.divided(), try wanted.changes(in: place, lookup))
+                }
+                guard stored.count == 1, parts.count <= 1 else {
+                    return try await session.submit(
+                        parts,
+                        to: known,
+                        in: place,
+                        on: self.change.terms
+                    )
+                }
+                var mutation = Mutation(
+                    "put",
+                    "segment",
+                    key,
+                    in: place,
+                    .putSegment(place, wanted)
+                )
+                mutation.basis = replacement == nil ? known?.revision ?? .zero : nil
+                try await mutation.run(in: session, on: self.change.terms)
             }
-        }
-
-        /// The segment in the file; `nil` if there is no file.
-        private func replacement(
-            _ changes: SegmentChanges
-        ) throws(CommandFailure) -> SegmentDefinition? {
-            guard let file else { return nil }
-            guard changes == SegmentChanges() else {
-                throw .usage(Texts.cannotCombine("--file", "options for the fields of the segment"))
-            }
-            return try CommandFailure.catching {
-                try DeclarativeFile.read(file).segment(self.segment.key)
-            }
-        }
-
-        /// The current segment, or a new one, with the changes; and the revision that it had.
-        private func changed(
-            by changes: SegmentChanges,
-            in environment: EnvironmentID,
-            _ session: ClusterSession
-        ) async throws -> (SegmentDefinition, Revision?) {
-            let key = self.segment.key
-            let known = try await session.client.segments(in: environment).segments
-                .first { $0.key == key }
-            let definition = changes.applied(to: known?.definition ?? SegmentDefinition(key: key))
-            do throws(FlagsError) {
-                try definition.validate()
-            } catch {
-                throw CommandFailure.usage(error.message)
-            }
-            return (definition, known?.revision ?? .zero)
         }
     }
 
@@ -113,8 +108,8 @@ struct SegmentCommand: AsyncParsableCommand {
             let doing = Texts.cannot("show", "segment \(key)")
             try await ClusterSession.run(self.connection, doing: doing) { session in
                 let environment = try session.settings.requiredEnvironment()
-                let found = try await session.client.segments(in: environment).segments
-                guard let segment = found.first(where: { $0.key == key }) else {
+                let lookup = try await session.client.segments(in: environment).segments.lookup
+                guard let segment = lookup(key)?.joined(lookup) else {
                     throw CommandFailure(
                         .failed,
                         code: .notFound,
@@ -140,33 +135,9 @@ struct SegmentCommand: AsyncParsableCommand {
             try await ClusterSession.run(self.connection, doing: Texts.cannot("list", "segments")) {
                 session in
                 let environment = try session.settings.requiredEnvironment()
-                let found = try await session.client.segments(in: environment)
+                var found = try await session.client.segments(in: environment)
+                found.segments = found.segments.joined
                 session.answer(SegmentRendering.document(found))
-            }
-        }
-    }
-
-    /// The command `bandera segment remove`.
-    struct Remove: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            abstract: "Remove a segment. No rule may refer to it.",
-            aliases: ["rm"]
-        )
-
-        @OptionGroup var segment: SegmentArgument
-        @OptionGroup var change: ChangeOptions
-        @OptionGroup var connection: ConnectionOptions
-
-        func run() async throws {
-            let key = self.segment.key
-            try await Mutation.run(
-                self.connection,
-                doing: Texts.cannot("remove", "segment \(key)"),
-                on: self.change.terms
-            ) { session in
-                let environment = try session.settings.requiredEnvironment()
-                let command = Command.removeSegment(environment, key: key)
-                return Mutation("remove", "segment", key, in: environment, command)
             }
         }
     }
@@ -174,6 +145,9 @@ struct SegmentCommand: AsyncParsableCommand {
 
 /// The segment that a command is about.
 struct SegmentArgument: ParsableArguments {
-    @Argument(help: ArgumentHelp("The segment's key, such as beta.", valueName: "key"))
+    @Argument(
+        help: ArgumentHelp("The segment's key, such as beta.", valueName: "key"),
+        completion: .segments
+    )
     var key: String
 }

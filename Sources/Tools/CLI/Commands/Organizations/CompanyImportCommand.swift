@@ -10,7 +10,7 @@ internal import Spreadsheets
 struct CompanyImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Create and update companies from a CSV file that a spreadsheet saved.",
+        abstract: "Create and update companies from a CSV or Excel file.",
         discussion: """
             The file has a header with the column id. The columns name, plan and region are fields \
             of the company; all others are attributes. Headings can be in English or Spanish.

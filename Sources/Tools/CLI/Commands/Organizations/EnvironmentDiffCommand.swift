@@ -19,10 +19,10 @@ struct EnvironmentDiffCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The first environment, such as acme/staging.")
+    @Argument(help: "The first environment, such as acme/staging.", completion: .environments)
     var first: String
 
-    @Argument(help: "The second environment, such as acme/production.")
+    @Argument(help: "The second environment, such as acme/production.", completion: .environments)
     var second: String
 
     @Option(
@@ -48,7 +48,11 @@ struct EnvironmentDiffCommand: AsyncParsableCommand {
             }
             let document = DifferenceRendering.document(differences)
             guard !differences.isEmpty else { return (document, false) }
-            let text = "\(first) -> \(second)\n\(document.text)"
+            let lines = differences.map {
+                $0.before == .null && !session.settings.isWide
+                    ? DifferenceRendering.line($0) : DifferenceRendering.lines($0)
+            }
+            let text = (["\(first) -> \(second)"] + lines).joined(separator: "\n")
             return (Document(text: text, jsonText: document.json), true)
         }
     }

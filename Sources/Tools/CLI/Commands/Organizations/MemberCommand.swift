@@ -60,6 +60,7 @@ struct MemberCommand: AsyncParsableCommand {
         )
         var exceptions: [String] = []
 
+        @OptionGroup var shown: FullNameOption
         @OptionGroup var owner: OrganizationOption
         @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
@@ -78,7 +79,8 @@ struct MemberCommand: AsyncParsableCommand {
                     organization: try self.owner.id(session.settings),
                     name: self.name,
                     role: role,
-                    environmentRoles: exceptions.sorted { $0.environment < $1.environment }
+                    environmentRoles: exceptions.sorted { $0.environment < $1.environment },
+                    displayName: self.shown.name
                 )
                 try member.validate()
                 let command = Command.putMember(member)
@@ -252,7 +254,7 @@ struct MemberCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "List the members of an organization.",
             discussion:
-                "JSON fields: members (organization, name, role, environment_roles (environment, role), "
+                "JSON fields: members (organization, name, display_name, role, environment_roles (environment, role), "
                 + "revision)."
         )
 
@@ -271,4 +273,16 @@ struct MemberCommand: AsyncParsableCommand {
             }
         }
     }
+}
+
+/// The option that gives a member a full name.
+struct FullNameOption: ParsableArguments {
+    @Option(
+        name: .customLong("name"),
+        help: ArgumentHelp(
+            "The full name that the panel shows, such as 'Ana López'; an empty one removes it.",
+            valueName: "text"
+        )
+    )
+    var name: String?
 }

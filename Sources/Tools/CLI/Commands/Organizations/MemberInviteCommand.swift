@@ -10,7 +10,7 @@ struct MemberInviteCommand: AsyncParsableCommand {
         commandName: "invite",
         abstract: "Print a one-time link with which a member makes a passkey or a password.",
         discussion: """
-            Add the member first, with 'member put'. The link works once, within 7 days, and replaces the member's \
+            With --role, the command also adds the member. The link works once, within 7 days, and replaces the member's \
             earlier link. Using it replaces the member's passkeys and password, and ends their sessions.
 
             JSON fields: link, expires_at, revision. With --withdraw: revision.
@@ -23,6 +23,15 @@ struct MemberInviteCommand: AsyncParsableCommand {
     @ArgumentParser.Flag(help: "Make the member's unused link invalid, instead of creating one.")
     var withdraw = false
 
+    @Option(
+        help: ArgumentHelp(
+            "Add the member first, with this role: organization_admin, release_manager, developer or viewer.",
+            valueName: "role"
+        )
+    )
+    var role: String?
+
+    @OptionGroup var shown: FullNameOption
     @OptionGroup var panel: PanelURLOption
     @OptionGroup var owner: OrganizationOption
     @OptionGroup var why: ReasonOptions
@@ -30,6 +39,16 @@ struct MemberInviteCommand: AsyncParsableCommand {
 
     func run() async throws {
         try self.panel.check()
+        let role = try self.role.map(RoleOption.role)
+        guard role == nil || !self.withdraw else {
+            throw CommandFailure.usage(Texts.cannotCombine("--role", "--withdraw"))
+        }
+        guard role != nil || self.shown.name == nil else {
+            throw CommandFailure.usage(
+                "--name is for a new member, who also needs --role",
+                next: "for an existing member, use 'bandera member put'"
+            )
+        }
         let doing = Texts.cannot(
             self.withdraw ? "withdraw" : "create",
             "the invitation of \(self.name)"
@@ -41,10 +60,34 @@ struct MemberInviteCommand: AsyncParsableCommand {
                 reason: self.why.reason,
                 isDryRun: self.why.trial.isDryRun
             )
+            if let role {
+                // The role of an existing member does not change by the way.
+                var terms = self.why.terms
+                terms.basedOn = .zero
+                let member = TeamMember(
+                    organization: request.organization,
+                    name: self.name,
+                    role: role,
+                    displayName: self.shown.name
+                )
+                let response = try await session.client.write(.putMember(member), on: terms)
+                response.warnings.forEach(StandardStreams.warn)
+                guard !terms.isDryRun else {
+                    return session.answer(
+                        WriteRendering.document(
+                            WriteAnswer(.putMember(member), isDryRun: true, response)
+                        )
+                    )
+                }
+            }
             if self.withdraw {
                 session.answer(try await self.revoke(request, in: session))
             } else {
                 session.answer(try await self.invite(request, in: session))
+                guard session.format == .table, !request.isDryRun else { return }
+                StandardStreams.error(
+                    "send this link to \(Table.printable(self.name)) yourself; it works once\n"
+                )
             }
         }
     }

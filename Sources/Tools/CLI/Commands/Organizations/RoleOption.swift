@@ -17,7 +17,8 @@ struct RoleOption: ParsableArguments {
     func checked() throws(CommandFailure) -> Role { try Self.role(named: self.role) }
 
     static func role(named name: String) throws(CommandFailure) -> Role {
-        guard let role = Role(rawValue: name) else {
+        let usual = name.lowercased().replacing("-", with: "_")
+        guard let role = usual == "admin" ? .organizationAdmin : Role(rawValue: usual) else {
             throw .usage(
                 "'\(name)' is not a role: expected "
                     + "\(Role.allCases.map(\.rawValue).joined(separator: ", "))"

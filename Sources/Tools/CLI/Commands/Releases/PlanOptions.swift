@@ -20,6 +20,14 @@ struct PlanOptions: ParsableArguments {
     var steps: String?
 
     @Option(
+        help: ArgumentHelp(
+            "The minimum duration of the steps that state none, except the last one.",
+            valueName: "duration"
+        )
+    )
+    var hold: String?
+
+    @Option(
         name: [.short, .long],
         help: ArgumentHelp("A YAML or JSON file with the release plan.", valueName: "file"),
         completion: .file(extensions: ["yaml", "yml", "json"])
@@ -30,7 +38,7 @@ struct PlanOptions: ParsableArguments {
 
     /// The plan, checked.
     func checked() throws(CommandFailure) -> ReleasePlan {
-        let plan: ReleasePlan
+        var plan: ReleasePlan
         switch (self.steps, self.file) {
         case (let steps?, nil): plan = try PlanText.plan(steps)
         case (nil, let file?):
@@ -41,6 +49,15 @@ struct PlanOptions: ParsableArguments {
                 next: "use --steps, such as --steps '5%:30m, 25%:1h, 100%', or --file with a plan"
             )
         case (.some, .some): throw .usage(Texts.cannotCombine("--steps", "--file"))
+        }
+        if let hold {
+            guard let milliseconds = try? HoldText.milliseconds(hold) else {
+                throw .usage("invalid value '\(hold)' for --hold: expected a duration, such as 1h")
+            }
+            for index in plan.steps.indices.dropLast() where plan.steps[index].holdMilliseconds == 0
+            {
+                plan.steps[index].holdMilliseconds = milliseconds
+            }
         }
         return try self.addingGuardrails(to: plan)
     }
@@ -76,6 +93,9 @@ struct FlagPlanOptions: ParsableArguments {
     /// The explicit steps, checked; `nil` for a named plan.
     func checked() throws(CommandFailure) -> ReleasePlan? {
         guard self.name != nil else { return try self.explicit.checked() }
+        guard self.explicit.hold == nil else {
+            throw .usage(Texts.cannotCombine("--plan", "--hold"))
+        }
         guard self.explicit.steps == nil, self.explicit.file == nil else {
             throw .usage(
                 Texts.cannotCombine("--plan", self.explicit.file == nil ? "--steps" : "--file")

@@ -1,3 +1,4 @@
+internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
@@ -7,7 +8,7 @@ internal import Flags
 struct UndoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "undo",
-        abstract: "Undo your last change, or the change with an ID.",
+        abstract: "Undo your last change, the last change of a flag, or the change with an ID.",
         discussion: """
             Flags, segments, plans and companies get their earlier values back, all or none. Later \
             changes of other fields stay. Flags that were created are archived. The command fails if \
@@ -20,20 +21,33 @@ struct UndoCommand: AsyncParsableCommand {
 
     @Argument(
         help:
-            "The ID of a change set or a proposal, or the revision of a change. See 'bandera audit'."
+            "The ID of a change set or a proposal, the revision of a change, or the key of a flag. See 'bandera audit'.",
+        completion: .flags
     )
-    var id: UInt64?
+    var id: String?
 
     @OptionGroup var owner: OrganizationOption
     @OptionGroup var change: ChangeSetOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let doing = Texts.cannot("undo", self.id.map { "change \($0)" } ?? "your last change")
-        try await ClusterSession.run(self.connection, doing: doing, limiting: .bulk) { session in
+        let (number, key) = (self.id.flatMap { UInt64($0) }, self.id ?? "")
+        let change =
+            number.map { "change \($0)" }
+            ?? (self.id == nil ? "your last change" : "the last change of \(Table.printable(key))")
+        try await ClusterSession.run(
+            self.connection,
+            doing: Texts.cannot("undo", change),
+            limiting: .bulk
+        ) { session in
+            var id = Revision(number ?? 0)
+            if number == nil, self.id != nil {
+                let place = try session.settings.requiredEnvironment()
+                id = try await session.client.getFlag(FlagKey(key), in: place).flag.revision
+            }
             try await UndoRequest(
                 organization: try self.owner.id(session.settings),
-                id: Revision(self.id ?? 0),
+                id: id,
                 terms: ChangeTerms(),
                 isLast: self.id == nil
             ).submit(in: session, on: self.change.terms)

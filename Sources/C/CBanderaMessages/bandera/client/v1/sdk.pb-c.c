@@ -997,7 +997,7 @@ void   bandera__v1__usage_receipt__free_unpacked
   assert(message->base.descriptor == &bandera__v1__usage_receipt__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__v1__watch_request__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__watch_request__field_descriptors[9] =
 {
   {
     "environment",
@@ -1095,8 +1095,21 @@ static const ProtobufCFieldDescriptor bandera__v1__watch_request__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "accepts_edits",
+    161,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WatchRequest, accepts_edits),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__watch_request__field_indices_by_name[] = {
+  8,   /* field[8] = accepts_edits */
   3,   /* field[3] = context */
   0,   /* field[0] = environment */
   4,   /* field[4] = epoch */
@@ -1110,7 +1123,7 @@ static const ProtobufCIntRange bandera__v1__watch_request__number_ranges[2 + 1] 
 {
   { 1, 0 },
   { 160, 7 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor =
 {
@@ -1120,7 +1133,7 @@ const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor =
   "Bandera__V1__WatchRequest",
   "bandera.v1",
   sizeof(Bandera__V1__WatchRequest),
-  8,
+  9,
   bandera__v1__watch_request__field_descriptors,
   bandera__v1__watch_request__field_indices_by_name,
   2,  bandera__v1__watch_request__number_ranges,

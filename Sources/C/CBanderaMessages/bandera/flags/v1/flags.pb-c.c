@@ -2032,6 +2032,96 @@ void   bandera__flags__v1__change__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__change__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__segment_edit__init
+                     (Bandera__Flags__V1__SegmentEdit         *message)
+{
+  static const Bandera__Flags__V1__SegmentEdit init_value = BANDERA__FLAGS__V1__SEGMENT_EDIT__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__segment_edit__get_packed_size
+                     (const Bandera__Flags__V1__SegmentEdit *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__segment_edit__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__segment_edit__pack
+                     (const Bandera__Flags__V1__SegmentEdit *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__segment_edit__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__segment_edit__pack_to_buffer
+                     (const Bandera__Flags__V1__SegmentEdit *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__segment_edit__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__SegmentEdit *
+       bandera__flags__v1__segment_edit__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__SegmentEdit *)
+     protobuf_c_message_unpack (&bandera__flags__v1__segment_edit__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__segment_edit__free_unpacked
+                     (Bandera__Flags__V1__SegmentEdit *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__segment_edit__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__list_edit__init
+                     (Bandera__Flags__V1__ListEdit         *message)
+{
+  static const Bandera__Flags__V1__ListEdit init_value = BANDERA__FLAGS__V1__LIST_EDIT__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__list_edit__get_packed_size
+                     (const Bandera__Flags__V1__ListEdit *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__list_edit__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__list_edit__pack
+                     (const Bandera__Flags__V1__ListEdit *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__list_edit__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__list_edit__pack_to_buffer
+                     (const Bandera__Flags__V1__ListEdit *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__list_edit__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__ListEdit *
+       bandera__flags__v1__list_edit__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__ListEdit *)
+     protobuf_c_message_unpack (&bandera__flags__v1__list_edit__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__list_edit__free_unpacked
+                     (Bandera__Flags__V1__ListEdit *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__list_edit__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__history_row__init
                      (Bandera__Flags__V1__HistoryRow         *message)
 {
@@ -8224,7 +8314,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__alert__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__alert__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__change__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__change__field_descriptors[7] =
 {
   {
     "revision",
@@ -8298,8 +8388,21 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__change__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "edit",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Change, edit),
+    &bandera__flags__v1__segment_edit__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__change__field_indices_by_name[] = {
+  6,   /* field[6] = edit */
   1,   /* field[1] = environment */
   2,   /* field[2] = flag */
   5,   /* field[5] = is_urgent */
@@ -8310,7 +8413,7 @@ static const unsigned bandera__flags__v1__change__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__flags__v1__change__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__change__descriptor =
 {
@@ -8320,11 +8423,126 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change__descriptor =
   "Bandera__Flags__V1__Change",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Change),
-  6,
+  7,
   bandera__flags__v1__change__field_descriptors,
   bandera__flags__v1__change__field_indices_by_name,
   1,  bandera__flags__v1__change__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__change__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__segment_edit__field_descriptors[3] =
+{
+  {
+    "base_revision",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__SegmentEdit, base_revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "included",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__SegmentEdit, included),
+    &bandera__flags__v1__list_edit__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "excluded",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__SegmentEdit, excluded),
+    &bandera__flags__v1__list_edit__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__segment_edit__field_indices_by_name[] = {
+  0,   /* field[0] = base_revision */
+  2,   /* field[2] = excluded */
+  1,   /* field[1] = included */
+};
+static const ProtobufCIntRange bandera__flags__v1__segment_edit__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__segment_edit__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.SegmentEdit",
+  "SegmentEdit",
+  "Bandera__Flags__V1__SegmentEdit",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__SegmentEdit),
+  3,
+  bandera__flags__v1__segment_edit__field_descriptors,
+  bandera__flags__v1__segment_edit__field_indices_by_name,
+  1,  bandera__flags__v1__segment_edit__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__segment_edit__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__list_edit__field_descriptors[2] =
+{
+  {
+    "added",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__ListEdit, n_added),
+    offsetof(Bandera__Flags__V1__ListEdit, added),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "removed",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__ListEdit, n_removed),
+    offsetof(Bandera__Flags__V1__ListEdit, removed),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__list_edit__field_indices_by_name[] = {
+  0,   /* field[0] = added */
+  1,   /* field[1] = removed */
+};
+static const ProtobufCIntRange bandera__flags__v1__list_edit__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__list_edit__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.ListEdit",
+  "ListEdit",
+  "Bandera__Flags__V1__ListEdit",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__ListEdit),
+  2,
+  bandera__flags__v1__list_edit__field_descriptors,
+  bandera__flags__v1__list_edit__field_indices_by_name,
+  1,  bandera__flags__v1__list_edit__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__list_edit__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__history_row__field_descriptors[9] =
@@ -9189,7 +9407,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__authority__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__authority__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__team_member__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__team_member__field_descriptors[6] =
 {
   {
     "organization",
@@ -9251,8 +9469,21 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__team_member__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "display_name",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__TeamMember, shown_case),
+    offsetof(Bandera__Flags__V1__TeamMember, display_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__team_member__field_indices_by_name[] = {
+  5,   /* field[5] = display_name */
   4,   /* field[4] = environment_roles */
   1,   /* field[1] = name */
   0,   /* field[0] = organization */
@@ -9262,7 +9493,7 @@ static const unsigned bandera__flags__v1__team_member__field_indices_by_name[] =
 static const ProtobufCIntRange bandera__flags__v1__team_member__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__team_member__descriptor =
 {
@@ -9272,7 +9503,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__team_member__descriptor =
   "Bandera__Flags__V1__TeamMember",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__TeamMember),
-  5,
+  6,
   bandera__flags__v1__team_member__field_descriptors,
   bandera__flags__v1__team_member__field_indices_by_name,
   1,  bandera__flags__v1__team_member__number_ranges,

@@ -52,6 +52,51 @@ void   bandera__v1__switch_flag_request__free_unpacked
   assert(message->base.descriptor == &bandera__v1__switch_flag_request__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__edit_segment_request__init
+                     (Bandera__V1__EditSegmentRequest         *message)
+{
+  static const Bandera__V1__EditSegmentRequest init_value = BANDERA__V1__EDIT_SEGMENT_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__edit_segment_request__get_packed_size
+                     (const Bandera__V1__EditSegmentRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__edit_segment_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__edit_segment_request__pack
+                     (const Bandera__V1__EditSegmentRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__edit_segment_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__edit_segment_request__pack_to_buffer
+                     (const Bandera__V1__EditSegmentRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__edit_segment_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__EditSegmentRequest *
+       bandera__v1__edit_segment_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__EditSegmentRequest *)
+     protobuf_c_message_unpack (&bandera__v1__edit_segment_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__edit_segment_request__free_unpacked
+                     (Bandera__V1__EditSegmentRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__edit_segment_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__promote_request__init
                      (Bandera__V1__PromoteRequest         *message)
 {
@@ -1260,6 +1305,161 @@ const ProtobufCMessageDescriptor bandera__v1__switch_flag_request__descriptor =
   bandera__v1__switch_flag_request__field_indices_by_name,
   1,  bandera__v1__switch_flag_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__switch_flag_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__edit_segment_request__field_descriptors[10] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, environment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "ids",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__EditSegmentRequest, n_ids),
+    offsetof(Bandera__V1__EditSegmentRequest, ids),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "file",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, file),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "column",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, column),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "attribute",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, attribute),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "remove",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, remove),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "only",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "terms",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, terms),
+    &bandera__v1__change_terms__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__edit_segment_request__field_indices_by_name[] = {
+  6,   /* field[6] = attribute */
+  5,   /* field[5] = column */
+  1,   /* field[1] = environment */
+  4,   /* field[4] = file */
+  3,   /* field[3] = ids */
+  2,   /* field[2] = key */
+  8,   /* field[8] = only */
+  0,   /* field[0] = organization */
+  7,   /* field[7] = remove */
+  9,   /* field[9] = terms */
+};
+static const ProtobufCIntRange bandera__v1__edit_segment_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 10 }
+};
+const ProtobufCMessageDescriptor bandera__v1__edit_segment_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.EditSegmentRequest",
+  "EditSegmentRequest",
+  "Bandera__V1__EditSegmentRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__EditSegmentRequest),
+  10,
+  bandera__v1__edit_segment_request__field_descriptors,
+  bandera__v1__edit_segment_request__field_indices_by_name,
+  1,  bandera__v1__edit_segment_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__edit_segment_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__promote_request__field_descriptors[8] =
@@ -3491,10 +3691,11 @@ const ProtobufCMessageDescriptor bandera__v1__object_change__descriptor =
   (ProtobufCMessageInit) bandera__v1__object_change__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[13] =
+static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[14] =
 {
   { "Change", &bandera__v1__change_request__descriptor, &bandera__v1__change_response__descriptor },
   { "SwitchFlag", &bandera__v1__switch_flag_request__descriptor, &bandera__v1__change_response__descriptor },
+  { "EditSegment", &bandera__v1__edit_segment_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Promote", &bandera__v1__promote_request__descriptor, &bandera__v1__change_response__descriptor },
   { "CloneFlag", &bandera__v1__clone_flag_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Undo", &bandera__v1__undo_request__descriptor, &bandera__v1__change_response__descriptor },
@@ -3508,19 +3709,20 @@ static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[
   { "Transfer", &bandera__v1__transfer_request__descriptor, &bandera__v1__transfer_response__descriptor },
 };
 const unsigned bandera__v1__changes__method_indices_by_name[] = {
-  7,        /* Apply */
+  8,        /* Apply */
   0,        /* Change */
-  3,        /* CloneFlag */
-  9,        /* Compare */
-  8,        /* Export */
-  11,        /* Inbox */
-  10,        /* List */
-  2,        /* Promote */
-  5,        /* Resubmit */
-  6,        /* RetryRelease */
+  4,        /* CloneFlag */
+  10,        /* Compare */
+  2,        /* EditSegment */
+  9,        /* Export */
+  12,        /* Inbox */
+  11,        /* List */
+  3,        /* Promote */
+  6,        /* Resubmit */
+  7,        /* RetryRelease */
   1,        /* SwitchFlag */
-  12,        /* Transfer */
-  4         /* Undo */
+  13,        /* Transfer */
+  5         /* Undo */
 };
 const ProtobufCServiceDescriptor bandera__v1__changes__descriptor =
 {
@@ -3529,7 +3731,7 @@ const ProtobufCServiceDescriptor bandera__v1__changes__descriptor =
   "Changes",
   "Bandera__V1__Changes",
   "bandera.v1",
-  13,
+  14,
   bandera__v1__changes__method_descriptors,
   bandera__v1__changes__method_indices_by_name
 };
@@ -3549,13 +3751,21 @@ void bandera__v1__changes__switch_flag(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__changes__descriptor);
   service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__changes__edit_segment(ProtobufCService *service,
+                                        const Bandera__V1__EditSegmentRequest *input,
+                                        Bandera__V1__ChangeResponse_Closure closure,
+                                        void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__changes__descriptor);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__changes__promote(ProtobufCService *service,
                                    const Bandera__V1__PromoteRequest *input,
                                    Bandera__V1__ChangeResponse_Closure closure,
                                    void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__clone_flag(ProtobufCService *service,
                                       const Bandera__V1__CloneFlagRequest *input,
@@ -3563,7 +3773,7 @@ void bandera__v1__changes__clone_flag(ProtobufCService *service,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__undo(ProtobufCService *service,
                                 const Bandera__V1__UndoRequest *input,
@@ -3571,7 +3781,7 @@ void bandera__v1__changes__undo(ProtobufCService *service,
                                 void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__resubmit(ProtobufCService *service,
                                     const Bandera__V1__ResubmitRequest *input,
@@ -3579,7 +3789,7 @@ void bandera__v1__changes__resubmit(ProtobufCService *service,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__retry_release(ProtobufCService *service,
                                          const Bandera__V1__RetryReleaseRequest *input,
@@ -3587,7 +3797,7 @@ void bandera__v1__changes__retry_release(ProtobufCService *service,
                                          void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__apply(ProtobufCService *service,
                                  const Bandera__V1__ApplyRequest *input,
@@ -3595,7 +3805,7 @@ void bandera__v1__changes__apply(ProtobufCService *service,
                                  void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__export(ProtobufCService *service,
                                   const Bandera__V1__ExportRequest *input,
@@ -3603,7 +3813,7 @@ void bandera__v1__changes__export(ProtobufCService *service,
                                   void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__compare(ProtobufCService *service,
                                    const Bandera__V1__CompareRequest *input,
@@ -3611,7 +3821,7 @@ void bandera__v1__changes__compare(ProtobufCService *service,
                                    void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 10, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__list(ProtobufCService *service,
                                 const Bandera__V1__ChangeSetsRequest *input,
@@ -3619,7 +3829,7 @@ void bandera__v1__changes__list(ProtobufCService *service,
                                 void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 10, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 11, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__inbox(ProtobufCService *service,
                                  const Bandera__V1__InboxRequest *input,
@@ -3627,7 +3837,7 @@ void bandera__v1__changes__inbox(ProtobufCService *service,
                                  void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 11, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 12, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__transfer(ProtobufCService *service,
                                     const Bandera__V1__TransferRequest *input,
@@ -3635,7 +3845,7 @@ void bandera__v1__changes__transfer(ProtobufCService *service,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 12, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 13, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__init (Bandera__V1__Changes_Service *service,
                                  Bandera__V1__Changes_ServiceDestroy destroy)

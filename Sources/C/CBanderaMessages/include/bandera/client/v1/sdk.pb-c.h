@@ -96,10 +96,14 @@ struct  Bandera__V1__WatchRequest
    * The newest evaluation level that the client supports. 0 = level 1.
    */
   uint32_t level;
+  /*
+   * Whether the client applies the `edit` of a change. Otherwise it always gets whole segments.
+   */
+  protobuf_c_boolean accepts_edits;
 };
 #define BANDERA__V1__WATCH_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__watch_request__descriptor) \
-    , NULL, 0, 0, NULL, 0, 0, {0,NULL}, 0 }
+    , NULL, 0, 0, NULL, 0, 0, {0,NULL}, 0, 0 }
 
 
 /*

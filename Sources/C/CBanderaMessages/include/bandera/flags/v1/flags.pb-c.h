@@ -60,6 +60,8 @@ typedef struct Bandera__Flags__V1__ProposalComment Bandera__Flags__V1__ProposalC
 typedef struct Bandera__Flags__V1__Delivery Bandera__Flags__V1__Delivery;
 typedef struct Bandera__Flags__V1__Alert Bandera__Flags__V1__Alert;
 typedef struct Bandera__Flags__V1__Change Bandera__Flags__V1__Change;
+typedef struct Bandera__Flags__V1__SegmentEdit Bandera__Flags__V1__SegmentEdit;
+typedef struct Bandera__Flags__V1__ListEdit Bandera__Flags__V1__ListEdit;
 typedef struct Bandera__Flags__V1__HistoryRow Bandera__Flags__V1__HistoryRow;
 typedef struct Bandera__Flags__V1__Organization Bandera__Flags__V1__Organization;
 typedef struct Bandera__Flags__V1__Branding Bandera__Flags__V1__Branding;
@@ -2297,6 +2299,10 @@ struct  Bandera__Flags__V1__Change
    * Whether the change is a rollback, which nodes push with priority.
    */
   protobuf_c_boolean is_urgent;
+  /*
+   * Only for a watch with `accepts_edits`: the lists of `segment` are empty, and this says how they changed.
+   */
+  Bandera__Flags__V1__SegmentEdit *edit;
   Bandera__Flags__V1__Change__ItemCase item_case;
   union {
     /*
@@ -2315,7 +2321,53 @@ struct  Bandera__Flags__V1__Change
 };
 #define BANDERA__FLAGS__V1__CHANGE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__change__descriptor) \
-    , 0, NULL, 0, BANDERA__FLAGS__V1__CHANGE__ITEM__NOT_SET, {0} }
+    , 0, NULL, 0, NULL, BANDERA__FLAGS__V1__CHANGE__ITEM__NOT_SET, {0} }
+
+
+/*
+ * The change of a segment's long lists.
+ */
+struct  Bandera__Flags__V1__SegmentEdit
+{
+  ProtobufCMessage base;
+  /*
+   * The revision of the segment before the change. If the client has another one, it must ask for a snapshot.
+   */
+  uint64_t base_revision;
+  /*
+   * The change of `included`.
+   */
+  Bandera__Flags__V1__ListEdit *included;
+  /*
+   * The change of `excluded`.
+   */
+  Bandera__Flags__V1__ListEdit *excluded;
+};
+#define BANDERA__FLAGS__V1__SEGMENT_EDIT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__segment_edit__descriptor) \
+    , 0, NULL, NULL }
+
+
+/*
+ * The entries that join and leave a list.
+ */
+struct  Bandera__Flags__V1__ListEdit
+{
+  ProtobufCMessage base;
+  /*
+   * Entries that the list did not have.
+   */
+  size_t n_added;
+  ProtobufCBinaryData *added;
+  /*
+   * Entries that the list no longer has.
+   */
+  size_t n_removed;
+  ProtobufCBinaryData *removed;
+};
+#define BANDERA__FLAGS__V1__LIST_EDIT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__list_edit__descriptor) \
+    , 0,NULL, 0,NULL }
 
 
 /*
@@ -2656,6 +2708,12 @@ struct  Bandera__Flags__V1__Authority
     , BANDERA__FLAGS__V1__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL }
 
 
+typedef enum {
+  BANDERA__FLAGS__V1__TEAM_MEMBER__SHOWN__NOT_SET = 0,
+  BANDERA__FLAGS__V1__TEAM_MEMBER__SHOWN_DISPLAY_NAME = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__TEAM_MEMBER__SHOWN__CASE)
+} Bandera__Flags__V1__TeamMember__ShownCase;
+
 /*
  * A person who belongs to an organization.
  */
@@ -2684,10 +2742,17 @@ struct  Bandera__Flags__V1__TeamMember
    */
   size_t n_environment_roles;
   Bandera__Flags__V1__EnvironmentRole **environment_roles;
+  Bandera__Flags__V1__TeamMember__ShownCase shown_case;
+  union {
+    /*
+     * The name that the panel shows, such as `Ana López`. Absent = none; in a write, unchanged.
+     */
+    ProtobufCBinaryData display_name;
+  };
 };
 #define BANDERA__FLAGS__V1__TEAM_MEMBER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__team_member__descriptor) \
-    , {0,NULL}, {0,NULL}, BANDERA__FLAGS__V1__ROLE__ROLE_UNSPECIFIED, 0, 0,NULL }
+    , {0,NULL}, {0,NULL}, BANDERA__FLAGS__V1__ROLE__ROLE_UNSPECIFIED, 0, 0,NULL, BANDERA__FLAGS__V1__TEAM_MEMBER__SHOWN__NOT_SET, {0} }
 
 
 typedef enum {
@@ -4535,6 +4600,44 @@ Bandera__Flags__V1__Change *
 void   bandera__flags__v1__change__free_unpacked
                      (Bandera__Flags__V1__Change *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__SegmentEdit methods */
+void   bandera__flags__v1__segment_edit__init
+                     (Bandera__Flags__V1__SegmentEdit         *message);
+size_t bandera__flags__v1__segment_edit__get_packed_size
+                     (const Bandera__Flags__V1__SegmentEdit   *message);
+size_t bandera__flags__v1__segment_edit__pack
+                     (const Bandera__Flags__V1__SegmentEdit   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__segment_edit__pack_to_buffer
+                     (const Bandera__Flags__V1__SegmentEdit   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__SegmentEdit *
+       bandera__flags__v1__segment_edit__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__segment_edit__free_unpacked
+                     (Bandera__Flags__V1__SegmentEdit *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__ListEdit methods */
+void   bandera__flags__v1__list_edit__init
+                     (Bandera__Flags__V1__ListEdit         *message);
+size_t bandera__flags__v1__list_edit__get_packed_size
+                     (const Bandera__Flags__V1__ListEdit   *message);
+size_t bandera__flags__v1__list_edit__pack
+                     (const Bandera__Flags__V1__ListEdit   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__list_edit__pack_to_buffer
+                     (const Bandera__Flags__V1__ListEdit   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__ListEdit *
+       bandera__flags__v1__list_edit__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__list_edit__free_unpacked
+                     (Bandera__Flags__V1__ListEdit *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__HistoryRow methods */
 void   bandera__flags__v1__history_row__init
                      (Bandera__Flags__V1__HistoryRow         *message);
@@ -5356,6 +5459,12 @@ typedef void (*Bandera__Flags__V1__Alert_Closure)
 typedef void (*Bandera__Flags__V1__Change_Closure)
                  (const Bandera__Flags__V1__Change *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__SegmentEdit_Closure)
+                 (const Bandera__Flags__V1__SegmentEdit *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__ListEdit_Closure)
+                 (const Bandera__Flags__V1__ListEdit *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__HistoryRow_Closure)
                  (const Bandera__Flags__V1__HistoryRow *message,
                   void *closure_data);
@@ -5527,6 +5636,8 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__proposal_comment__de
 extern const ProtobufCMessageDescriptor bandera__flags__v1__delivery__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__alert__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__change__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__segment_edit__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__list_edit__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__history_row__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__organization__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__branding__descriptor;

@@ -20,6 +20,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "bandera/flags/v1/flags.pb-c.h"
 
 typedef struct Bandera__V1__SwitchFlagRequest Bandera__V1__SwitchFlagRequest;
+typedef struct Bandera__V1__EditSegmentRequest Bandera__V1__EditSegmentRequest;
 typedef struct Bandera__V1__PromoteRequest Bandera__V1__PromoteRequest;
 typedef struct Bandera__V1__CloneFlagRequest Bandera__V1__CloneFlagRequest;
 typedef struct Bandera__V1__UndoRequest Bandera__V1__UndoRequest;
@@ -135,6 +136,59 @@ struct  Bandera__V1__SwitchFlagRequest
 #define BANDERA__V1__SWITCH_FLAG_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__switch_flag_request__descriptor) \
     , {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, {0,NULL}, 0, 0, 0, NULL, BANDERA__V1__SWITCH_FLAG_REQUEST__SET_ROLLOUT__NOT_SET, {0} }
+
+
+/*
+ * IDs that join or leave a segment, which is created if necessary. A segment holds up to 100,000 of them.
+ */
+struct  Bandera__V1__EditSegmentRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The organization.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * The environment of the segment, without the organization.
+   */
+  ProtobufCBinaryData environment;
+  /*
+   * The key of the segment.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The IDs. Companies and plans can also be given by name.
+   */
+  size_t n_ids;
+  ProtobufCBinaryData *ids;
+  /*
+   * A text, CSV, JSON or Excel file with further IDs.
+   */
+  ProtobufCBinaryData file;
+  /*
+   * The heading of the file's column with the IDs. Empty = the one with a usual heading, or the only one.
+   */
+  ProtobufCBinaryData column;
+  /*
+   * The context attribute that the IDs are values of, such as `company`. Empty = that of the segment, or users.
+   */
+  ProtobufCBinaryData attribute;
+  /*
+   * Remove the IDs, instead of adding them.
+   */
+  protobuf_c_boolean remove;
+  /*
+   * Also remove all other IDs.
+   */
+  protobuf_c_boolean only;
+  /*
+   * The options.
+   */
+  Bandera__V1__ChangeTerms *terms;
+};
+#define BANDERA__V1__EDIT_SEGMENT_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__edit_segment_request__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL }
 
 
 /*
@@ -894,7 +948,7 @@ struct  Bandera__V1__ChangeResponse
   size_t n_drift;
   Bandera__V1__FileDrift **drift;
   /*
-   * After turning a flag on or off, a sentence that says who gets it.
+   * After turning a flag on or off, or editing a segment, a sentence that says the result.
    */
   ProtobufCBinaryData summary;
   Bandera__V1__ChangeResponse__ScheduledCase scheduled_case;
@@ -969,6 +1023,25 @@ Bandera__V1__SwitchFlagRequest *
                       const uint8_t       *data);
 void   bandera__v1__switch_flag_request__free_unpacked
                      (Bandera__V1__SwitchFlagRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__EditSegmentRequest methods */
+void   bandera__v1__edit_segment_request__init
+                     (Bandera__V1__EditSegmentRequest         *message);
+size_t bandera__v1__edit_segment_request__get_packed_size
+                     (const Bandera__V1__EditSegmentRequest   *message);
+size_t bandera__v1__edit_segment_request__pack
+                     (const Bandera__V1__EditSegmentRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__edit_segment_request__pack_to_buffer
+                     (const Bandera__V1__EditSegmentRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__EditSegmentRequest *
+       bandera__v1__edit_segment_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__edit_segment_request__free_unpacked
+                     (Bandera__V1__EditSegmentRequest *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__V1__PromoteRequest methods */
 void   bandera__v1__promote_request__init
@@ -1393,6 +1466,9 @@ void   bandera__v1__object_change__free_unpacked
 typedef void (*Bandera__V1__SwitchFlagRequest_Closure)
                  (const Bandera__V1__SwitchFlagRequest *message,
                   void *closure_data);
+typedef void (*Bandera__V1__EditSegmentRequest_Closure)
+                 (const Bandera__V1__EditSegmentRequest *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__PromoteRequest_Closure)
                  (const Bandera__V1__PromoteRequest *message,
                   void *closure_data);
@@ -1474,6 +1550,10 @@ struct Bandera__V1__Changes_Service
                       const Bandera__V1__SwitchFlagRequest *input,
                       Bandera__V1__ChangeResponse_Closure closure,
                       void *closure_data);
+  void (*edit_segment)(Bandera__V1__Changes_Service *service,
+                       const Bandera__V1__EditSegmentRequest *input,
+                       Bandera__V1__ChangeResponse_Closure closure,
+                       void *closure_data);
   void (*promote)(Bandera__V1__Changes_Service *service,
                   const Bandera__V1__PromoteRequest *input,
                   Bandera__V1__ChangeResponse_Closure closure,
@@ -1528,6 +1608,7 @@ void bandera__v1__changes__init (Bandera__V1__Changes_Service *service,
     { BANDERA__V1__CHANGES__BASE_INIT,\
       function_prefix__ ## change,\
       function_prefix__ ## switch_flag,\
+      function_prefix__ ## edit_segment,\
       function_prefix__ ## promote,\
       function_prefix__ ## clone_flag,\
       function_prefix__ ## undo,\
@@ -1547,6 +1628,10 @@ void bandera__v1__changes__switch_flag(ProtobufCService *service,
                                        const Bandera__V1__SwitchFlagRequest *input,
                                        Bandera__V1__ChangeResponse_Closure closure,
                                        void *closure_data);
+void bandera__v1__changes__edit_segment(ProtobufCService *service,
+                                        const Bandera__V1__EditSegmentRequest *input,
+                                        Bandera__V1__ChangeResponse_Closure closure,
+                                        void *closure_data);
 void bandera__v1__changes__promote(ProtobufCService *service,
                                    const Bandera__V1__PromoteRequest *input,
                                    Bandera__V1__ChangeResponse_Closure closure,
@@ -1595,6 +1680,7 @@ void bandera__v1__changes__transfer(ProtobufCService *service,
 /* --- descriptors --- */
 
 extern const ProtobufCMessageDescriptor bandera__v1__switch_flag_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__edit_segment_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__promote_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__clone_flag_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor;

@@ -1,0 +1,67 @@
+internal import BanderaValues
+
+/// The way in which a cell shows its number, as far as that changes the meaning.
+enum NumberFormat: Equatable {
+    case plain
+    /// With zeros in front, as for `00123`.
+    case padded(Int)
+    case date
+
+    /// - Parameter code: the pattern of a format that the workbook defines itself.
+    init(id: Int, code: String?) {
+        guard let code else {
+            self =
+                [14...17, 22...22, 27...31, 36...36, 50...58].contains { $0.contains(id) }
+                ? .date : .plain
+            return
+        }
+        if code.allSatisfy({ $0 == "0" }), code.count <= 64 {
+            self = .padded(code.count)
+            return
+        }
+        var (end, isEscaped): (Character?, Bool) = (nil, false)
+        // Literal texts, colors and locales can have any letter.
+        let tokens = code.lowercased().filter { letter in
+            defer { isEscaped = !isEscaped && letter == "\\" }
+            if let closing = end {
+                if letter == closing { end = nil }
+                return false
+            }
+            if !isEscaped { end = letter == "\"" ? letter : letter == "[" ? "]" : nil }
+            return !isEscaped
+        }
+        self = tokens.contains("y") || tokens.contains("d") ? .date : .plain
+    }
+
+    /// The text of a stored number.
+    ///
+    /// - Parameter epoch: the number that stands for 1 January 1970.
+    func text(of stored: String, epoch: Double) -> String {
+        guard let number = Double(stored), number.isFinite else { return stored }
+        if self == .date, (1..<2_900_000).contains(number) {
+            let seconds = Int64(((number - epoch) * 86_400).rounded())
+            let time = Timestamp(milliseconds: seconds * 1_000).rfc3339
+            return String(time.prefix(seconds % 86_400 == 0 ? 10 : 19))
+        }
+        guard abs(number) < 1e15 else {
+            // Excel keeps 15 digits, so this form says that the others are lost.
+            return number < 1e16 && number > -1e16
+                ? "\(number / 1e15)E+15" : "\(number)".uppercased()
+        }
+        guard let whole = Int64(exactly: number) else { return Self.decimal(number) }
+        guard case .padded(let width) = self, whole >= 0 else { return String(whole) }
+        return String(repeating: "0", count: max(0, width - String(whole).count)) + String(whole)
+    }
+
+    /// The 15 digits that a spreadsheet shows, without the noise of binary fractions.
+    private static func decimal(_ number: Double) -> String {
+        var (places, scale) = (0, 1.0)
+        while abs(number) * scale < 1e14, places < 22 { (places, scale) = (places + 1, scale * 10) }
+        var digits = String(Int64((abs(number) * scale).rounded()))
+        digits = String(repeating: "0", count: max(0, places + 1 - digits.count)) + digits
+        var fraction = digits.suffix(places)
+        while fraction.last == "0" { fraction.removeLast() }
+        return (number < 0 ? "-" : "") + digits.dropLast(places)
+            + (fraction.isEmpty ? "" : ".\(fraction)")
+    }
+}

@@ -1,0 +1,71 @@
+/// Writes the cells of a sheet as CSV; a formula counts as its last result.
+final class WorksheetReader {
+    private(set) var csv: [UInt8] = []
+    private let contents: WorkbookContents
+    private let bytesMax: Int
+    /// The place of the cell that is being read, and that of the last one written; both count from 1.
+    private var (row, column) = (0, 0)
+    private var written = (row: 1, column: 1)
+    private var (type, style, value, formula) = ("", 0, "", "")
+    private var inline = RichText()
+
+    init(_ contents: WorkbookContents, bytesMax: Int) {
+        (self.contents, self.bytesMax) = (contents, bytesMax)
+    }
+
+    func take(_ event: XMLEvent) throws(Workbook.Failure) {
+        switch event {
+        case .start("row", let attributes):
+            (self.row, self.column) = (Int(attributes["r"] ?? "") ?? self.row + 1, 0)
+            guard self.row <= Workbook.rowsMax else { throw .damaged }
+        case .start("c", let attributes):
+            let letters = attributes["r"]?.utf8.prefix(4).prefix { (65...90).contains($0) }
+            self.column = letters?.reduce(0) { $0 * 26 + Int($1) - 64 } ?? self.column + 1
+            (self.type, self.style) = (attributes["t"] ?? "n", Int(attributes["s"] ?? "") ?? 0)
+            (self.value, self.formula) = ("", "")
+        case .end("v", let text): self.value = text
+        case .end("f", let text): self.formula = "=\(text)"
+        case .end("c", _): try self.write(try self.text())
+        default: self.inline.take(event)
+        }
+    }
+
+    private func text() throws(Workbook.Failure) -> String {
+        if self.type == "inlineStr" { return self.inline.finish() }
+        // A program that wrote the file may not have computed the result.
+        guard !self.value.isEmpty else { return self.type == "str" ? "" : self.formula }
+        switch self.type {
+        case "s":
+            guard let index = Int(self.value), self.contents.strings.indices.contains(index) else {
+                throw .damaged
+            }
+            return self.contents.strings[index]
+        case "b": return self.value == "0" ? "false" : "true"
+        case "n":
+            let formats = self.contents.formats
+            let format = formats.indices.contains(self.style) ? formats[self.style] : .plain
+            return format.text(of: self.value, epoch: self.contents.epoch)
+        default: return self.value
+        }
+    }
+
+    private func write(_ text: String) throws(Workbook.Failure) {
+        guard !text.isEmpty else { return }
+        let isInOrder =
+            self.csv.isEmpty
+            ? (self.row, self.column) >= self.written : (self.row, self.column) > self.written
+        guard isInOrder, (1...Workbook.columnsMax).contains(self.column) else { throw .damaged }
+        self.csv += repeatElement(UInt8(ascii: "\n"), count: self.row - self.written.row)
+        let start = self.row == self.written.row ? self.written.column : 1
+        self.csv += repeatElement(UInt8(ascii: ","), count: self.column - start)
+        let quote = UInt8(ascii: "\"")
+        self.csv.append(quote)
+        for byte in text.utf8 {
+            if byte == quote { self.csv.append(quote) }
+            self.csv.append(byte)
+        }
+        self.csv.append(quote)
+        self.written = (self.row, self.column)
+        guard self.csv.count <= self.bytesMax else { throw .tooLarge }
+    }
+}

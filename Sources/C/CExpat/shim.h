@@ -1,0 +1,2 @@
+/* Expat, which parses the XML of Excel workbooks. */
+#include <expat.h>

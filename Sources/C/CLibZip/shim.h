@@ -1,0 +1,2 @@
+/* libzip, which unpacks Excel workbooks. */
+#include <zip.h>

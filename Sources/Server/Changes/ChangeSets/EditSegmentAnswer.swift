@@ -1,0 +1,111 @@
+internal import Advice
+package import BanderaClientProtocol
+package import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Service
+internal import Spreadsheets
+
+extension EditSegmentRequest: ChangeSetRequest {
+    /// The source of its change set.
+    private static let source = "list"
+
+    package func draft(in present: PlanningContext) throws(Status) -> ChangeDraft {
+        let place = try present.readable(self.environment, of: self.organization)
+        let context = try present.anticipating(
+            self.terms,
+            of: self.organization,
+            source: Self.source
+        )
+        let lookup = { context.store.segment(place, $0) }
+        let known = lookup(self.key)?.definition.joined(lookup)
+        guard known != nil || !self.isRemoval else {
+            throw Status(Refusal(code: .notFound, message: .noSegmentIn(self.key, place)))
+        }
+        var segment = known ?? SegmentDefinition(key: self.key, attribute: self.attribute)
+        let attribute = segment.attribute.isEmpty ? Flag.targetingKeyName : segment.attribute
+        guard ["", attribute].contains(self.attribute) else {
+            throw .invalid(.segmentHasAttribute(self.key, attribute))
+        }
+        let (texts, heading) = try self.entries(of: segment.attribute)
+        var seen: Set<[UInt8]> = []
+        let ids = context.directory(of: self.organization).ids(
+            for: texts,
+            NameKind(attribute: attribute)
+        )
+        .filter { seen.insert(Array($0.utf8)).inserted }
+        let isNamed = { (entry: String) in seen.contains(Array(entry.utf8)) }
+        let before = segment.included.count
+        if self.isRemoval || self.isExclusive {
+            segment.included.removeAll { isNamed($0) == self.isRemoval }
+        }
+        let kept = segment.included.count
+        if !self.isRemoval {
+            let had = Set(segment.included.lazy.map { Array($0.utf8) })
+            segment.included += ids.filter { !had.contains(Array($0.utf8)) }
+            segment.excluded.removeAll(where: isNamed)
+        }
+        let changes: [ChangePart]
+        do throws(FlagsError) {
+            changes = try segment.changes(in: place, lookup)
+        } catch {
+            throw .invalid(error.phrase)
+        }
+        var draft = ChangeDraft(changes.map(WriteRequest.init), source: Self.source)
+        let counts = (added: segment.included.count - kept, removed: before - kept)
+        draft.summary = self.summary(
+            of: segment,
+            isNew: known == nil,
+            counts,
+            among: ids.count,
+            heading
+        )
+        if self.isRemoval, !segment.rules.isEmpty {
+            draft.warnings = [.rulesStillInclude(self.key)]
+        }
+        if known == nil, self.attribute.isEmpty, ids.allSatisfy({ $0.contains("@") }) {
+            draft.warnings = [.addressesAsUsers]
+        }
+        return draft
+    }
+
+    /// The IDs of the request and of its file, and the heading of their column.
+    private func entries(of attribute: String) throws(Status) -> (ids: [String], heading: String) {
+        guard !self.isRemoval || !self.isExclusive else { throw .invalid(.removeOrKeep) }
+        guard !self.file.isEmpty else {
+            guard !self.ids.isEmpty else { throw .invalid(.nameSomeIDs) }
+            return (self.ids, "")
+        }
+        do throws(SheetProblem) {
+            let list = try IDList(self.file, column: self.column, attribute: attribute)
+            return (self.ids + list.ids, list.heading)
+        } catch {
+            throw .invalid(error.placed)
+        }
+    }
+
+    /// Such as `beta has 9310 IDs: 1204 added from the column "ID", 3 already there`.
+    private func summary(
+        of segment: SegmentDefinition,
+        isNew: Bool,
+        _ counts: (added: Int, removed: Int),
+        among named: Int,
+        _ heading: String
+    ) -> Phrase {
+        let changed = self.isRemoval ? counts.removed : counts.added
+        var edit: Phrase = self.isRemoval ? .idsRemoved(changed) : .idsAdded(changed)
+        if !heading.isEmpty { edit = .fromColumn(edit, TextRules.abridged(heading)) }
+        if named > changed {
+            edit = .nextCount(
+                edit,
+                self.isRemoval ? Phrase.idsMissing(named - changed) : .idsKnown(named - changed)
+            )
+        }
+        if self.isExclusive, counts.removed > 0 {
+            edit = .nextCount(edit, Phrase.idsRemoved(counts.removed))
+        }
+        let name: Phrase = isNew ? .newSegment(self.key) : .verbatim(self.key)
+        let size: Phrase = segment.included.count == 1 ? .oneID : .someIDs(segment.included.count)
+        return self.terms.isLater ? .willList(name, size, edit) : .listsNow(name, size, edit)
+    }
+}

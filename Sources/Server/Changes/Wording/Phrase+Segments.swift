@@ -1,0 +1,44 @@
+internal import Flags
+
+/// Editing the list of a segment.
+extension Phrase {
+    static let listsNow = Phrase(en: "{0} has {1}: {2}", es: "{0} tiene {1}: {2}")
+    static let willList = Phrase(en: "{0} will have {1}: {2}", es: "{0} tendrá {1}: {2}")
+    static let newSegment = Phrase(en: "the new segment {0}", es: "el nuevo segmento {0}")
+    static let oneID = Phrase(en: "1 ID", es: "1 ID")
+    static let someIDs = Phrase(en: "{0} IDs", es: "{0} ID")
+    static let idsAdded = Phrase(en: "{0} added", es: "{0} más")
+    static let idsRemoved = Phrase(en: "{0} removed", es: "{0} menos")
+    static let idsKnown = Phrase(en: "{0} already there", es: "ya tenía {0}")
+    static let idsMissing = Phrase(en: "{0} not found", es: "{0} sin encontrar")
+    static let fromColumn = Phrase(en: "{0} (column '{1}')", es: "{0} (columna '{1}')")
+    static let nextCount = Phrase(en: "{0}, {1}", es: "{0}, {1}")
+    static let noSegmentIn = Phrase(
+        en: "there is no segment {0} in {1}",
+        es: "no existe el segmento {0} en {1}"
+    )
+    static let segmentHasAttribute = Phrase(
+        en: "segment {0} lists values of {1}: use another segment for another attribute",
+        es: "el segmento {0} contiene valores de {1}: usa otro segmento para otro atributo"
+    )
+    static let nameSomeIDs = Phrase(
+        en: "no IDs were given: name some, or a file",
+        es: "no se indicó ningún ID: escribe algunos o elige un archivo"
+    )
+    static let removeOrKeep = Phrase(
+        en: "'only' keeps the named IDs, so it cannot be used to remove them",
+        es: "'only' conserva los ID indicados, así que no sirve para quitarlos"
+    )
+    static let addressesAsUsers = Phrase(
+        en:
+            "these addresses are compared with the user's ID; if contexts have them as 'email', undo this and use that attribute (--attribute email)",
+        es:
+            "estas direcciones se comparan con el ID del usuario; si los contextos las tienen en 'email', deshaz esto y usa ese atributo (--attribute email)"
+    )
+    static let rulesStillInclude = Phrase(
+        en:
+            "the rules of segment {0} can still include them; its list of exclusions overrides the rules",
+        es:
+            "las reglas del segmento {0} aún pueden incluirlos; su lista de excluidos prevalece sobre las reglas"
+    )
+}

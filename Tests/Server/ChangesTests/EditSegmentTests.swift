@@ -1,0 +1,124 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+struct EditSegmentTests {
+    private let admin: User
+    private let path = "\(Acme.production)/segments/beta"
+
+    init() throws { self.admin = try Acme.start() }
+
+    @discardableResult
+    private func add(_ count: Int) throws -> JSON {
+        let list = (0..<count).map { "user-\($0)" }.joined(separator: "\n")
+        return try self.admin.command("segment add beta -f -", input: "ID\n" + list).json
+    }
+
+    private func included() throws -> [String] {
+        try self.admin.run("segment get beta")["included"].array.map(\.string)
+    }
+
+    private func gets(_ user: String, _ options: String = "") throws -> Bool {
+        try self.admin.run("evaluate dark --user \(user) \(options)")["value"] == true
+    }
+
+    private func useInFlag() throws {
+        let fields: JSON = ["rollout_percentage": 0, "rules": .rules(forSegment: "beta")]
+        try self.admin.createFlag("dark", fields)
+    }
+
+    @Test func everyDoorAddsAndRemoves() throws {
+        let created = try self.admin.run("segment add beta ana luis")
+        #expect(created["summary"] == "the new segment beta has 2 IDs: 2 added")
+        let again = try self.admin.send("POST", "\(self.path)/add", ["ids": ["ana", "eva"]])
+        #expect(again["summary"] == "beta has 3 IDs: 1 added, 1 already there")
+        let file = try self.admin.begin(
+            "POST",
+            "\(self.path)/remove",
+            text: "name;id\nLuis;luis\nOmar;omar",
+            contentType: "text/csv"
+        )
+        #expect(
+            try file.response().success()["summary"]
+                == "beta has 2 IDs: 1 removed (column 'id'), 1 not found"
+        )
+        _ = try self.admin.visitor().act("segment-list", ["key": "beta", "ids": "zoe\nana"])
+        #expect(try self.included() == ["ana", "eva", "zoe"])
+        try self.admin.run("segment add beta eva ida --only")
+        #expect(try self.included() == ["eva", "ida"])
+    }
+
+    @Test func addressesInAListOfUsersGetAWarning() throws {
+        #expect(try self.admin.outcome("segment add a a@b.c").error.contains("--attribute email"))
+        #expect(try self.admin.outcome("segment add b a@b.c --attribute email").error.isEmpty)
+    }
+
+    @Test func companiesCanBeNamed() throws {
+        try self.admin.run("company put globex --name Globex")
+        try self.admin.run("segment add beta --attribute company Globex")
+        #expect(try self.included() == ["globex"])
+        #expect(
+            try self.admin.refusal("segment add beta --attribute email a@b.c")
+                .contains("lists values of company")
+        )
+    }
+
+    @Test(arguments: [1_000, 20_000])
+    func oneMoreIDCostsLittleAndCanBeTakenBack(count: Int) throws {
+        try self.add(count)
+        try self.useInFlag()
+        let start = try self.admin.flag("dark")["revision"]
+        let streams = try [["bandera-level": "2", "bandera-edits": "1"], ["bandera-level": "2"]].map
+        {
+            try self.admin.open("GET", "\(Acme.production)/events?from=\(start)", headers: $0)
+        }
+        self.admin.cluster.advance(by: .seconds(1))
+        try self.admin.run("segment add beta ana")
+        self.admin.cluster.advance(by: .seconds(1))
+        let sent = try streams.map { try $0.response()?.text ?? "" }
+        #expect(sent[0].contains("event: segment_edit") && sent[0].utf8.count < 1_500)
+        #expect(sent[1].contains("event: segment\n") && sent[1].contains("user-"))
+        let rows = try self.admin.get("\(Acme.path)/history?kind=segment")["rows"].array
+        let row = rows.last?.description ?? ""
+        #expect(row.contains("ana") && row.utf8.count < 2_000)
+
+        try self.admin.run("segment remove beta user-7")
+        try self.admin.cluster.restart()
+        #expect(try self.gets("ana") && !self.gets("user-7") && self.gets("user-8"))
+        #expect(
+            try !self.gets("ana", "--as-of \(start)") && self.gets("user-7", "--as-of \(start)")
+        )
+        try self.admin.run("undo --yes")
+        #expect(try self.gets("user-7") && self.included().count == count + 1)
+        try self.admin.run("history verify")
+    }
+
+    @Test func aLongListIsOneSegmentToPeopleAndFiles() throws {
+        try self.add(20_000)
+        #expect(try self.admin.run("segment list")["segments"].each("key") == ["beta"])
+        let file = try self.admin.output("export")
+        #expect(try self.admin.command("apply -f -", input: file).json["state"] == "unchanged")
+        #expect(try !self.admin.visitor().page("segments").text.contains("part-01"))
+        try self.admin.run("segment remove beta")
+        #expect(try self.admin.get("\(Acme.production)/segments")["segments"].array.isEmpty)
+    }
+
+    @Test func theLimitIsNamedAndNothingIsLost() throws {
+        try self.add(100_000)
+        #expect(try self.admin.refusal("segment add beta ana").contains("100000"))
+        #expect(try self.included().count == 100_000)
+    }
+
+    @Test func aListThatAServingFlagUsesNeedsTheApproval() throws {
+        try self.add(3)
+        try self.useInFlag()
+        let developer = try self.admin.addMember("dev", role: "developer")
+        #expect(try developer.outcome("segment add beta ana").status != 0)
+        try self.admin.requireApproval()
+        let luis = try self.admin.addMember("luis")
+        #expect(try luis.refusal("segment add beta ana").contains("--propose"))
+        let id = try luis.run("segment add beta ana --propose")["id"]
+        try self.admin.addMember("eva").run("proposal approve \(id)")
+        #expect(try self.gets("ana"))
+    }
+}
