@@ -102,7 +102,9 @@ struct Bandera: AsyncParsableCommand {
         do {
             return (try await Self.asyncParseAsRoot(arguments), arguments)
         } catch {
-            for reading in Synonyms.readings(of: arguments) {
+            // Without its percentage, `flag rollout KEY` must not become `flag on KEY`.
+            let isIncomplete = Self.message(for: error).hasPrefix("Missing")
+            for reading in isIncomplete ? [] : Synonyms.readings(of: arguments) {
                 if let command = try? await Self.asyncParseAsRoot(reading) {
                     return (command, reading)
                 }

@@ -29,7 +29,7 @@ struct GuessTests {
         #expect(steps.contains(#""hold":"1h""#) && steps.contains(#""hold":"2h""#))
         try self.admin.run("env create staging")
         try self.admin.run("flag copy dark --from production --to staging")
-        try self.admin.run("flag enable dark --attribute country=DE -e staging")
+        try self.admin.run("flag enable dark --attribute country=DE -e staging --only")
         #expect(try self.value("--user eva --attribute country=DE -e staging") == true)
     }
 
@@ -64,6 +64,7 @@ struct GuessTests {
         "flag create k --type string": "--value blue", "flag create k --value a": "needs --default",
         "flag create k --type number --default a": "not of the type number",
         "flag rollback dark": "emergency-rollback", "flag update dark --segment a": "flag on",
+        "flag rollout dark": "<percent>", "flag rollout dark --reason x": "<percent>",
         "flag schedule dark --enable": "add --at", "undo missing": "missing",
     ])
     func aRefusalNamesTheWay(command: String, advice: String) throws {

@@ -36,6 +36,12 @@ import Testing
     ])
     func anythingElseStays(line: String) { #expect(self.rewritten(line) == line) }
 
+    @Test(arguments: ["", "=", "-", "--yes please", "a b"])
+    func aValueStays(value: String) {
+        let arguments = ["flag", "on", "k", "--reason", value]
+        #expect(Synonyms.options(in: arguments) == arguments)
+    }
+
     @Test func noCommandBecomesAnother() {
         for command in Bandera.leaves("") { #expect(self.rewritten(command) == command) }
     }

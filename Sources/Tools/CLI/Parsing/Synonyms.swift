@@ -119,16 +119,15 @@ enum Synonyms {
         let known = self.spellings(of: CommandPath(leading: arguments))
         return arguments[..<end].flatMap { argument -> [String] in
             let name = String(argument.prefix { $0 != "=" })
-            guard !known.contains(name), let own = self.option(name, among: known) else {
-                return [argument]
-            }
+            guard let own = self.option(name, among: known) else { return [argument] }
             return own.dropLast() + [own[own.count - 1] + argument.dropFirst(name.count)]
         } + arguments[end...]
     }
 
     /// The arguments that an option means, in a command with some spellings.
     static func option(_ name: String, among known: Set<String>) -> [String]? {
-        let names = [name] + self.options.filter { $0.words.contains(name) }.flatMap(\.names)
+        guard !known.contains(name) else { return [name] }
+        let names = self.options.filter { $0.words.contains(name) }.flatMap(\.names)
         return names.map { $0.split(separator: " ").map(String.init) }.first {
             known.isSuperset(of: $0.filter { $0.hasPrefix("-") })
         }
