@@ -3,6 +3,16 @@ import Testing
 import VirtualCluster
 
 struct ListEditTests {
+    @Test func aDifferenceShowsWhatComesAndGoesAsItIsTyped() throws {
+        let admin = try Acme.startWithPay()
+        let update = "flag update pay -o table"
+        try admin.run("flag update pay --add-rule", "a: x > 1")
+        #expect(try admin.output(update, ["--add-rule", "b: y > 2"]).contains("+b: y > 2 → on"))
+        #expect(try admin.output("flag history pay -o table").contains("rules +b: y > 2 → on\n"))
+        #expect(try admin.output("\(update) --add-target on=ana").contains("targets[on] +on=ana"))
+        #expect(try admin.output("undo -o table").contains("-on=ana"))
+    }
+
     @Test func targetsAndPrerequisitesAreRemovedAsTheyWereAdded() throws {
         let admin = try Acme.startWithPay()
         let update = "flag update pay"

@@ -29,9 +29,10 @@ extension DocumentDiff.Entry {
 
     /// The values before and after, such as `10 -> 50`; of a list, what joins and leaves it, such as `+ana -luis`.
     package var transition: String {
-        guard let old = Self.entries(self.before), let new = Self.entries(self.after),
+        guard let old = self.items(self.before), let new = self.items(self.after),
             // An empty list of plans or the like means all, so both sides say more.
-            !old.isEmpty && !new.isEmpty || ["included", "excluded"].contains(self.path),
+            !old.isEmpty && !new.isEmpty
+                || ["included", "excluded", "rules", "targets"].contains(self.list),
             case let (had, has) = (Set(old), Set(new)), had != has
         else {
             return [self.before, self.after].map(Self.text).joined(separator: " -> ")
@@ -55,6 +56,31 @@ extension DocumentDiff.Entry {
             return FileTexts.printable(json: value)
         }
         return FileTexts.printable("[\(texts.shortList { Value.string($0).json })]")
+    }
+
+    /// The name of the list that it is, or of which it is one whole item.
+    private var list: String {
+        self.path.hasSuffix("]") && !self.path.contains("/")
+            ? String(self.path.prefix { $0 != "[" }) : self.path
+    }
+
+    /// The strings of a list, or its rules or targets as they are typed.
+    private func items(_ value: Value) -> [String]? {
+        if let texts = Self.entries(value) { return texts }
+        var texts: [String] = []
+        for item in value.arrayItems ?? [value] {
+            if self.list == "rules", let rule = try? Rule(document: item) {
+                texts.append(rule.text)
+            } else if self.list == "targets", item["attribute"] == .null,
+                case .string(let variation) = item["variation"],
+                let users = Self.entries(item["values"])
+            {
+                texts += users.map { "\(variation)=\($0)" }
+            } else {
+                return nil
+            }
+        }
+        return texts
     }
 
     /// The strings of a list; `nil` for any other value.

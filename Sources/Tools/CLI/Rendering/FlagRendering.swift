@@ -184,6 +184,19 @@ enum FlagRendering {
                 }
         }
         return zip(cells(before), cells(after)).filter { $0.1 != $1.1 }
-            .map { "\($0.0) \($0.1) -> \($1.1)" }.joined(separator: "; ")
+            .map { "\($0.0) \(self.transition(of: $0.0, $0.1, $1.1))" }.joined(separator: "; ")
+    }
+
+    /// Of rules and overrides, only those that come or go.
+    private static func transition(of field: String, _ before: String, _ after: String) -> String {
+        let sides = [before, after].map { $0 == "-" ? [] : $0.split(separator: "; ") }
+        let (had, has) = (Set(sides[0]), Set(sides[1]))
+        guard ["rules", "overrides"].contains(field), had != has else {
+            return "\(before) -> \(after)"
+        }
+        let added = sides[1].filter { !had.contains($0) }.map { "+\($0)" }
+        return (added + sides[0].filter { !has.contains($0) }.map { "-\($0)" }).joined(
+            separator: ", "
+        )
     }
 }
