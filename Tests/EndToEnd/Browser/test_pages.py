@@ -71,7 +71,8 @@ def test_a_tenant_sees_nothing_of_another(tenant, reader):
     get = ana.page.request.get
     for path in EXAMPLE_PAGES:
         foreign, missing = get(f"/panel/acme/production/{path}"), get(f"/panel/nobody/production/{path}")
-        assert (foreign.status, foreign.text()) == (403, missing.text()), path
+        # The page offers to sign in to the organization of its address, whether or not that exists.
+        assert (foreign.status, foreign.text()) == (403, missing.text().replace("nobody", "acme")), path
     for path in SECTIONS + ["search?q=c"]:
         assert not re.search("/acme|>Acme|crm_advanced", get(f"{ana.root}/{path}").text()), path
     form = {"key": "crm_advanced_features"}

@@ -14,7 +14,7 @@ def test_create_a_flag_and_turn_it_on(tenant, reader):
     expect(ana.main.locator("h1")).to_have_text("envio_rapido")
 
     ana.main.get_by_role("switch").click()
-    expect(ana.review).to_contain_text("is on for everybody")
+    expect(ana.review).to_contain_text("will be on for everybody")
     assert tenant.flag("envio_rapido")["enabled"] is False
     ana.confirm("launch")
     expect(ana.main.get_by_role("switch")).to_be_checked()

@@ -64,7 +64,7 @@ def replacing(name, *pieces):
 
 def with_cover():
     book = workbook(["ID"], ["ana"])
-    book.create_sheet("cover", 0).append(["Customers"])
+    book.create_sheet("cover", 0).append(["Exported on Monday"])
     return saved(book)
 
 

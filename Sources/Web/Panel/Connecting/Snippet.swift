@@ -15,7 +15,7 @@ struct Snippet {
         var page: String {
             switch self {
             case .node: "Node"
-            case .swift: "SDK"
+            case .swift: "Swift"
             case .curl: "HTTP"
             case .python, .go: self.rawValue
             }
