@@ -18,7 +18,8 @@ def test_create_a_flag_and_turn_it_on(tenant, reader):
     assert tenant.flag("envio_rapido")["enabled"] is False
     ana.confirm("launch")
     expect(ana.main.get_by_role("switch")).to_be_checked()
-    expect(ana.main.locator(".past li").first).to_contain_text("ana turned on envio_rapido “launch”")
+    expect(ana.main.locator(".past li").first).to_contain_text("ana turned on envio_rapido (also changed percentage) “launch”")
+    assert tenant.flag("envio_rapido")["rollout_percentage"] == 100
 
 
 def test_a_second_browser_follows_the_slider_and_its_undo(tenant, reader):
