@@ -3,7 +3,7 @@ inhibit_rules:
   # Alerts of Prometheus that the faults of drills can raise.
   - source_matchers: [alertname = BanderaDrillRunning]
     target_matchers:
-      - alertname =~ "Bandera(Node.*|NoLeader|RegionCutOff|VoterUnreachable|LinkBroken|FrequentLeaderChanges|TimingTooShort|WritesFailing|DiskFull|Slow.*|Certificate.*|ClockOffset)"
+      - alertname =~ "Bandera(Node.*|NoLeader|RegionCutOff|VoterUnreachable|LinkBroken|FrequentLeaderChanges|TimingTooShort|WritesFailing|DiskFull|Slow.*|Certificate.*|ClockOffset|ThreadStalled|FrequentStalls|RecordStoreBehind)"
     equal: [job]
 
 route:

@@ -556,6 +556,146 @@ tests:
               description: "New connections will fail. Raise LimitNOFILE, or add a node."
               runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderafiledescriptorslow"
 
+  - name: BanderaThreadStalled
+    interval: 1m
+    input_series:
+      - series: bandera_thread_stall_seconds{job="bandera", instance="a", thread="log"}
+        values: "0+60x40"
+      - series: bandera_thread_stall_seconds{job="bandera-ok", instance="a", thread="log"}
+        values: "2x40"
+    alert_rule_test:
+      - {alertname: BanderaThreadStalled, eval_time: 1m, exp_alerts: []}
+      - alertname: BanderaThreadStalled
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: bandera, instance: a, thread: log}
+            exp_annotations:
+              summary: "The thread log of a hangs."
+              description: "The node cannot do its work. Run bandera cluster diagnose, then check its disk and CPU."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderathreadstalled"
+
+  - name: BanderaFrequentStalls
+    interval: 1m
+    input_series:
+      - series: bandera_thread_stalled_seconds_total{job="bandera", instance="a", thread="consensus"}
+        values: "0+4x40"
+      - series: bandera_thread_stalled_seconds_total{job="bandera-ok", instance="a", thread="consensus"}
+        values: "0x25 3x15"
+    alert_rule_test:
+      - {alertname: BanderaFrequentStalls, eval_time: 1m, exp_alerts: []}
+      - alertname: BanderaFrequentStalls
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, instance: a, thread: consensus}
+            exp_annotations:
+              summary: "The thread consensus of a stalled for more than 10 seconds in 10 minutes."
+              description: "Stalls delay calls and can cause elections. The event 'thread resumed' in its log has their times."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderafrequentstalls"
+
+  - name: BanderaMemoryHigh
+    interval: 1m
+    input_series:
+      - series: process_resident_memory_bytes{job="bandera", instance="a"}
+        values: "90x40"
+      - series: bandera_memory_limit_bytes{job="bandera", instance="a"}
+        values: "100x40"
+      - series: process_resident_memory_bytes{job="bandera-ok", instance="a"}
+        values: "70x40"
+      - series: bandera_memory_limit_bytes{job="bandera-ok", instance="a"}
+        values: "100x40"
+    alert_rule_test:
+      - {alertname: BanderaMemoryHigh, eval_time: 0m, exp_alerts: []}
+      - alertname: BanderaMemoryHigh
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, instance: a}
+            exp_annotations:
+              summary: "a uses more than 80% of its memory limit."
+              description: "The kernel kills the process at the limit, and all nodes hold the same data. Raise the limit."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderamemoryhigh"
+
+  - name: BanderaRecordStoreBehind
+    interval: 1m
+    input_series:
+      - series: bandera_raft_applied_index{job="bandera", instance="a"}
+        values: "100x40"
+      - series: bandera_record_store_lag_entries{job="bandera", instance="a"}
+        values: "3x40"
+      - series: bandera_raft_applied_index{job="bandera-ok", instance="a"}
+        values: "100+1000x40"
+      - series: bandera_record_store_lag_entries{job="bandera-ok", instance="a"}
+        values: "50x40"
+    alert_rule_test:
+      - {alertname: BanderaRecordStoreBehind, eval_time: 2m, exp_alerts: []}
+      - alertname: BanderaRecordStoreBehind
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, instance: a}
+            exp_annotations:
+              summary: "The record store of a is more than a minute behind."
+              description: "History and backups wait, and writes will too. Check its disk, and whether a program locks the file."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderarecordstorebehind"
+
+  - name: BanderaRecordStoreLarge
+    interval: 1m
+    input_series:
+      - series: bandera_record_store_bytes{job="bandera", instance="a"}
+        values: "60x40"
+      - series: bandera_disk_available_bytes{job="bandera", instance="a"}
+        values: "40x40"
+      - series: bandera_record_store_bytes{job="bandera-ok", instance="a"}
+        values: "30x40"
+      - series: bandera_disk_available_bytes{job="bandera-ok", instance="a"}
+        values: "70x40"
+    alert_rule_test:
+      - {alertname: BanderaRecordStoreLarge, eval_time: 1m, exp_alerts: []}
+      - alertname: BanderaRecordStoreLarge
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, instance: a}
+            exp_annotations:
+              summary: "The record store of a is larger than the free disk space."
+              description: "Snapshots and backups need room for a copy. Enlarge the volume, or prune the history."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderarecordstorelarge"
+
+  - name: BanderaRelayGone
+    interval: 1m
+    input_series:
+      - series: bandera_relay_connected{job="bandera", instance="a", relay="lima", region="PE"}
+        values: "1x9 stale"
+      - series: bandera_relay_connected{job="bandera-ok", instance="a", relay="lima", region="PE"}
+        values: "1x9 stale"
+      - series: bandera_relay_connected{job="bandera-ok", instance="b", relay="lima", region="PE"}
+        values: "_x11 1x30"
+    alert_rule_test:
+      - {alertname: BanderaRelayGone, eval_time: 12m, exp_alerts: []}
+      - alertname: BanderaRelayGone
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, relay: lima, region: PE}
+            exp_annotations:
+              summary: "The relay lima in PE has left bandera."
+              description: "It is stopped or cut off, or its token was revoked. Its clients use other servers, or keep old flags."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderarelaygone"
+
+  - name: BanderaRelayCertificateExpiresSoon
+    interval: 1m
+    input_series:
+      - series: bandera_relay_certificate_expiry_timestamp_seconds{job="bandera", instance="a", relay="lima", region="PE"}
+        values: "86400x40"
+      - series: bandera_relay_certificate_expiry_timestamp_seconds{job="bandera-ok", instance="a", relay="lima", region="PE"}
+        values: "8640000x40"
+    alert_rule_test:
+      - {alertname: BanderaRelayCertificateExpiresSoon, eval_time: 1m, exp_alerts: []}
+      - alertname: BanderaRelayCertificateExpiresSoon
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, relay: lima, region: PE}
+            exp_annotations:
+              summary: "A certificate of the relay lima in PE expires within 30 days."
+              description: "Its clients cannot connect once it expires. Renew it."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderarelaycertificateexpiressoon"
+
   - name: BanderaDrillRunning
     interval: 1m
     input_series:

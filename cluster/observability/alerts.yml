@@ -274,6 +274,82 @@ groups:
           description: "New connections will fail. Raise LimitNOFILE, or add a node."
           runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderafiledescriptorslow"
 
+      - alert: BanderaThreadStalled
+        expr: bandera_thread_stall_seconds > 10
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The thread {{ $labels.thread }} of {{ $labels.instance }} hangs."
+          description: "The node cannot do its work. Run bandera cluster diagnose, then check its disk and CPU."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderathreadstalled"
+
+      - alert: BanderaFrequentStalls
+        expr: >-
+          increase(bandera_thread_stalled_seconds_total[10m]) > 10
+          unless bandera_thread_stall_seconds > 10
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The thread {{ $labels.thread }} of {{ $labels.instance }} stalled for more than 10 seconds in 10 minutes."
+          description: "Stalls delay calls and can cause elections. The event 'thread resumed' in its log has their times."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderafrequentstalls"
+
+      - alert: BanderaMemoryHigh
+        expr: process_resident_memory_bytes / bandera_memory_limit_bytes > 0.8
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} uses more than 80% of its memory limit."
+          description: "The kernel kills the process at the limit, and all nodes hold the same data. Raise the limit."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderamemoryhigh"
+
+      - alert: BanderaRecordStoreBehind
+        expr: >-
+          bandera_raft_applied_index - bandera_record_store_lag_entries < bandera_raft_applied_index offset 1m
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The record store of {{ $labels.instance }} is more than a minute behind."
+          description: "History and backups wait, and writes will too. Check its disk, and whether a program locks the file."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderarecordstorebehind"
+
+      - alert: BanderaRecordStoreLarge
+        expr: bandera_record_store_bytes > bandera_disk_available_bytes
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The record store of {{ $labels.instance }} is larger than the free disk space."
+          description: "Snapshots and backups need room for a copy. Enlarge the volume, or prune the history."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderarecordstorelarge"
+
+      - alert: BanderaRelayGone
+        expr: >-
+          max by (job, relay, region) (max_over_time(bandera_relay_connected[1d]))
+          unless on (job, relay) bandera_relay_connected
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The relay {{ $labels.relay }} in {{ $labels.region }} has left {{ $labels.job }}."
+          description: "It is stopped or cut off, or its token was revoked. Its clients use other servers, or keep old flags."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderarelaygone"
+
+      - alert: BanderaRelayCertificateExpiresSoon
+        expr: >-
+          max by (job, relay, region) (bandera_relay_certificate_expiry_timestamp_seconds) - time() < 30 * 86400
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A certificate of the relay {{ $labels.relay }} in {{ $labels.region }} expires within 30 days."
+          description: "Its clients cannot connect once it expires. Renew it."
+          runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderarelaycertificateexpiressoon"
+
       - alert: BanderaDrillRunning
         expr: max by (job) (bandera_drill_running) == 1
         labels:

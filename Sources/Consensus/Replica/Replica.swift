@@ -158,7 +158,8 @@ package struct Replica {
     /// and a record store whose disk is full records nothing.
     var isApplyBlocked: Bool { self.ledgerLag > ReplicaLimits.unrecordedEntriesMax }
 
-    private var ledgerLag: UInt64 {
+    /// The applied entries that the record store lacks.
+    package var ledgerLag: UInt64 {
         self.store.applied.rawValue - self.ledgerApplied.rawValue
     }
 }

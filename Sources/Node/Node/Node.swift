@@ -111,12 +111,32 @@ package final class Node: Sendable {
         throw error
     }
 
-    /// Answers a request to the probe port, on another thread; false if the node stops instead.
-    func probe(_ path: MonitoringPath, respond: @escaping @Sendable (WebResponse) -> Void) -> Bool {
+    /// Answers a request to the probe port; false if the node stops instead.
+    ///
+    /// Call it on `eventLoop`, where `respond` runs too.
+    func probe(
+        _ path: MonitoringPath,
+        on eventLoop: any EventLoop,
+        respond: @escaping (WebResponse) -> Void
+    ) -> Bool {
         guard !self.isStopping.load(ordering: .relaxed) else { return false }
         let client = self.core.clients[0].loop
+        guard path == .metrics else {
+            let bound = NIOLoopBound(respond, eventLoop: eventLoop)
+            client.eventLoop.execute {
+                MonitoringDoor(loop: client.value).probe(path, for: nil) { response in
+                    eventLoop.execute { bound.value(response) }
+                }
+            }
+            return true
+        }
+        // This thread has its own timer, because the client loop can be the one that hangs.
+        let finish = Scrape.limitingWait(of: self.core.services, on: eventLoop) {
+            respond(.metrics($0))
+        }
+        let bound = NIOLoopBound(finish, eventLoop: eventLoop)
         client.eventLoop.execute {
-            MonitoringDoor(loop: client.value).probe(path, for: nil, respond: respond)
+            client.value.scrape(for: nil) { text in eventLoop.execute { bound.value(text) } }
         }
         return true
     }

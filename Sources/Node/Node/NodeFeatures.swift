@@ -21,6 +21,7 @@ final class NodeFeatures: Sendable {
     let measurement: MeasurementFeature
     let notifications: NotificationsFeature
     let relays = RelayRegistry()
+    let threadWatch: ThreadWatch
     let all: [any Feature]
     let methods: MethodTable
 
@@ -63,6 +64,11 @@ final class NodeFeatures: Sendable {
             health.isBackupFailing = start.metrics.backups.withLock { $0?.isFailing ?? false }
             return health
         }
+        self.threadWatch = ThreadWatch(
+            threads.watched,
+            on: environment.runtime,
+            logger: start.logger
+        )
         self.all = [
             FlagsFeature(),
             InsightsFeature(),
@@ -82,6 +88,7 @@ final class NodeFeatures: Sendable {
             ),
             DrillsFeature(faults: start.drills),
             group,
+            self.threadWatch,
         ]
         self.methods = MethodTable(self.all)
     }

@@ -113,6 +113,12 @@ package enum NodeLimits {
     static let stopReserve = TimeAmount.milliseconds(500)
     /// How long the oldest write to the log may take before a leader gives up leadership.
     static let storageStallMilliseconds: UInt64 = 5_000
+    /// How often the `ThreadWatch` pings each thread.
+    static let threadPingInterval = Duration.milliseconds(250)
+    /// A thread that takes this long to answer a ping has stalled.
+    static let threadStallMin = Duration.seconds(1)
+    /// How long a scrape waits for other threads: half of the default timeout of Prometheus.
+    static let scrapeTimeout = TimeAmount.seconds(5)
     /// How long another node may take over an evaluation before it is made here.
     static let routeTimeoutMillisecondsMax: UInt32 = 2_000
 }

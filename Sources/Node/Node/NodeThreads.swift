@@ -18,6 +18,19 @@ struct NodeThreads: Sendable {
     let sink: SnapshotSink
     let backups: BackupCopier
 
+    /// The threads that every write or call needs.
+    var watched: [ThreadWatch.Subject] {
+        let consensus = self.consensusGroup.next()
+        let clients = self.clientGroup.makeIterator().enumerated().map { index, loop in
+            ThreadWatch.Subject(name: "client-\(index)") { loop.execute($0) }
+        }
+        return clients + [
+            ThreadWatch.Subject(name: "consensus") { consensus.execute($0) },
+            ThreadWatch.Subject(name: "log") { [log] in log.ping($0) },
+            ThreadWatch.Subject(name: "records") { [ledger] in ledger.ping($0) },
+        ]
+    }
+
     /// The order matters: nobody may be left who gives work to a thread that has ended.
     func stop(on runtime: any NodeRuntime) async {
 

@@ -1,4 +1,5 @@
 internal import BanderaWire
+internal import Glibc
 
 /// The version of Bandera, which nodes and the command line share.
 package enum ProductVersion {
@@ -6,4 +7,10 @@ package enum ProductVersion {
     package static let text = "0.4.0"
     /// The version of the binary protocol of nodes and clients.
     package static let wireProtocol = "\(Settings.protocolMajor).\(Settings.protocolMinor)"
+
+    /// `cluster/package` adds this symbol when it links, so that a new commit recompiles nothing.
+    package static var commit: String? {
+        guard let symbol = unsafe dlsym(nil, "bandera_commit") else { return nil }
+        return unsafe String(cString: symbol.assumingMemoryBound(to: CChar.self))
+    }
 }

@@ -142,7 +142,8 @@ final class RelayLoop: Dispatcher {
             subscribers: UInt32(clamping: feed.watches.count),
             upstream: 0,
             node: 0,
-            seenAt: Timestamp(milliseconds: 0)
+            seenAt: Timestamp(milliseconds: 0),
+            certificateExpiresAt: self.certificates?.expiresAt
         )
     }
 

@@ -69,6 +69,17 @@ package final class RelayRegistry: Sendable {
         }
     }
 
+    /// The latest announcement of each relay that has a certificate, sorted by name.
+    var certified: [RelayStatus] {
+        let entries = self.entries.withLock {
+            $0.values.flatMap { $0.values.filter(\.status.isCertified) }
+        }
+        let latest = Dictionary(entries.map { ($0.status.name, $0) }) {
+            $0.heardAt < $1.heardAt ? $1 : $0
+        }
+        return latest.values.map(\.status).sorted { $0.name < $1.name }
+    }
+
     /// Forgets and returns the relays that have left or fallen silent.
     @discardableResult
     package func expire(now: Timestamp) -> [RelayStatus] {

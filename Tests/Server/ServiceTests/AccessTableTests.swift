@@ -260,6 +260,7 @@ struct AccessTableTests {
         case .oldRows: OldRowsRequest(organization: organization, before: start).encode()
         case .oldUsage: OldUsageRequest(organization: organization, before: start).encode()
         case .diskUse: DiskUseRequest().encode()
+        case .diagnose: DiagnoseRequest().encode()
         case .verifyHistory: VerifyHistoryRequest(organization: organization).encode()
         case .evaluate:
             EvaluateRequest(environment: environment, key: key, context: context).encode()

@@ -1,6 +1,6 @@
 package import BanderaTLS
 package import FlagStore
-internal import Flags
+package import Flags
 package import Logging
 internal import NIOPosix
 internal import Raft
@@ -122,6 +122,12 @@ package final class NodeCertificates: Sendable {
                 }
             }
         return own + [("ca", 0, tls.authorities.expiresAt)]
+    }
+
+    /// When the first of the own certificates expires.
+    package var expiresAt: Timestamp? {
+        let ends = self.validities.filter { $0.name != "ca" }.map(\.end)
+        return ends.min().map { Timestamp(milliseconds: $0 * 1_000) }
     }
 
     /// When the last of the trusted authorities expires.

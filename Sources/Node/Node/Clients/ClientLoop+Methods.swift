@@ -45,6 +45,7 @@ extension ClientLoop {
         case .evaluateAll(let request): self.evaluate(request, in: self, for: call, by: caller)
         case .transfer(let piece): try self.transfer(piece, for: call, caller)
         case .administer(let request): self.administer(request.command, for: call)
+        case .diagnose: self.diagnose(for: call)
         case .syncRelay(let request):
             self.whenReadable(request.freshness, for: call) { () throws(Status) in
                 try caller.checkRelaying()

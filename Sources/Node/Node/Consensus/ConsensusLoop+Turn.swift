@@ -122,6 +122,7 @@ extension ConsensusLoop {
             report.foreignPeers = self.foreignPeers
             report.pushes = self.activity.pushes
             self.metrics.voters = self.replica.topology.voters
+            self.metrics.recordStoreLag = self.replica.ledgerLag
             self.ports?.metrics.consensus.withLock { [metrics] in $0 = metrics }
             for call in self.views where clients.indices.contains(call.loop) {
                 deliveries[call.loop].views.append(NodesReply(call: call, report: report))

@@ -108,6 +108,9 @@ final class LedgerThread: Sendable {
     @discardableResult
     func submit(_ job: Job) -> Bool { self.worker.submit(job) }
 
+    /// Calls `answer` when the thread can take new jobs.
+    func ping(_ answer: @escaping @Sendable () -> Void) { self.worker.ping(answer) }
+
     /// Records what was submitted, as far as the disk takes it, and closes the file.
     func stop() async {
         await self.worker.stop()

@@ -50,6 +50,9 @@ final class LogThread: Sendable {
 
     func submit(_ job: Job) { self.worker.submit(job) }
 
+    /// Calls `answer` when the thread can take new jobs.
+    func ping(_ answer: @escaping @Sendable () -> Void) { self.worker.ping(answer) }
+
     /// Finishes what was submitted and closes the files.
     func stop() async {
         await self.worker.stop()

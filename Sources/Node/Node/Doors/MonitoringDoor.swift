@@ -1,10 +1,7 @@
 internal import BanderaWire
 internal import Flags
 package import Gateway
-internal import PeerProtocol
-internal import Replica
 internal import Service
-internal import Synchronization
 
 /// The paths for monitoring systems and load balancers.
 package enum MonitoringPath: String {
@@ -36,26 +33,12 @@ struct MonitoringDoor: WebDoor {
     /// Finds the response at a path, and passes it to `respond` on this loop.
     func probe(_ path: MonitoringPath, for call: WebCall?, respond: @escaping (WebResponse) -> Void)
     {
+        guard path != .metrics else { return self.loop.scrape(for: call) { respond(.metrics($0)) } }
         // Even liveness goes through the consensus loop: a node is useless if that loop hangs.
         let pending = self.loop.askNodes(for: call) { report in
-            let state = self.readiness(report)
-            switch path {
-            case .livez, .healthz: respond(.text(200, "ok"))
-            case .readyz: respond(.text(state == .ready ? 200 : 503, state.rawValue))
-            case .metrics:
-                self.send(
-                    Scrape(
-                        node: self.loop.services,
-                        report: report,
-                        readiness: state,
-                        isDrillRunning: self.loop.profile.drill(
-                            in: self.loop.store,
-                            at: self.loop.now
-                        ) != nil
-                    ),
-                    to: respond
-                )
-            }
+            let state = self.loop.readiness(report)
+            guard path == .readyz else { return respond(.text(200, "ok")) }
+            respond(.text(state == .ready ? 200 : 503, state.rawValue))
         }
         call?.userState = pending
     }
@@ -74,28 +57,14 @@ struct MonitoringDoor: WebDoor {
             )
         }
     }
-
-    private func readiness(_ report: NodesReport) -> Readiness.State {
-        guard let own = report.view(of: self.loop.services.local.id)?.vitals else {
-            return .starting
-        }
-        let commit = report.view(of: own.leader)?.vitals?.commit
-        return self.loop.services.metrics.readiness.withLock {
-            $0.observe(own.condition, applied: own.applied, leaderCommit: commit)
-        }
-    }
-
-    private func send(_ scrape: Scrape, to respond: @escaping (WebResponse) -> Void) {
-        self.loop.spawn(for: nil) {
-            try await scrape.node.workers.run(.io) { scrape.render() }
-        } then: { result in
-            guard case .success(let text) = result else { return respond(.text(503, "stopping")) }
-            respond(.uncached(200, text, type: PrometheusText.contentType))
-        }
-    }
 }
 
 extension WebResponse {
+    /// The response to a scrape, whose text is `nil` if the node stops.
+    static func metrics(_ text: String?) -> WebResponse {
+        text.map { .uncached(200, $0, type: PrometheusText.contentType) } ?? .text(503, "stopping")
+    }
+
     /// One line for a probe.
     package static func text(_ status: Int, _ line: String) -> WebResponse {
         .uncached(status, line + "\n", type: "text/plain; charset=utf-8")

@@ -27,6 +27,7 @@ final class NodeMetrics: Sendable {
 struct ConsensusMetrics: Sendable {
     var voters: [NodeID] = []
     var snapshotsInstalled = 0
+    var recordStoreLag: UInt64 = 0
     private(set) var leaderChanges = 0
     private var leader: NodeID?
 

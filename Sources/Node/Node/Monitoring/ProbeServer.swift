@@ -111,10 +111,7 @@ package final class ProbeServer: Sendable {
                 )
             }
             let (node, reason) = self.subject.state.withLock { ($0.node, $0.reason) }
-            let bound = NIOLoopBound(call, eventLoop: self.eventLoop)
-            let isAsked = node?.probe(path) { response in
-                bound.eventLoop.execute { bound.value.respond(response) }
-            }
+            let isAsked = node?.probe(path, on: self.eventLoop) { call.respond($0) }
             guard isAsked != true else { return }
             let isLiveness = path == .livez || path == .healthz
             call.respond(

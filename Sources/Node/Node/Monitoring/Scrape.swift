@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
+internal import NIOCore
 internal import PeerProtocol
 internal import Raft
 internal import Replica
@@ -8,8 +9,8 @@ internal import Synchronization
 
 /// One response of `/metrics`.
 ///
-/// No label depends on tenants or clients: size and cost grow only with nodes, client loops
-/// and notification channels.
+/// No label depends on tenants or clients: size and cost grow only with nodes, client loops,
+/// regional relays and notification channels.
 struct Scrape: Sendable {
     let node: NodeServices
     let report: NodesReport
@@ -40,15 +41,47 @@ struct Scrape: Sendable {
         return text.text
     }
 
+    /// The metrics that need neither another thread nor the disk.
+    static func partial(of node: NodeServices) -> String {
+        var text = PrometheusText()
+        Self.addIdentity(of: node, to: &text)
+        node.features.threadWatch.addMetrics(to: &text, now: node.time.now)
+        text.addProcess()
+        return text.text
+    }
+
+    /// Returns a function that passes a scrape to `finish`, unless a partial one has replaced it after a timeout.
+    ///
+    /// Call both functions on `eventLoop`.
+    static func limitingWait(
+        of node: NodeServices,
+        on eventLoop: any EventLoop,
+        _ finish: @escaping (String?) -> Void
+    ) -> (String?) -> Void {
+        var isLate = false
+        let timer = eventLoop.assumeIsolated().scheduleTask(in: NodeLimits.scrapeTimeout) {
+            isLate = true
+            finish(Self.partial(of: node))
+        }
+        return { text in
+            timer.cancel()
+            if !isLate { finish(text) }
+        }
+    }
+
     var own: NodeView? { self.report.view(of: self.node.local.id) }
 
-    private func addNode(to text: inout PrometheusText) {
-        let local = self.node.local
+    private static func addIdentity(of node: NodeServices, to text: inout PrometheusText) {
+        let local = node.local
         let labels: PrometheusText.Labels = [
-            ("cluster_name", self.node.profile.cluster), ("node_id", "\(local.id.rawValue)"),
+            ("cluster_name", node.profile.cluster), ("node_id", "\(local.id.rawValue)"),
             ("region", local.region), ("version", ProductVersion.text),
         ]
         text.add("bandera_node_info", "Identity of the node.", samples: [(labels, 1)])
+    }
+
+    private func addNode(to text: inout PrometheusText) {
+        Self.addIdentity(of: self.node, to: &text)
         text.add("bandera_ready", "Whether /readyz succeeds.", self.readiness == .ready ? 1 : 0)
         text.add(
             "bandera_drill_running",
@@ -125,6 +158,11 @@ struct Scrape: Sendable {
             "bandera_record_store_transaction_duration_seconds",
             "Time to write a batch of applied commands to the record store.",
             histograms: [self.node.metrics.recordTransactions.histogram]
+        )
+        text.add(
+            "bandera_record_store_lag_entries",
+            "Applied entries that the record store lacks.",
+            Double(self.node.metrics.consensus.withLock { $0.recordStoreLag })
         )
         text.add(
             "bandera_disk_full",

@@ -1,9 +1,17 @@
+internal import BanderaClientProtocol
 internal import Glibc
 internal import Service
 
 /// Metrics from the operating system. Reading them can block.
 extension PrometheusText {
     mutating func addDisk(of folder: String) {
+        let use = DiskUseResponse(measuring: folder)
+        self.add("bandera_log_bytes", "Size of the log's files.", Double(use.logBytes))
+        self.add(
+            "bandera_record_store_bytes",
+            "Size of the record store.",
+            Double(use.recordsBytes)
+        )
         var disk = statvfs()
         guard unsafe statvfs(folder, &disk) == 0 else { return }
         let block = Double(disk.f_frsize)
@@ -22,6 +30,12 @@ extension PrometheusText {
     package mutating func addProcess() {
         self.add("process_cpu_seconds_total", "User and system CPU time.", Double(clock()) / 1e6)
         self.add("process_resident_memory_bytes", "Resident memory.", Self.residentBytes())
+        let machine = sysconf(Int32(_SC_PHYS_PAGES)) * Int(getpagesize())
+        self.add(
+            "bandera_memory_limit_bytes",
+            "Memory limit of the container, or else the memory of the machine.",
+            Double(min(ContainerLimits.current.memoryBytes ?? machine, machine))
+        )
         self.add("process_max_fds", "Limit of open file descriptors.", Double(getdtablesize()))
         // Since Linux 6.2, the size is the count. Listing the folder takes a step per connection.
         var folder = stat()

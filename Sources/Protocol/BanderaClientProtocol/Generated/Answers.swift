@@ -203,6 +203,16 @@ extension DiskUseResponse: JSONAnswer {
     }
 }
 
+extension DiagnoseResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("version", self.version)
+        if self.commit != "" { json.member("commit", self.commit) }
+        json.member("settings", self.settings)
+        json.endObject()
+    }
+}
+
 extension TopologyResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
@@ -766,6 +776,7 @@ extension RelayStatus: JSONAnswer {
         json.member("upstream", self.upstream)
         json.member("node", self.node)
         json.member("seen_at", self.seenAt)
+        json.member("certificate_expires_at", self.certificateExpiresAt)
         json.endObject()
     }
 }

@@ -91,6 +91,107 @@ extension DiskUseResponse: WireMessage {
     }
 }
 
+/// Requests the version, settings and metrics of the node that answers.
+package struct DiagnoseRequest: Hashable, Sendable {
+
+    package init() {
+    }
+}
+
+extension DiagnoseRequest: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__DiagnoseRequest>?) {
+        bandera__v1__diagnose_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__DiagnoseRequest, in arena: Arena) {
+    }
+
+    package init(_ _: UnsafePointer<Bandera__V1__DiagnoseRequest>) throws(WireError) {
+        self.init()
+    }
+}
+
+extension DiagnoseRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> DiagnoseRequest {
+        try arena.unpack(bytes, with: bandera__v1__diagnose_request__unpack) {
+            (message) throws(WireError) -> DiagnoseRequest in try DiagnoseRequest(message)
+        }
+    }
+}
+
+/// The version, settings and metrics of one node.
+package struct DiagnoseResponse: Hashable, Sendable {
+    /// The version of the program.
+    package var version: String
+    /// The commit of the program.
+    ///
+    /// Empty if it does not come from a package.
+    package var commit: String
+    /// A JSON object with the settings in effect that cannot contain a secret.
+    package var settings: String
+    /// The text of `/metrics`.
+    package var metrics: [UInt8]
+
+    package init(version: String, commit: String = "", settings: String, metrics: [UInt8] = []) {
+        self.version = version
+        self.commit = commit
+        self.settings = settings
+        self.metrics = metrics
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.version.isSame(as: rhs.version) && lhs.commit.isSame(as: rhs.commit)
+            && lhs.settings.isSame(as: rhs.settings) && lhs.metrics == rhs.metrics
+    }
+}
+
+extension DiagnoseResponse: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__DiagnoseResponse>?)
+    {
+        bandera__v1__diagnose_response__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__DiagnoseResponse, in arena: Arena) {
+        message.version = arena.bytes(self.version)
+        message.commit = arena.bytes(self.commit)
+        message.settings = arena.bytes(self.settings)
+        message.metrics = arena.bytes(self.metrics)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__DiagnoseResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            version: try raw.version.identifier("version"),
+            commit: try raw.commit.identifier("commit"),
+            settings: try raw.settings.json("settings"),
+            metrics: raw.metrics.array()
+        )
+    }
+}
+
+extension DiagnoseResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> DiagnoseResponse {
+        try arena.unpack(bytes, with: bandera__v1__diagnose_response__unpack) {
+            (message) throws(WireError) -> DiagnoseResponse in try DiagnoseResponse(message)
+        }
+    }
+}
+
 /// Requests the status of the cluster.
 package struct StatusRequest: Hashable, Sendable {
 

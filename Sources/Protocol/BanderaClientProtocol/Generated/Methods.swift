@@ -30,6 +30,7 @@ extension ClientMethod {
         case .status: StatusRequest.self
         case .clusterHealth: ClusterHealthRequest.self
         case .diskUse: DiskUseRequest.self
+        case .diagnose: DiagnoseRequest.self
         case .topology: TopologyRequest.self
         case .administer: AdministerRequest.self
         case .stateHash: StateHashRequest.self
@@ -173,6 +174,11 @@ package enum MethodCall: Hashable, Sendable {
     ///
     /// For operators.
     case diskUse(DiskUseRequest)
+    /// Get the version, settings and metrics of the node that answers, without secrets or data
+    /// of tenants.
+    ///
+    /// For operators.
+    case diagnose(DiagnoseRequest)
     /// List the nodes with their addresses and round-trip times, so that a client can choose
     /// one.
     case topology(TopologyRequest)
@@ -372,6 +378,7 @@ package enum MethodCall: Hashable, Sendable {
         case .status: self = .status(try StatusRequest.decode(body))
         case .clusterHealth: self = .clusterHealth(try ClusterHealthRequest.decode(body))
         case .diskUse: self = .diskUse(try DiskUseRequest.decode(body))
+        case .diagnose: self = .diagnose(try DiagnoseRequest.decode(body))
         case .topology: self = .topology(try TopologyRequest.decode(body))
         case .administer: self = .administer(try AdministerRequest.decode(body))
         case .stateHash: self = .stateHash(try StateHashRequest.decode(body))
@@ -463,6 +470,7 @@ package enum MethodCall: Hashable, Sendable {
         case .status(let request): request
         case .clusterHealth(let request): request
         case .diskUse(let request): request
+        case .diagnose(let request): request
         case .topology(let request): request
         case .administer(let request): request
         case .stateHash(let request): request
@@ -552,6 +560,7 @@ package enum MethodCall: Hashable, Sendable {
         case .status(let request): request.question(own: own)
         case .clusterHealth(let request): request.question(own: own)
         case .diskUse(let request): request.question(own: own)
+        case .diagnose(let request): request.question(own: own)
         case .topology(let request): request.question(own: own)
         case .administer(let request): request.question(own: own)
         case .stateHash(let request): request.question(own: own)
@@ -992,6 +1001,17 @@ extension DiskUseRequest: MethodRequest {
 }
 
 extension DiskUseRequest: JSONRequest {}
+
+extension DiagnoseRequest: MethodRequest {
+    package typealias Answer = DiagnoseResponse
+    package static let method = ClientMethod.diagnose
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension DiagnoseRequest: JSONRequest {}
 
 extension TopologyRequest: MethodRequest {
     package typealias Answer = TopologyResponse

@@ -142,6 +142,10 @@ package struct RelayStatus: Hashable, Sendable {
     package var node: UInt64
     /// When that was.
     package var seenAt: Timestamp
+    /// The earliest expiry of its relay certificate and its certificate for HTTPS.
+    ///
+    /// Absent for a sidecar, and if the relay runs an earlier release.
+    package var certificateExpiresAt: Timestamp?
 
     package init(
         id: UInt64,
@@ -155,7 +159,8 @@ package struct RelayStatus: Hashable, Sendable {
         subscribers: UInt32,
         upstream: UInt64,
         node: UInt64,
-        seenAt: Timestamp
+        seenAt: Timestamp,
+        certificateExpiresAt: Timestamp? = nil
     ) {
         self.id = id
         self.name = name
@@ -169,6 +174,7 @@ package struct RelayStatus: Hashable, Sendable {
         self.upstream = upstream
         self.node = node
         self.seenAt = seenAt
+        self.certificateExpiresAt = certificateExpiresAt
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -178,6 +184,7 @@ package struct RelayStatus: Hashable, Sendable {
             && lhs.clientAddress.isSame(as: rhs.clientAddress) && lhs.webURL.isSame(as: rhs.webURL)
             && lhs.version.isSame(as: rhs.version) && lhs.subscribers == rhs.subscribers
             && lhs.upstream == rhs.upstream && lhs.node == rhs.node && lhs.seenAt == rhs.seenAt
+            && lhs.certificateExpiresAt == rhs.certificateExpiresAt
     }
 }
 
@@ -199,6 +206,11 @@ extension RelayStatus: WireStruct {
         message.upstream = self.upstream
         message.node = self.node
         message.seen_at_ms = self.seenAt.milliseconds
+        if let certificateExpiresAt = self.certificateExpiresAt {
+            message.certificate_case =
+                BANDERA__V1__RELAY_STATUS__CERTIFICATE_CERTIFICATE_EXPIRES_AT_MS
+            message.certificate_expires_at_ms = certificateExpiresAt.milliseconds
+        }
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__RelayStatus>) throws(WireError) {
@@ -215,7 +227,10 @@ extension RelayStatus: WireStruct {
             subscribers: raw.subscribers,
             upstream: raw.upstream,
             node: raw.node,
-            seenAt: Timestamp(milliseconds: raw.seen_at_ms)
+            seenAt: Timestamp(milliseconds: raw.seen_at_ms),
+            certificateExpiresAt: raw.certificate_case
+                == BANDERA__V1__RELAY_STATUS__CERTIFICATE_CERTIFICATE_EXPIRES_AT_MS
+                ? Timestamp(milliseconds: raw.certificate_expires_at_ms) : nil
         )
     }
 }

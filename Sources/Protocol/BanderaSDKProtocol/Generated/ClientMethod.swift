@@ -24,6 +24,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     case status = "bandera.v1.Cluster/Status"
     case clusterHealth = "bandera.v1.Cluster/Health"
     case diskUse = "bandera.v1.Cluster/DiskUse"
+    case diagnose = "bandera.v1.Cluster/Diagnose"
     case topology = "bandera.v1.Cluster/Topology"
     case administer = "bandera.v1.Cluster/Administer"
     case stateHash = "bandera.v1.Cluster/StateHash"

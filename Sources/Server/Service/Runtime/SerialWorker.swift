@@ -9,6 +9,7 @@ package final class SerialWorker<Item: Sendable>: Sendable {
         var items: [Item] = []
         var isRunning = false
         var isStopped = false
+        var pings: [@Sendable () -> Void] = []
     }
 
     private let state = Mutex(State())
@@ -35,6 +36,15 @@ package final class SerialWorker<Item: Sendable>: Sendable {
         return true
     }
 
+    /// Calls `answer` when the thread can take new items: at once, or after its current batch.
+    package func ping(_ answer: @escaping @Sendable () -> Void) {
+        let isBusy = self.state.withLock { state in
+            if state.isRunning { state.pings.append(answer) }
+            return state.isRunning
+        }
+        if !isBusy { answer() }
+    }
+
     /// Finishes what was submitted and ends the thread.
     ///
     /// Later submissions are dropped.
@@ -45,12 +55,13 @@ package final class SerialWorker<Item: Sendable>: Sendable {
 
     private func run() {
         while true {
-            let items = self.state.withLock { state in
+            let (items, pings) = self.state.withLock { state in
                 let items = state.items
                 state.items = []
                 if items.isEmpty { state.isRunning = false }
-                return items
+                return (items, exchange(&state.pings, with: []))
             }
+            for answer in pings { answer() }
             guard !items.isEmpty else { return }
             self.work(items)
         }

@@ -272,6 +272,7 @@ enum EveryMethod {
         case .oldUsage: _ = try await client.call(OldUsageRequest(organization: owner, before: end))
         case .rankOrganizations: _ = try await client.call(RankOrganizationsRequest())
         case .diskUse: _ = try await client.call(DiskUseRequest())
+        case .diagnose: _ = try await client.call(DiagnoseRequest())
         case .verifyHistory: _ = try await client.verifyHistory(of: owner)
         case .releases:
             _ = try await client.releases(ReleasesRequest(environment: place, flag: subject))
@@ -293,7 +294,7 @@ enum EveryMethod {
 
     /// Those that are about nobody's objects.
     static let ofNobody: Set<ClientMethod> = [
-        .oldRows, .oldUsage, .diskUse, .rankOrganizations,
+        .oldRows, .oldUsage, .diskUse, .diagnose, .rankOrganizations,
         .notifications, .testNotification,
         .whoAmI, .topology, .status, .clusterHealth, .administer, .stateHash, .revocations, .inject,
         .signInLink,

@@ -220,24 +220,26 @@ void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
                                      &bandera__v1__flags__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }
-static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[7] =
+static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[8] =
 {
   { "Status", &bandera__v1__status_request__descriptor, &bandera__v1__status_response__descriptor },
   { "Health", &bandera__v1__cluster_health_request__descriptor, &bandera__v1__cluster_health_response__descriptor },
   { "DiskUse", &bandera__v1__disk_use_request__descriptor, &bandera__v1__disk_use_response__descriptor },
+  { "Diagnose", &bandera__v1__diagnose_request__descriptor, &bandera__v1__diagnose_response__descriptor },
   { "Topology", &bandera__v1__topology_request__descriptor, &bandera__v1__topology_response__descriptor },
   { "Administer", &bandera__v1__administer_request__descriptor, &bandera__v1__administer_response__descriptor },
   { "StateHash", &bandera__v1__state_hash_request__descriptor, &bandera__v1__state_hash_response__descriptor },
   { "Revocations", &bandera__v1__revocations_request__descriptor, &bandera__v1__revocations_response__descriptor },
 };
 const unsigned bandera__v1__cluster__method_indices_by_name[] = {
-  4,        /* Administer */
+  5,        /* Administer */
+  3,        /* Diagnose */
   2,        /* DiskUse */
   1,        /* Health */
-  6,        /* Revocations */
-  5,        /* StateHash */
+  7,        /* Revocations */
+  6,        /* StateHash */
   0,        /* Status */
-  3         /* Topology */
+  4         /* Topology */
 };
 const ProtobufCServiceDescriptor bandera__v1__cluster__descriptor =
 {
@@ -246,7 +248,7 @@ const ProtobufCServiceDescriptor bandera__v1__cluster__descriptor =
   "Cluster",
   "Bandera__V1__Cluster",
   "bandera.v1",
-  7,
+  8,
   bandera__v1__cluster__method_descriptors,
   bandera__v1__cluster__method_indices_by_name
 };
@@ -274,13 +276,21 @@ void bandera__v1__cluster__disk_use(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
   service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__cluster__diagnose(ProtobufCService *service,
+                                    const Bandera__V1__DiagnoseRequest *input,
+                                    Bandera__V1__DiagnoseResponse_Closure closure,
+                                    void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__cluster__descriptor);
+  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__cluster__topology(ProtobufCService *service,
                                     const Bandera__V1__TopologyRequest *input,
                                     Bandera__V1__TopologyResponse_Closure closure,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__administer(ProtobufCService *service,
                                       const Bandera__V1__AdministerRequest *input,
@@ -288,7 +298,7 @@ void bandera__v1__cluster__administer(ProtobufCService *service,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__state_hash(ProtobufCService *service,
                                       const Bandera__V1__StateHashRequest *input,
@@ -296,7 +306,7 @@ void bandera__v1__cluster__state_hash(ProtobufCService *service,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__revocations(ProtobufCService *service,
                                        const Bandera__V1__RevocationsRequest *input,
@@ -304,7 +314,7 @@ void bandera__v1__cluster__revocations(ProtobufCService *service,
                                        void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
                                  Bandera__V1__Cluster_ServiceDestroy destroy)

@@ -97,6 +97,96 @@ void   bandera__v1__disk_use_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__disk_use_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__diagnose_request__init
+                     (Bandera__V1__DiagnoseRequest         *message)
+{
+  static const Bandera__V1__DiagnoseRequest init_value = BANDERA__V1__DIAGNOSE_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__diagnose_request__get_packed_size
+                     (const Bandera__V1__DiagnoseRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__diagnose_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__diagnose_request__pack
+                     (const Bandera__V1__DiagnoseRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__diagnose_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__diagnose_request__pack_to_buffer
+                     (const Bandera__V1__DiagnoseRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__diagnose_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__DiagnoseRequest *
+       bandera__v1__diagnose_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__DiagnoseRequest *)
+     protobuf_c_message_unpack (&bandera__v1__diagnose_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__diagnose_request__free_unpacked
+                     (Bandera__V1__DiagnoseRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__diagnose_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__diagnose_response__init
+                     (Bandera__V1__DiagnoseResponse         *message)
+{
+  static const Bandera__V1__DiagnoseResponse init_value = BANDERA__V1__DIAGNOSE_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__diagnose_response__get_packed_size
+                     (const Bandera__V1__DiagnoseResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__diagnose_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__diagnose_response__pack
+                     (const Bandera__V1__DiagnoseResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__diagnose_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__diagnose_response__pack_to_buffer
+                     (const Bandera__V1__DiagnoseResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__diagnose_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__DiagnoseResponse *
+       bandera__v1__diagnose_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__DiagnoseResponse *)
+     protobuf_c_message_unpack (&bandera__v1__diagnose_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__diagnose_response__free_unpacked
+                     (Bandera__V1__DiagnoseResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__diagnose_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__status_request__init
                      (Bandera__V1__StatusRequest         *message)
 {
@@ -1032,6 +1122,101 @@ const ProtobufCMessageDescriptor bandera__v1__disk_use_response__descriptor =
   bandera__v1__disk_use_response__field_indices_by_name,
   1,  bandera__v1__disk_use_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__disk_use_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define bandera__v1__diagnose_request__field_descriptors NULL
+#define bandera__v1__diagnose_request__field_indices_by_name NULL
+#define bandera__v1__diagnose_request__number_ranges NULL
+const ProtobufCMessageDescriptor bandera__v1__diagnose_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.DiagnoseRequest",
+  "DiagnoseRequest",
+  "Bandera__V1__DiagnoseRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__DiagnoseRequest),
+  0,
+  bandera__v1__diagnose_request__field_descriptors,
+  bandera__v1__diagnose_request__field_indices_by_name,
+  0,  bandera__v1__diagnose_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__diagnose_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__diagnose_response__field_descriptors[4] =
+{
+  {
+    "version",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__DiagnoseResponse, version),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "commit",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__DiagnoseResponse, commit),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "settings",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__DiagnoseResponse, settings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "metrics",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__DiagnoseResponse, metrics),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__diagnose_response__field_indices_by_name[] = {
+  1,   /* field[1] = commit */
+  3,   /* field[3] = metrics */
+  2,   /* field[2] = settings */
+  0,   /* field[0] = version */
+};
+static const ProtobufCIntRange bandera__v1__diagnose_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__diagnose_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.DiagnoseResponse",
+  "DiagnoseResponse",
+  "Bandera__V1__DiagnoseResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__DiagnoseResponse),
+  4,
+  bandera__v1__diagnose_response__field_descriptors,
+  bandera__v1__diagnose_response__field_indices_by_name,
+  1,  bandera__v1__diagnose_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__diagnose_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define bandera__v1__status_request__field_descriptors NULL

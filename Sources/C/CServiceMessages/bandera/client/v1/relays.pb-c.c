@@ -604,7 +604,7 @@ const ProtobufCMessageDescriptor bandera__v1__relays_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__relays_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__relay_status__field_descriptors[12] =
+static const ProtobufCFieldDescriptor bandera__v1__relay_status__field_descriptors[13] =
 {
   {
     "id",
@@ -750,8 +750,21 @@ static const ProtobufCFieldDescriptor bandera__v1__relay_status__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "certificate_expires_at_ms",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__V1__RelayStatus, certificate_case),
+    offsetof(Bandera__V1__RelayStatus, certificate_expires_at_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__relay_status__field_indices_by_name[] = {
+  12,   /* field[12] = certificate_expires_at_ms */
   4,   /* field[4] = certified */
   5,   /* field[5] = client_address */
   3,   /* field[3] = environment */
@@ -768,7 +781,7 @@ static const unsigned bandera__v1__relay_status__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__v1__relay_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor bandera__v1__relay_status__descriptor =
 {
@@ -778,7 +791,7 @@ const ProtobufCMessageDescriptor bandera__v1__relay_status__descriptor =
   "Bandera__V1__RelayStatus",
   "bandera.v1",
   sizeof(Bandera__V1__RelayStatus),
-  12,
+  13,
   bandera__v1__relay_status__field_descriptors,
   bandera__v1__relay_status__field_indices_by_name,
   1,  bandera__v1__relay_status__number_ranges,

@@ -236,6 +236,10 @@ struct Bandera__V1__Cluster_Service
                    const Bandera__V1__DiskUseRequest *input,
                    Bandera__V1__DiskUseResponse_Closure closure,
                    void *closure_data);
+  void (*diagnose)(Bandera__V1__Cluster_Service *service,
+                   const Bandera__V1__DiagnoseRequest *input,
+                   Bandera__V1__DiagnoseResponse_Closure closure,
+                   void *closure_data);
   void (*topology)(Bandera__V1__Cluster_Service *service,
                    const Bandera__V1__TopologyRequest *input,
                    Bandera__V1__TopologyResponse_Closure closure,
@@ -263,6 +267,7 @@ void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
       function_prefix__ ## status,\
       function_prefix__ ## health,\
       function_prefix__ ## disk_use,\
+      function_prefix__ ## diagnose,\
       function_prefix__ ## topology,\
       function_prefix__ ## administer,\
       function_prefix__ ## state_hash,\
@@ -278,6 +283,10 @@ void bandera__v1__cluster__health(ProtobufCService *service,
 void bandera__v1__cluster__disk_use(ProtobufCService *service,
                                     const Bandera__V1__DiskUseRequest *input,
                                     Bandera__V1__DiskUseResponse_Closure closure,
+                                    void *closure_data);
+void bandera__v1__cluster__diagnose(ProtobufCService *service,
+                                    const Bandera__V1__DiagnoseRequest *input,
+                                    Bandera__V1__DiagnoseResponse_Closure closure,
                                     void *closure_data);
 void bandera__v1__cluster__topology(ProtobufCService *service,
                                     const Bandera__V1__TopologyRequest *input,

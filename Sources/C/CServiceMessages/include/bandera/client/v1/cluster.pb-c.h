@@ -19,6 +19,8 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Bandera__V1__DiskUseRequest Bandera__V1__DiskUseRequest;
 typedef struct Bandera__V1__DiskUseResponse Bandera__V1__DiskUseResponse;
+typedef struct Bandera__V1__DiagnoseRequest Bandera__V1__DiagnoseRequest;
+typedef struct Bandera__V1__DiagnoseResponse Bandera__V1__DiagnoseResponse;
 typedef struct Bandera__V1__StatusRequest Bandera__V1__StatusRequest;
 typedef struct Bandera__V1__NodeStatus Bandera__V1__NodeStatus;
 typedef struct Bandera__V1__NodeEvents Bandera__V1__NodeEvents;
@@ -111,6 +113,46 @@ struct  Bandera__V1__DiskUseResponse
 #define BANDERA__V1__DISK_USE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__disk_use_response__descriptor) \
     , 0, 0, 0 }
+
+
+/*
+ * Requests the version, settings and metrics of the node that answers.
+ */
+struct  Bandera__V1__DiagnoseRequest
+{
+  ProtobufCMessage base;
+};
+#define BANDERA__V1__DIAGNOSE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__diagnose_request__descriptor) \
+     }
+
+
+/*
+ * The version, settings and metrics of one node.
+ */
+struct  Bandera__V1__DiagnoseResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The version of the program.
+   */
+  ProtobufCBinaryData version;
+  /*
+   * The commit of the program. Empty if it does not come from a package.
+   */
+  ProtobufCBinaryData commit;
+  /*
+   * A JSON object with the settings in effect that cannot contain a secret.
+   */
+  ProtobufCBinaryData settings;
+  /*
+   * The text of `/metrics`.
+   */
+  ProtobufCBinaryData metrics;
+};
+#define BANDERA__V1__DIAGNOSE_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__diagnose_response__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 /*
@@ -727,6 +769,44 @@ Bandera__V1__DiskUseResponse *
 void   bandera__v1__disk_use_response__free_unpacked
                      (Bandera__V1__DiskUseResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__DiagnoseRequest methods */
+void   bandera__v1__diagnose_request__init
+                     (Bandera__V1__DiagnoseRequest         *message);
+size_t bandera__v1__diagnose_request__get_packed_size
+                     (const Bandera__V1__DiagnoseRequest   *message);
+size_t bandera__v1__diagnose_request__pack
+                     (const Bandera__V1__DiagnoseRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__diagnose_request__pack_to_buffer
+                     (const Bandera__V1__DiagnoseRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__DiagnoseRequest *
+       bandera__v1__diagnose_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__diagnose_request__free_unpacked
+                     (Bandera__V1__DiagnoseRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__DiagnoseResponse methods */
+void   bandera__v1__diagnose_response__init
+                     (Bandera__V1__DiagnoseResponse         *message);
+size_t bandera__v1__diagnose_response__get_packed_size
+                     (const Bandera__V1__DiagnoseResponse   *message);
+size_t bandera__v1__diagnose_response__pack
+                     (const Bandera__V1__DiagnoseResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__diagnose_response__pack_to_buffer
+                     (const Bandera__V1__DiagnoseResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__DiagnoseResponse *
+       bandera__v1__diagnose_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__diagnose_response__free_unpacked
+                     (Bandera__V1__DiagnoseResponse *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__StatusRequest methods */
 void   bandera__v1__status_request__init
                      (Bandera__V1__StatusRequest         *message);
@@ -1096,6 +1176,12 @@ typedef void (*Bandera__V1__DiskUseRequest_Closure)
 typedef void (*Bandera__V1__DiskUseResponse_Closure)
                  (const Bandera__V1__DiskUseResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__DiagnoseRequest_Closure)
+                 (const Bandera__V1__DiagnoseRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__DiagnoseResponse_Closure)
+                 (const Bandera__V1__DiagnoseResponse *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__StatusRequest_Closure)
                  (const Bandera__V1__StatusRequest *message,
                   void *closure_data);
@@ -1163,6 +1249,8 @@ extern const ProtobufCEnumDescriptor    bandera__v1__node_role__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__node_condition__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__disk_use_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__disk_use_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__diagnose_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__diagnose_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__status_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_events__descriptor;

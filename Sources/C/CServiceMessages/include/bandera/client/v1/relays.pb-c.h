@@ -76,6 +76,12 @@ struct  Bandera__V1__RelaysResponse
     , 0,NULL, 0 }
 
 
+typedef enum {
+  BANDERA__V1__RELAY_STATUS__CERTIFICATE__NOT_SET = 0,
+  BANDERA__V1__RELAY_STATUS__CERTIFICATE_CERTIFICATE_EXPIRES_AT_MS = 13
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__RELAY_STATUS__CERTIFICATE__CASE)
+} Bandera__V1__RelayStatus__CertificateCase;
+
 /*
  * A relay, as it serves one environment.
  */
@@ -131,10 +137,19 @@ struct  Bandera__V1__RelayStatus
    * Unit: milliseconds since 1970 (UTC).
    */
   int64_t seen_at_ms;
+  Bandera__V1__RelayStatus__CertificateCase certificate_case;
+  union {
+    /*
+     * The earliest expiry of its relay certificate and its certificate for HTTPS. Absent for a sidecar, and if the
+     * relay runs an earlier release.
+     * Unit: milliseconds since 1970 (UTC).
+     */
+    int64_t certificate_expires_at_ms;
+  };
 };
 #define BANDERA__V1__RELAY_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__relay_status__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, 0, 0 }
+    , 0, {0,NULL}, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, 0, 0, BANDERA__V1__RELAY_STATUS__CERTIFICATE__NOT_SET, {0} }
 
 
 /*
