@@ -369,6 +369,7 @@ struct RoleTableSamples {
             [.startBackup(StartBackupRequest()), .readBackup(ReadBackupRequest(id: 1, offset: 0))]
         },
         "cluster relays": { [.relays(RelaysRequest(organization: $0.organization))] },
+        "cluster diagnose": { _ in [.diagnose(DiagnoseRequest())] },
         "cluster verify": { _ in [.stateHash(.hold)] },
         "certificates revoke": Self.write { _ in
             .cluster(.revoke(.holder("operator/eva"), CertificateRevocationTerms()))

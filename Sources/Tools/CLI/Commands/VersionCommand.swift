@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import FlagStore
 internal import Flags
-internal import Glibc
 internal import Node
 
 /// The command `bandera version`.
@@ -29,16 +28,10 @@ struct VersionCommand: ParsableCommand {
 enum ProgramVersion {
     static let text = ProductVersion.text
 
-    /// `cluster/package` adds this symbol when it links, so that a new commit recompiles nothing.
-    private static var commit: String? {
-        guard let symbol = unsafe dlsym(nil, "bandera_commit") else { return nil }
-        return unsafe String(cString: symbol.assumingMemoryBound(to: CChar.self))
-    }
-
     /// The lines after the version, for standard error: scripts expect one line of output.
     static var details: String {
         """
-        commit: \(Self.commit ?? "unknown (not built by cluster/package)")
+        commit: \(ProductVersion.commit ?? "unknown (not built by cluster/package)")
         format levels: \(FormatLevel.first) to \(FormatLevel.newest)
         protocol: \(ProductVersion.wireProtocol)
 
@@ -46,15 +39,17 @@ enum ProgramVersion {
     }
 
     /// The version, with all details in JSON.
-    static var document: Document {
-        let json = Value.document([
+    static var document: Document { Document(text: "bandera \(Self.text)", json: Self.value) }
+
+    /// All details.
+    static var value: Value {
+        .document([
             "program": .string("bandera"),
             "version": .string(Self.text),
-            "commit": Self.commit.map { .string($0) } ?? .null,
+            "commit": ProductVersion.commit.map { .string($0) } ?? .null,
             "format_level_min": .whole(FormatLevel.first),
             "format_level_max": .whole(FormatLevel.newest),
             "protocol": .string(ProductVersion.wireProtocol),
         ])
-        return Document(text: "bandera \(Self.text)") { $0.value(json) }
     }
 }

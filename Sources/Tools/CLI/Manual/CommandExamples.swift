@@ -163,6 +163,7 @@ enum CommandExamples {
         bandera cluster health
         bandera cluster verify
         bandera cluster relays
+        bandera cluster diagnose diagnosis.json
         bandera cluster transfer --to 2
         bandera cluster backup flags.backup
         bandera cluster verify-backup flags.backup

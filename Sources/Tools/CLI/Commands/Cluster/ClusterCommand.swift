@@ -14,6 +14,7 @@ struct ClusterCommand: AsyncParsableCommand {
             ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self, ClusterTopCommand.self,
             ClusterBackupCommand.self, ClusterVerifyBackupCommand.self, ClusterRestoreCommand.self,
             ClusterListBackupsCommand.self, ClusterRelaysCommand.self,
+            ClusterDiagnoseCommand.self,
         ]
     )
 }

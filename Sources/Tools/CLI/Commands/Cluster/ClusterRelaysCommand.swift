@@ -13,7 +13,7 @@ struct ClusterRelaysCommand: AsyncParsableCommand {
             A relay has one row for each environment that it serves, and reports every 5 seconds. \
             JSON fields: relays (id, name, \
             region, environment, certified, client_address, web_url, version, subscribers, upstream, \
-            node, seen_at) and omitted.
+            node, seen_at, certificate_expires_at) and omitted.
             """
     )
 
