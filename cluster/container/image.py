@@ -12,7 +12,6 @@ import re
 import subprocess
 import sys
 import tarfile
-import tempfile
 import time
 from pathlib import Path, PurePosixPath
 
@@ -104,18 +103,12 @@ def system_files(program):
     return files | tree(Path("/usr/share/common-licenses"), "usr/share/common-licenses")
 
 
-def stripped(program):
-    """The program without its symbols, which nothing in the image reads."""
-    with tempfile.TemporaryDirectory() as folder:
-        output("strip", "-o", f"{folder}/program", program)
-        return Path(folder, "program").read_bytes()
-
-
 def own_files(package, user):
     documents = tree(package / "share/doc/bandera", "usr/share/doc/bandera")
     served = re.compile(r"usr/share/doc/bandera/(Sources/Documentation/|licenses/|copyright)")
     return {path: data for path, data in documents.items() if served.match(path)} | {
-        "usr/bin/bandera": stripped(package / "bin/bandera"),
+        "usr/bin/bandera": (package / "bin/bandera").read_bytes(),
+        "usr/libexec/bandera/swift-backtrace": (package / "libexec/bandera/swift-backtrace").read_bytes(),
         "usr/bin/entrypoint": CONTAINERFILE.with_name("entrypoint.sh").read_bytes(),
         "etc/passwd": f"root:x:0:0::/:/bin/sh\nbandera:x:{user}:{user}::/var/lib/bandera:/bin/sh\n".encode(),
         "etc/group": f"root:x:0:\nbandera:x:{user}:\n".encode(),

@@ -52,6 +52,15 @@ def test_without_settings_it_is_a_single_node_for_other_hosts(runtime):
     assert "America/Mexico_City" in json.dumps(node.bandera("organization list"))
 
 
+def test_a_crash_prints_function_names_and_no_memory(runtime):
+    node = Container(Host(runtime, "crashing"), mounts=[(runtime.volume("crashing", DATA), DATA, False)])
+    wait_until(node.is_healthy)
+    run(*runtime.runc, "kill", node.id, "ABRT")
+    wait_until(lambda: "Backtrace took" in node.log())
+    assert "SelectableEventLoop.run" in node.log() and "Registers" not in node.log()
+    node.kill()
+
+
 def test_the_time_until_a_new_node_is_ready(runtime):
     seconds = []
     for number in range(9):

@@ -8,9 +8,11 @@ unit_file() { find /usr/lib /usr/local/lib -maxdepth 3 -name bandera-node.servic
 # Replaces the shell by a command of the unit, as the unit's user.
 run_as_unit() {
     local user
+    local -a variables
+    mapfile -t variables < <(sed -n 's/^Environment=//p' "$(unit_file)")
     user="$(sed -n 's/^User=//p' "$(unit_file)")"
     cd /
-    exec setpriv --reuid "$user" --regid "$user" --init-groups --no-new-privs sh -c "exec $1"
+    exec setpriv --reuid "$user" --regid "$user" --init-groups --no-new-privs env "${variables[@]}" sh -c "exec $1"
 }
 
 run_node() { run_as_unit "$(sed -n 's/^ExecStart=//p' "$(unit_file)")"; }
@@ -48,6 +50,16 @@ eventually() {
         ((SECONDS < deadline)) || return 1
         sleep 0.1
     done
+}
+
+# Succeeds if the log of a process gets a backtrace with Swift function names after the signal of a crash.
+prints_backtrace() {
+    kill -ABRT "$1"
+    eventually grep -q "^Backtrace took" "$2"
+    grep "SelectableEventLoop.run.* in bandera" "$2"
+    # A process survives this signal if it comes from outside.
+    kill -KILL "$1" || true
+    timeout 60 tail -s 0.1 --pid "$1" -f /dev/null
 }
 
 # Succeeds if the command fails with the given text.

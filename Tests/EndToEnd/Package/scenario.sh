@@ -95,6 +95,20 @@ check_second_node() {
         [[ "$(bandera cluster status -o json)" != *127.0.0.1* ]]'
 }
 
+check_backtraces() {
+    local id
+    for id in 1 2; do
+        on "$id" 'prints_backtrace "$(</run/node.pid)" /var/log/node
+            test "$(grep -c ^Registers /var/log/node)" = 0
+            systemctl start'
+        on 1 'eventually bandera cluster health'
+    done
+    # Without the unit, and through the PATH.
+    on 2 'XDG_STATE_HOME=/srv/state BANDERA__LISTEN__CLIENT=127.0.0.1:7002 BANDERA__LISTEN__PEER=127.0.0.1:7102 \
+            BANDERA__WEB__ADDRESS=127.0.0.1:7202 bandera node >single 2>&1 &
+        eventually grep "node serves" single; prints_backtrace $! single'
+}
+
 check_upgrade_and_removal() {
     on 1 'find /etc/bandera -type f -exec md5sum {} + >sums; cp -p /etc/bandera/*.json .
         dpkg -i bandera_*.deb; md5sum -c sums
@@ -113,4 +127,5 @@ create_systems
 check_installation
 check_guards
 check_second_node
+check_backtraces
 check_upgrade_and_removal
