@@ -1,8 +1,13 @@
+# For "condition: bandera.enabled" in a parent chart. This chart does not read it.
+enabled: true
+
 image:
   # The name under which you pushed the image of cluster/package.
   repository: bandera
   # The default is the chart's appVersion.
   tag: ""
+  # Such as sha256:0123…. It replaces the tag.
+  digest: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
@@ -15,6 +20,8 @@ regions: []
 replaceLost: false
 # The DNS domain of Kubernetes.
 clusterDomain: cluster.local
+# Nodes and relays listen on IPv6, and on IPv4 if the pod has both.
+ipv6: false
 logFormat: json
 
 init:
@@ -49,6 +56,8 @@ spread:
   machines: ScheduleAnyway
 
 service:
+  # NodePort and LoadBalancer also expose port 7201, which has no TLS: use them only in a private network.
+  type: ClusterIP
   annotations: {}
   # No pod is ready without a quorum. With true, they still get requests, but so do pods that are starting.
   publishNotReadyAddresses: false
@@ -108,6 +117,10 @@ relays:
     limits: {memory: 1Gi}
 
 serviceAccount:
+  # With false, the pods use an existing account: name, or else "default".
+  create: true
+  # The default is the name of the StatefulSet.
+  name: ""
   annotations: {}
 
 podSecurityContext:
@@ -124,6 +137,8 @@ extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
 podAnnotations: {}
+# For all pods. They cannot replace the name, instance and component in app.kubernetes.io.
+podLabels: {}
 nodeSelector: {}
 tolerations: []
 affinity: {}

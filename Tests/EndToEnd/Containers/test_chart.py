@@ -6,6 +6,7 @@ import json
 import random
 import re
 import shlex
+import shutil
 import subprocess
 import threading
 import time
@@ -19,6 +20,7 @@ from runtime import MEMORY, PAGE, ROOT, Container, Host, request, run, sign_in, 
 
 CHART = ROOT / "cluster/chart"
 PODS = [f"bandera-{ordinal}" for ordinal in range(3)]
+RELAY = "--set=relays.replicas=1,relays.environments[0].environment=acme/production,relays.environments[0].secretName=token"
 
 
 def render(*options):
@@ -63,6 +65,48 @@ def test_relays_are_restricted_and_have_valid_settings(control, production, tmp_
     subprocess.run([program, *container["args"], "--check"], env=variables, check=True)
 
 
+def pods(objects):
+    return [item["spec"]["template"] for item in objects if item["kind"] in ("StatefulSet", "Deployment", "Job")]
+
+
+@pytest.mark.parametrize("job", ["init.when=always", "recover.ordinal=1"])
+def test_the_usual_values_reach_every_pod(production, job):
+    digest = "sha256:" + "ab" * 32
+    usual = f"image.digest={digest},serviceAccount.name=flags,service.type=LoadBalancer,podLabels.team=core"
+    objects = render(production, RELAY, f"--set={usual},{job}", r"--set=podLabels.app\.kubernetes\.io/component=other")
+    assert len(pods(objects)) == 3
+    for pod in pods(objects):
+        labels = pod["metadata"]["labels"]
+        assert labels["team"] == "core" and labels.get("app.kubernetes.io/component") != "other"
+        assert pod["spec"]["serviceAccountName"] == "flags"
+        assert [container["image"] for container in pod["spec"]["containers"]] == [f"bandera@{digest}"]
+    assert [item["metadata"]["name"] for item in objects if item["kind"] == "ServiceAccount"] == ["flags"]
+    types = {item["metadata"]["name"]: item["spec"].get("type") for item in objects if item["kind"] == "Service"}
+    assert types == {"bandera": "LoadBalancer", "bandera-nodes": None, "bandera-relays": None}
+
+
+@pytest.mark.parametrize("name, used", [("", "default"), ("flags", "flags")])
+def test_an_existing_service_account_is_not_created(production, name, used):
+    objects = render(production, f"--set=serviceAccount.create=false,serviceAccount.name={name}")
+    assert {pod["spec"]["serviceAccountName"] for pod in pods(objects)} == {used}
+    assert "ServiceAccount" not in {item["kind"] for item in objects}
+
+
+def test_nodes_and_relays_listen_on_ipv6(production):
+    variables = [item for pod in pods(render(production, RELAY, "--set=ipv6=true")) for item in pod["spec"]["containers"][0]["env"]]
+    addresses = {item["value"] for item in variables if re.search("__LISTEN__|__ADDRESS$", item["name"])}
+    assert addresses == {f"[::]:{port}" for port in (7001, 7101, 7201, 7301, 8016)}
+
+
+@pytest.mark.parametrize("is_enabled", [True, False])
+def test_a_parent_chart_can_turn_it_off(tmp_path, is_enabled):
+    shutil.copytree(CHART, tmp_path / "charts/bandera")
+    dependency = {"name": "bandera", "version": "*", "condition": "bandera.enabled"}
+    (tmp_path / "Chart.yaml").write_text(yaml.dump({"apiVersion": "v2", "name": "shop", "version": "1.0.0", "dependencies": [dependency]}))
+    text = run(tool("helm"), "template", "shop", tmp_path, f"--set=bandera.enabled={str(is_enabled).lower()},bandera.tls.secretName=tls")
+    assert ("StatefulSet" in text) == is_enabled
+
+
 @pytest.mark.parametrize(
     "setting, complaint",
     [
@@ -75,6 +119,8 @@ def test_relays_are_restricted_and_have_valid_settings(control, production, tmp_
         ("restore.enabled=true,backup.s3.url=", "place of the backups"),
         ("recover.ordinal=3", "names no pod"),
         ("relays.replicas=1", "relays.environments"),
+        ("service.type=ExternalName", "type"),
+        ("image.digest=latest", "digest"),
     ],
 )
 def test_wrong_values_are_rejected(production, setting, complaint):

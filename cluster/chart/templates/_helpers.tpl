@@ -22,6 +22,33 @@ app.kubernetes.io/component: node
 app.kubernetes.io/component: relay
 {{- end }}
 
+{{/* podLabels, without the labels by which services and controllers select pods. */}}
+{{- define "bandera.podLabels" -}}
+{{- with omit (.Values.podLabels | default dict) "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/component" -}}
+{{ toYaml . }}
+{{- end -}}
+{{- end }}
+
+{{/* With --reuse-values, an earlier release has no serviceAccount.create. */}}
+{{- define "bandera.createsAccount" -}}
+{{- if ne (toString .Values.serviceAccount.create) "false" }}true{{ end -}}
+{{- end }}
+
+{{- define "bandera.account" -}}
+{{- .Values.serviceAccount.name | default (empty (include "bandera.createsAccount" .) | ternary "default" (include "bandera.name" .)) -}}
+{{- end }}
+
+{{- define "bandera.image" -}}
+{{- with .Values.image -}}
+{{ .repository }}{{ if .digest }}@{{ .digest }}{{ else }}:{{ .tag | default $.Chart.AppVersion }}{{ end }}
+{{- end -}}
+{{- end }}
+
+{{/* The host that stands for all addresses of a pod. */}}
+{{- define "bandera.anyHost" -}}
+{{- if .Values.ipv6 }}[::]{{ else }}0.0.0.0{{ end -}}
+{{- end }}
+
 {{/* The host name of a pod, with {ordinal}. */}}
 {{- define "bandera.host" -}}
 {{- $name := include "bandera.name" . -}}

@@ -1,6 +1,6 @@
 {{/* The part that all pods share. */}}
 {{- define "bandera.podSettings" -}}
-serviceAccountName: {{ include "bandera.name" . }}
+serviceAccountName: {{ include "bandera.account" . | quote }}
 automountServiceAccountToken: false
 enableServiceLinks: false
 securityContext: {{ toJson .Values.podSecurityContext }}
@@ -46,7 +46,7 @@ volumes:
 
 {{/* The part that all containers share. It ends inside the list of variables. */}}
 {{- define "bandera.container" -}}
-image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+image: {{ include "bandera.image" . | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 terminationMessagePolicy: FallbackToLogsOnError
 securityContext:
@@ -70,8 +70,13 @@ GROUP__REPLACE_LOST: {{ quote .Values.replaceLost }}
 TLS__CA: /etc/bandera/tls/ca.crt
 TLS__CERTIFICATE: /etc/bandera/tls/tls.crt
 TLS__KEY: /etc/bandera/tls/tls.key
-PROBES__ADDRESS: 0.0.0.0:7301
-WEB__ADDRESS: 0.0.0.0:7201
+{{- $any := include "bandera.anyHost" . }}
+{{- if .Values.ipv6 }}
+LISTEN__PEER: "{{ $any }}:7101"
+LISTEN__CLIENT: "{{ $any }}:7001"
+{{- end }}
+PROBES__ADDRESS: "{{ $any }}:7301"
+WEB__ADDRESS: "{{ $any }}:7201"
 WEB__ALLOW_PLAINTEXT: "true"
 {{- with .Values.ingress }}
 {{- if .enabled }}

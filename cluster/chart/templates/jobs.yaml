@@ -25,6 +25,7 @@ spec:
   template:
     metadata:
       labels: {{- include "bandera.labels" . | nindent 8 }}
+        {{- include "bandera.podLabels" . | nindent 8 }}
     spec:
       # The command fails until the nodes have stopped.
       restartPolicy: OnFailure
@@ -43,11 +44,12 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   # The pod of a job cannot change, so another pod needs another name.
-  name: {{ $name }}-init-{{ include "bandera.initPod" . | sha256sum | trunc 6 }}
+  name: {{ $name }}-init-{{ print (include "bandera.initPod" .) (include "bandera.podLabels" .) | sha256sum | trunc 6 }}
   labels: {{- include "bandera.labels" . | nindent 4 }}
 spec:
   template:
     metadata:
       labels: {{- include "bandera.labels" . | nindent 8 }}
+        {{- include "bandera.podLabels" . | nindent 8 }}
     spec: {{- include "bandera.initPod" . | nindent 6 }}
 {{- end }}

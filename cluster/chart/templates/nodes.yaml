@@ -16,6 +16,7 @@ spec:
   template:
     metadata:
       labels: {{- include "bandera.nodeLabels" . | nindent 8 }}
+        {{- include "bandera.podLabels" . | nindent 8 }}
       annotations: {{ toJson .Values.podAnnotations }}
     spec:
       {{- include "bandera.pod" . | nindent 6 }}
@@ -83,11 +84,13 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels: {{- include "bandera.nodeLabels" . | nindent 6 }}
+{{- if include "bandera.createsAccount" . }}
 ---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ $name }}
+  name: {{ include "bandera.account" . | quote }}
   labels: {{- include "bandera.labels" . | nindent 4 }}
   annotations: {{ toJson .Values.serviceAccount.annotations }}
 automountServiceAccountToken: false
+{{- end }}

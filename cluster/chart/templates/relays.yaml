@@ -16,6 +16,7 @@ spec:
   template:
     metadata:
       labels: {{- include "bandera.relayLabels" . | nindent 8 }}
+        {{- include "bandera.podLabels" . | nindent 8 }}
       annotations: {{ toJson .Values.podAnnotations }}
     spec:
       containers:
@@ -36,7 +37,7 @@ spec:
           {{- include "bandera.container" . | nindent 10 }}
             - {name: BANDERA__DATA, value: /var/lib/bandera/relay}
             - {name: BANDERA__ENVIRONMENTS, value: {{ toJson $environments | quote }}}
-            - {name: BANDERA__WEB__ADDRESS, value: "0.0.0.0:8016"}
+            - {name: BANDERA__WEB__ADDRESS, value: "{{ include "bandera.anyHost" . }}:8016"}
             - {name: BANDERA__WEB__ALLOW_PLAINTEXT, value: "true"}
       {{- include "bandera.podSettings" . | nindent 6 }}
       volumes:

@@ -21,6 +21,7 @@ metadata:
   labels: {{- include "bandera.labels" . | nindent 4 }}
   annotations: {{ toJson .Values.service.annotations }}
 spec:
+  type: {{ .Values.service.type | default "ClusterIP" }}
   publishNotReadyAddresses: {{ .Values.service.publishNotReadyAddresses }}
   selector: {{- include "bandera.nodeLabels" . | nindent 4 }}
   ports:
