@@ -10,8 +10,16 @@ extension Pattern {
         guard source.utf8.count <= PatternLimits.patternBytesMax else { return Self.baseWork }
         var compiler = PatternCompiler()
         _ = try? compiler.program(source, ignoresCase: ignoresCase)
-        return Self.baseWork + source.utf8.count * Self.workPerSourceByte
-            + min(compiler.work, PatternLimits.workMax) * Self.workPerProgramUnit
+        return Self.work(source, ignoresCase, units: min(compiler.work, PatternLimits.workMax))
+    }
+
+    /// The most that `work(compiling:ignoresCase:)` can be; finding it out takes one pass over the text.
+    package static func workBound(compiling source: String, ignoresCase: Bool) -> Int {
+        Self.work(source, ignoresCase, units: PatternLimits.workMax)
+    }
+
+    private static func work(_ source: String, _ ignoresCase: Bool, units: Int) -> Int {
+        Self.baseWork + source.utf8.count * Self.workPerSourceByte + units * Self.workPerProgramUnit
             + Self.foldedPoints(in: source, ignoresCase: ignoresCase) * Self.workPerFoldedPoint
     }
 

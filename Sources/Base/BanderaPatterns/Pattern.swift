@@ -36,10 +36,13 @@ package final class Pattern: Sendable {
         bytes <= PatternLimits.subjectBytesMax ? bytes * self.instructions : 0
     }
 
+    /// Whether PCRE2 matches it.
+    package var backtracks: Bool { self.instructions == 0 }
+
     /// About the most nanoseconds that a match takes for each byte of a text.
     package var workPerByte: Int {
         // PCRE2 applies its limit of steps to each position anew.
-        self.instructions > 0 ? 4 * self.instructions : Int(PatternLimits.matchStepsMax)
+        self.backtracks ? Int(PatternLimits.matchStepsMax) : 4 * self.instructions
     }
 
     /// Looks for the expression in `text`.

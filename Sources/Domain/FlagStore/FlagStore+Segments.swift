@@ -43,7 +43,9 @@ extension FlagStore {
             updatedBy: stamp.actor,
             revision: stamp.revision
         )
-        let stored = StoredSegment(compiled: CompiledSegment(after))
+        let stored = StoredSegment(
+            compiled: CompiledSegment(after, previous: state?.compiledSegment(key))
+        )
         self.states[environment]?.setSegment(key, stored)
         self.states[environment]?.segmentUsers.replace(
             before?.definition.segmentKeys ?? [],

@@ -171,8 +171,3 @@ package struct FlagStore: Sendable {
         self.applied = revision
     }
 }
-
-extension Flag {
-    /// Whether contexts are asked for at all.
-    package var isServing: Bool { self.status == .active && self.enabled && !self.isArchived }
-}

@@ -36,6 +36,15 @@ struct WorkBudgetTests {
         #expect(try self.admin.lacksFlag("many"))
     }
 
+    @Test func storedPatternsCostNothing() throws {
+        let patterns = (0..<8).map { self.wide + "\($0)" }
+        try self.admin.createFlag("f", ["rules": self.rules(Array(patterns[..<4]))])
+        try self.admin.send("PATCH", "\(Acme.flags)/f", ["rules": self.rules(patterns)])
+        let export = try self.admin.output("export").replacing("id: r\n", with: "id: renamed\n")
+        try self.admin.run("apply -f", try self.admin.cluster.write(export, to: "flags.yaml"))
+        #expect(try self.admin.send("GET", "\(Acme.flags)/f").description.contains("renamed"))
+    }
+
     @Test func theChangesOfASetShareOneBudget() throws {
         let flags: [JSON] = (0..<8).map {
             ["key": JSON(stringLiteral: "f\($0)"), "rules": self.rules([self.wide])]

@@ -60,7 +60,7 @@ struct RecipientGroups {
             return share == .all ? .everybodyGets : .percentOfUsers(share)
         }
         if clauses.count == 1, clauses[0].comparison == .segment, !clauses[0].isNegated {
-            let keys = SegmentDefinition(key: "", rules: [clauses]).segmentKeys.shortList { $0 }
+            let keys = clauses.segmentKeys.shortList { $0 }
             return share == .all ? .usersInSegment(keys) : .shareInSegment(share, keys)
         }
         let condition = Phrase.condition(clauses)

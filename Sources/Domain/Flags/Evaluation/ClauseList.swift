@@ -2,7 +2,9 @@
 struct ClauseList: ~Copyable, Sendable {
     private let clauses: FixedList<CompiledClause>
 
-    init(_ clauses: [Clause]) { self.clauses = FixedList(clauses) { CompiledClause($0) } }
+    init(_ clauses: [Clause], _ patterns: CompiledPatterns) {
+        self.clauses = FixedList(clauses) { CompiledClause($0, patterns) }
+    }
 
     /// The most work of testing all of them.
     func work(for context: borrowing EvaluationContext) -> Int {

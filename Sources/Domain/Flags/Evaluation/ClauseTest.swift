@@ -18,24 +18,19 @@ enum ClauseTest: ~Copyable, Sendable {
     case nothing
 
     /// Values that the operator cannot use are passed over.
-    init(_ clause: Clause) {
-        self.init(ready: clause.converted)
+    init(_ clause: Clause, _ patterns: CompiledPatterns) {
+        self.init(ready: clause.converted, patterns)
         if self.isEmpty { self = .nothing }
     }
 
-    private init(ready clause: Clause) {
+    private init(ready clause: Clause, _ patterns: CompiledPatterns) {
         let values = clause.values
         switch clause.comparison {
         case .isIn: self = .equals(ScalarSet(values, ignoresCase: clause.ignoresCase))
         case .startsWith: self = .texts(Self.needles(.start, clause))
         case .endsWith: self = .texts(Self.needles(.end, clause))
         case .contains: self = .texts(Self.needles(.anywhere, clause))
-        case .matches:
-            self = .matches(
-                Self.texts(values).compactMap {
-                    try? Pattern($0, ignoresCase: clause.ignoresCase)
-                }
-            )
+        case .matches: self = .matches(clause.patterns.compactMap { patterns[$0, of: clause] })
         case .numberEqual: self = .number(Bounds(.equal, Self.numbers(values)))
         case .numberLess: self = .number(Bounds(.less, Self.numbers(values)))
         case .numberLessOrEqual: self = .number(Bounds(.lessOrEqual, Self.numbers(values)))
@@ -72,7 +67,11 @@ enum ClauseTest: ~Copyable, Sendable {
     func work(onSize size: Int) -> Int {
         switch self {
         case .matches(let patterns):
-            min(size * patterns.reduce(0) { $0 + $1.workPerByte }, EvaluationWork.patternsMax)
+            // The steps of an evaluation end programs, but hardly count what backtracks.
+            min(
+                size * patterns.reduce(0) { $0 + $1.workPerByte },
+                patterns.contains(where: \.backtracks) ? .max : EvaluationWork.patternsMax
+            )
         case .texts(let needles): size * needles.workPerByte
         case .positions: size * 4 * FlagsLimits.rangesPerClauseMax
         case .segments(let keys): keys.count * EvaluationWork.clause

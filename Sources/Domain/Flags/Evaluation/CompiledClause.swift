@@ -10,9 +10,9 @@ struct CompiledClause: ~Copyable, Sendable {
     private let reference: AttributeReference
     private let test: ClauseTest
 
-    init(_ clause: Clause) {
+    init(_ clause: Clause, _ patterns: CompiledPatterns) {
         self.reference = AttributeReference(clause.attribute)
-        let test = ClauseTest(clause)
+        let test = ClauseTest(clause, patterns)
         self.isCommon = test.isCommon && clause.leniency == nil
         self.test = test
         self.isNegated = clause.isNegated

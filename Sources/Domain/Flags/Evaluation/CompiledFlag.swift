@@ -38,7 +38,7 @@ public final class CompiledFlag: Sendable {
         if let previous, CompiledTargeting.isSame(for: flag, as: previous.flag) {
             self.targeting = previous.targeting
         } else {
-            self.targeting = CompiledTargeting(flag)
+            self.targeting = CompiledTargeting(flag, previous: previous?.targeting)
         }
         if let previous, previous.flag.audience == flag.audience {
             self.audience = previous.audience
@@ -47,6 +47,9 @@ public final class CompiledFlag: Sendable {
         }
         self.otherwise = Fallthrough(flag)
     }
+
+    /// The regular expressions of its rules.
+    package var patterns: CompiledPatterns { self.targeting?.patterns ?? CompiledPatterns() }
 
     /// Evaluates the flag for `context` at `now`, with prerequisites and segments from `scope`.
     public func evaluate(
@@ -120,4 +123,9 @@ public final class CompiledFlag: Sendable {
         effort.reachedFallthrough = depth == 0
         return self.otherwise.evaluate(context, explainer)
     }
+}
+
+extension Flag {
+    /// Whether its targeting applies, apart from its dates.
+    package var isServing: Bool { self.status == .active && self.enabled && !self.isArchived }
 }

@@ -5,23 +5,30 @@
 public final class CompiledSegment: Sendable {
     /// The segment as it is stored, listed and pushed.
     public let segment: Segment
+    /// The regular expressions of its rules.
+    package let patterns: CompiledPatterns
 
     private let reference: AttributeReference
     private let included: UnitSet
-    private let excluded: UnitSet
-    private let rules: FixedList<ClauseList>
+    let excluded: UnitSet
+    let rules: FixedList<ClauseList>
 
     /// Compiles a validated segment.
     ///
     /// A clause that cannot be compiled evaluates to false. It is not an error, because segments
     /// come from peers.
-    public init(_ segment: Segment) {
+    public convenience init(_ segment: Segment) { self.init(segment, previous: nil) }
+
+    /// Compiles it with the regular expressions that `previous` has already.
+    package init(_ segment: Segment, previous: CompiledSegment?) {
         let definition = segment.definition
         self.segment = segment
         self.reference = AttributeReference(definition.attribute)
         self.included = UnitSet(definition.included)
         self.excluded = UnitSet(definition.excluded)
-        self.rules = FixedList(definition.rules) { ClauseList($0) }
+        let patterns = CompiledPatterns(definition.rules, previous: previous?.patterns)
+        self.rules = FixedList(definition.rules) { ClauseList($0, patterns) }
+        self.patterns = patterns
     }
 
     /// Returns whether `context` is in the segment.

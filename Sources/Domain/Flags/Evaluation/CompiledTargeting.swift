@@ -29,8 +29,8 @@ final class CompiledTargeting: Sendable {
         let clauses: ClauseList
         let distribution: Distribution
 
-        init(_ rule: Rule, of flag: Flag) {
-            self.clauses = ClauseList(rule.clauses)
+        init(_ rule: Rule, of flag: Flag, _ patterns: CompiledPatterns) {
+            self.clauses = ClauseList(rule.clauses, patterns)
             self.distribution = Distribution(rule.serve, of: flag)
         }
     }
@@ -39,9 +39,10 @@ final class CompiledTargeting: Sendable {
     let overrides: CompiledOverrides?
     let listings: FixedList<Listing>
     let branches: FixedList<Branch>
+    let patterns: CompiledPatterns
 
     /// `nil` when everybody passes it by.
-    init?(_ flag: Flag) {
+    init?(_ flag: Flag, previous: CompiledTargeting?) {
         let targeting = flag.targeting
         guard
             !targeting.prerequisites.isEmpty || !targeting.overrides.isEmpty
@@ -50,7 +51,12 @@ final class CompiledTargeting: Sendable {
         self.requirements = FixedList(targeting.prerequisites) { Requirement($0) }
         self.overrides = CompiledOverrides(flag)
         self.listings = FixedList(targeting.targets) { Listing($0, of: flag) }
-        self.branches = FixedList(targeting.rules) { Branch($0, of: flag) }
+        let patterns = CompiledPatterns(
+            targeting.rules.lazy.map(\.clauses),
+            previous: previous?.patterns
+        )
+        self.branches = FixedList(targeting.rules) { Branch($0, of: flag, patterns) }
+        self.patterns = patterns
     }
 
     /// Whether what is compiled for `flag` is the same as for `other`.

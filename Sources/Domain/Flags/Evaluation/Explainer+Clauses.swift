@@ -56,12 +56,11 @@ extension Explainer {
         _ context: borrowing EvaluationContext,
         in scope: borrowing some EvaluationScope
     ) -> String {
-        guard let segment = scope.compiledSegment(key)?.segment.definition else {
-            return "there is no segment \(key)"
-        }
+        guard let compiled = scope.compiledSegment(key) else { return "there is no segment \(key)" }
+        let segment = compiled.segment.definition
         let name = Self.attribute(segment.attribute)
         let unit = AttributeReference(segment.attribute).value(in: context)
-        if let unit, UnitSet(segment.excluded).contains(unit) {
+        if let unit, compiled.excluded.contains(unit) {
             return "segment \(key) excludes this \(name)"
         }
         let looksListed = Self.looksListed(unit, in: segment.included.lazy.map { .string($0) })
@@ -69,7 +68,7 @@ extension Explainer {
         var causes = ["segment \(key) does not list this \(name)\(difference)"]
         for (index, rule) in segment.rules.prefix(Self.listedMax).enumerated() {
             var effort = Effort()
-            let unmet = ClauseList(rule).firstUnmet(context, in: scope, depth: 1, &effort)
+            let unmet = compiled.rules[index].firstUnmet(context, in: scope, depth: 1, &effort)
             guard let unmet else { continue }
             let clause = rule[unmet]
             // One level down is enough to find the cause, and ends whatever names itself in a circle.

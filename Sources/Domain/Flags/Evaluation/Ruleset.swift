@@ -43,7 +43,8 @@ public struct Ruleset: Sendable {
             switch change.item {
             case .flag(let flag): self.apply(flag)
             case .segment(let segment):
-                self.compiledSegments[segment.key] = CompiledSegment(segment)
+                let previous = self.compiledSegments[segment.key]
+                self.compiledSegments[segment.key] = CompiledSegment(segment, previous: previous)
             case .segmentRemoved(let key): self.compiledSegments[key] = nil
             }
         }

@@ -7,16 +7,40 @@ extension Command {
     /// versions of the regular expression library, and all nodes must apply a command identically.
     public func checkPatterns() throws(FlagsError) {
         var budget = PatternBudget()
-        try budget.spend(on: self)
+        try budget.check(self)
+    }
+
+    /// Whether it brings regular expressions.
+    package var hasPatterns: Bool {
+        self.rules.contains { $0.contains { $0.comparison == .matches } }
+    }
+
+    /// An upper bound of the work of compiling those that are not `known`, which is found without compiling.
+    package func patternWork(besides known: CompiledPatterns) -> Int {
+        var work = 0
+        for clause in self.rules.joined() {
+            for source in clause.patterns where known[source, of: clause] == nil {
+                work += Pattern.workBound(compiling: source, ignoresCase: clause.ignoresCase)
+            }
+        }
+        return work
+    }
+
+    /// The rules that it gives a flag.
+    var flagRules: [Rule] {
         switch self {
         case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
-            try definition.targeting.rules.checkPatterns()
-        case .updateFlag(_, _, let patch):
-            try patch.rules?.checkPatterns()
-        case .putSegment(_, let definition):
-            try definition.rules.checkPatterns()
-        default:
-            return
+            definition.targeting.rules
+        case .updateFlag(_, _, let patch): patch.rules ?? []
+        default: []
+        }
+    }
+
+    private var rules: [[Clause]] {
+        if case .putSegment(_, let segment) = self {
+            segment.rules
+        } else {
+            self.flagRules.map(\.clauses)
         }
     }
 }
@@ -25,8 +49,7 @@ extension FlagDefinition {
     /// Checks that the regular expressions in the flag's rules compile, and do so quickly.
     public func checkPatterns() throws(FlagsError) {
         var budget = PatternBudget()
-        try budget.spend(on: self.targeting.rules.lazy.flatMap(\.clauses))
-        try self.targeting.rules.checkPatterns()
+        try budget.check(self.targeting.rules)
     }
 }
 
@@ -34,73 +57,6 @@ extension SegmentDefinition {
     /// Checks that the regular expressions in the segment's rules compile, and do so quickly.
     public func checkPatterns() throws(FlagsError) {
         var budget = PatternBudget()
-        try budget.spend(on: self.rules.joined())
-        try self.rules.checkPatterns()
-    }
-}
-
-extension [[Clause]] {
-    fileprivate func checkPatterns() throws(FlagsError) {
-        for index in self.indices {
-            try FlagsError.checking("rules[\(index)]") { () throws(FlagsError) in
-                try self[index].checkPatterns { .inRule(index + 1, $0) }
-            }
-        }
-    }
-}
-
-extension [Rule] {
-    fileprivate func checkPatterns() throws(FlagsError) {
-        for (index, rule) in self.enumerated() {
-            try FlagsError.checking("rules[\(index)]") { () throws(FlagsError) in
-                try rule.clauses.checkPatterns { .inNamedRule(TextRules.abridged(rule.id), $0) }
-            }
-        }
-    }
-}
-
-extension [Clause] {
-    fileprivate func checkPatterns(_ inRule: (Phrase) -> Phrase) throws(FlagsError) {
-        for clause in self where clause.comparison == .matches {
-            for case .string(let source) in clause.values {
-                do {
-                    _ = try Pattern(source, ignoresCase: clause.ignoresCase)
-                } catch {
-                    throw FlagsError(
-                        .invalidTargeting,
-                        inRule(
-                            .invalidPattern(
-                                TextRules.abridged(source),
-                                error.phrase(about: source),
-                                error.offset
-                            )
-                        )
-                    )
-                }
-            }
-        }
-    }
-}
-
-extension PatternError {
-    /// The problem, translated if it is among the common errors of PCRE2.
-    fileprivate func phrase(about source: String) -> Phrase {
-        guard self.code != .tooLong else {
-            return .tooManyBytes(
-                Phrase.thePattern,
-                source.utf8.count,
-                PatternLimits.patternBytesMax
-            )
-        }
-        return switch self.number {
-        case 101: .trailingBackslash
-        case 103: .unknownPatternEscape
-        case 106: .unclosedClass
-        case 108: .reversedRange
-        case 109: .strayQuantifier
-        case 114: .unclosedGroup
-        case 122: .unopenedGroup
-        default: .untranslated(self.message)
-        }
+        try budget.check(self)
     }
 }

@@ -1,6 +1,7 @@
 extension [Clause] {
     /// The keys of the segments that clauses name, in order, perhaps repeated.
-    fileprivate var segmentKeys: [String] {
+    /// The keys of the segments that they name.
+    package var segmentKeys: [String] {
         var keys: [String] = []
         for clause in self where clause.comparison == .segment {
             for case .string(let key) in clause.values { keys.append(key) }

@@ -1,47 +1,114 @@
 internal import BanderaPatterns
 
-/// The work that compiling the regular expressions of one request may take, in about nanoseconds.
+/// Checks that the regular expressions of one request compile, within a budget of work.
 ///
-/// Every node compiles them while it applies the log, which all organizations share.
+/// Every node compiles them when it applies the request, and again at each start. Those that their flag or segment
+/// has already are free, so what is stored can always be edited.
 package struct PatternBudget {
+    /// In about nanoseconds.
     private var remaining: Int
+    private let isSingle: Bool
+    private var refuses = true
+
+    /// For a check that does not know what is stored: it leaves what is too costly to the node's plan.
+    package static var preliminary: PatternBudget {
+        var budget = PatternBudget(changes: FlagsLimits.flagsPerEnvironmentMax)
+        budget.refuses = false
+        return budget
+    }
 
     /// - Parameter changes: the number of changes in the request.
     package init(changes: Int = 1) {
         self.remaining =
             FlagsLimits.patternWorkMax + max(0, changes - 1) * FlagsLimits.patternWorkPerChange
+        self.isSingle = changes <= 1
     }
 
-    /// Takes the work of the patterns in a command, or throws if it is not left.
-    ///
-    /// A restored revision is free, because it was accepted once.
-    package mutating func spend(on command: Command) throws(FlagsError) {
-        if case .restoreFlag = command { return }
-        try self.spend(on: command.clauses)
+    /// Checks the expressions of a command that are not `known`.
+    package mutating func check(
+        _ command: Command,
+        besides known: CompiledPatterns = CompiledPatterns()
+    ) throws(FlagsError) {
+        // An earlier revision was accepted once, and may be needed in an emergency.
+        if case .restoreFlag = command, self.isSingle { self.remaining = .max }
+        if case .putSegment(_, let segment) = command { try self.check(segment, besides: known) }
+        try self.check(command.flagRules, besides: known)
     }
 
-    mutating func spend(on clauses: some Sequence<Clause>) throws(FlagsError) {
-        for clause in clauses where clause.comparison == .matches {
-            for case .string(let source) in clause.values {
+    /// The same for the rules of a flag.
+    package mutating func check(
+        _ rules: [Rule],
+        besides known: CompiledPatterns = CompiledPatterns()
+    ) throws(FlagsError) {
+        for (index, rule) in rules.enumerated() {
+            try FlagsError.checking("rules[\(index)]") { () throws(FlagsError) in
+                try self.check(rule.clauses, known) {
+                    .inNamedRule(TextRules.abridged(rule.id), $0)
+                }
+            }
+        }
+    }
+
+    /// The same for a segment.
+    package mutating func check(
+        _ segment: SegmentDefinition,
+        besides known: CompiledPatterns = CompiledPatterns()
+    ) throws(FlagsError) {
+        for (index, clauses) in segment.rules.enumerated() {
+            try FlagsError.checking("rules[\(index)]") { () throws(FlagsError) in
+                try self.check(clauses, known) { .inRule(index + 1, $0) }
+            }
+        }
+    }
+
+    private mutating func check(
+        _ clauses: [Clause],
+        _ known: CompiledPatterns,
+        _ inRule: (Phrase) -> Phrase
+    ) throws(FlagsError) {
+        for clause in clauses {
+            for source in clause.patterns
+            where self.remaining >= 0 && known[source, of: clause] == nil {
                 self.remaining -= Pattern.work(compiling: source, ignoresCase: clause.ignoresCase)
-                guard self.remaining < 0 else { continue }
-                throw FlagsError(.invalidTargeting, .costlyPatterns(TextRules.abridged(source)))
+                let name = TextRules.abridged(source)
+                guard self.remaining >= 0 else {
+                    if self.refuses { throw FlagsError(.invalidTargeting, .costlyPatterns(name)) }
+                    return
+                }
+                do {
+                    _ = try Pattern(source, ignoresCase: clause.ignoresCase)
+                } catch {
+                    let problem = Phrase.invalidPattern(
+                        name,
+                        error.phrase(about: source),
+                        error.offset
+                    )
+                    throw FlagsError(.invalidTargeting, inRule(problem))
+                }
             }
         }
     }
 }
 
-extension Command {
-    /// Whether it brings regular expressions.
-    package var hasPatterns: Bool { self.clauses.contains { $0.comparison == .matches } }
-
-    fileprivate var clauses: [Clause] {
-        switch self {
-        case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
-            definition.targeting.rules.flatMap(\.clauses)
-        case .updateFlag(_, _, let patch): patch.rules?.flatMap(\.clauses) ?? []
-        case .putSegment(_, let definition): Array(definition.rules.joined())
-        default: []
+extension PatternError {
+    /// The problem, translated if it is among the common errors of PCRE2.
+    fileprivate func phrase(about source: String) -> Phrase {
+        guard self.code != .tooLong else {
+            return .tooManyBytes(
+                Phrase.thePattern,
+                source.utf8.count,
+                PatternLimits.patternBytesMax
+            )
+        }
+        return switch self.number {
+        case 101: .trailingBackslash
+        case 103: .unknownPatternEscape
+        case 106: .unclosedClass
+        case 108: .reversedRange
+        case 109: .strayQuantifier
+        case 114: .unclosedGroup
+        case 122: .unopenedGroup
+        default: .untranslated(self.message)
         }
     }
 }

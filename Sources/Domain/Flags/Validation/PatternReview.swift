@@ -11,8 +11,8 @@ private struct PatternReview {
 
     init(_ rules: some Sequence<[Clause]>) {
         for (index, clauses) in rules.enumerated() {
-            for clause in clauses where clause.comparison == .matches {
-                for case .string(let source) in clause.values {
+            for clause in clauses {
+                for source in clause.patterns {
                     do {
                         _ = try self.compiler.program(source, ignoresCase: clause.ignoresCase)
                     } catch {
@@ -33,14 +33,10 @@ private struct PatternReview {
 extension Command {
     /// A warning for each regular expression that only nodes and the Swift SDK can match.
     package var patternWarnings: [Phrase] {
-        switch self {
-        case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
-            definition.targeting.rules.patternWarnings
-        case .updateFlag(_, _, let patch): patch.rules?.patternWarnings ?? []
-        case .putSegment(_, let definition):
-            PatternReview(definition.rules).warnings.map { .inRule($0.rule + 1, $0.text) }
-        default: []
+        guard case .putSegment(_, let definition) = self else {
+            return self.flagRules.patternWarnings
         }
+        return PatternReview(definition.rules).warnings.map { .inRule($0.rule + 1, $0.text) }
     }
 }
 

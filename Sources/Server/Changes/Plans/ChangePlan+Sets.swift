@@ -134,11 +134,8 @@ extension ChangePlan {
                 try write.part.check(belongsTo: self.organization)
             }
             try write.checkCommand(at: run.store.cluster.format)
-            do throws(FlagsError) { try patterns.spend(on: write.command) } catch {
-                throw .invalid(error.phrase)
-            }
             let past = try context.flag(restoredBy: write.command, in: run.store)
-            return try write.completed(on: run.store, restoring: past) ?? write
+            return try write.completed(on: run.store, restoring: past, &patterns) ?? write
         } catch {
             throw Status(
                 code: error.code,

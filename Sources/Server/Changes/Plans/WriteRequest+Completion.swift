@@ -16,6 +16,16 @@ extension WriteRequest {
         on store: FlagStore,
         restoring past: Flag? = nil
     ) throws(Status) -> WriteRequest? {
+        var patterns = PatternBudget()
+        return try self.completed(on: store, restoring: past, &patterns)
+    }
+
+    /// The same for one of several writes that share a budget.
+    func completed(
+        on store: FlagStore,
+        restoring past: Flag?,
+        _ patterns: inout PatternBudget
+    ) throws(Status) -> WriteRequest? {
         var command: Command?
         if case .createFlag(let environment, let given) = self.command {
             var flag = given
@@ -30,7 +40,12 @@ extension WriteRequest {
         }
         if self.writesFloats { command = store.declaringFloats(command ?? self.command) ?? command }
         do throws(FlagsError) {
-            try (command ?? self.command).checkPatterns()
+            if (command ?? self.command).hasPatterns {
+                try patterns.check(
+                    command ?? self.command,
+                    besides: store.patterns(changedBy: self.command)
+                )
+            }
             command = try store.resolvingMetrics(in: self.command) ?? command
         } catch {
             throw .invalid(error.phrase)

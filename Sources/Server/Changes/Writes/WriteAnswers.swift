@@ -41,7 +41,7 @@ extension ChangesFeature {
         }
         guard !write.isDryRun, write.command.queries.isEmpty,
             context.store.changeSet(approvedBy: write.command) == nil,
-            !write.needsForecast(in: context.store), !write.compilesPatterns(in: context.store)
+            !write.needsForecast(in: context.store), !write.isCostly(in: context.store)
         else { return nil }
         try self.validate(write, in: context.store)
         return try self.plan(write, completed: write.completed(on: context.store), in: context)
@@ -68,7 +68,7 @@ extension ChangesFeature {
         // Trying a change set can take long.
         if let set = store.changeSet(approvedBy: write.command) {
             prepared = try await context.compute(for: set.organization, plan)
-        } else if write.needsForecast(in: store) || write.compilesPatterns(in: store) {
+        } else if write.needsForecast(in: store) || write.isCostly(in: store) {
             prepared = try await context.host.compute(write.workload, plan)
         } else {
             prepared = try plan()
@@ -103,7 +103,7 @@ extension ChangesFeature {
         let complete = { @Sendable [flag] () throws(Status) in
             try write.completed(on: context.store, restoring: flag) ?? write
         }
-        guard write.command.hasPatterns || flag?.targeting.rules.hasPatterns == true else {
+        guard write.isCostly(in: context.store) || flag?.targeting.rules.hasPatterns == true else {
             return try complete()
         }
         return try await context.host.compute(write.workload, complete)
@@ -229,14 +229,8 @@ extension WriteRequest {
         return self.command.isUrgent ? .rollback(of: organization) : .query(of: organization)
     }
 
-    /// Whether applying it can compile regular expressions: its own, or again those of its flag.
-    fileprivate func compilesPatterns(in store: FlagStore) -> Bool {
-        switch self.command {
-        case .updateFlag(let place, let key, _), .setOverride(let place, let key, _),
-            .removeOverride(let place, let key, _, _):
-            self.command.hasPatterns
-                || store.flag(place, key)?.flag.targeting.rules.hasPatterns == true
-        default: self.command.hasPatterns
-        }
+    /// Whether checking it takes too long for an event loop; the warnings about expressions compile the stored ones too.
+    fileprivate func isCostly(in store: FlagStore) -> Bool {
+        self.command.hasPatterns || store.work(changing: self.command) > FlagsLimits.loopWorkMax
     }
 }

@@ -109,6 +109,7 @@ private struct Reader {
     var state = DesiredState()
     /// The fields that all flags of the file leave to the cluster.
     var ignored: [Flag.Field] = []
+    var patterns = PatternBudget.preliminary
     /// All that is wrong with the file.
     private(set) var problems: [FileProblem] = []
     private static let lacksOrganization =
@@ -223,10 +224,12 @@ private struct Reader {
     ) throws(FileFailure) {
         let (environment, rest) = try reader.placed(node)
         var stored: [SegmentDefinition] = []
+        var patterns = reader.patterns
+        defer { reader.patterns = patterns }
         _ = try reader.item(rest.expandingSegmentRules, as: SegmentDefinition.self) {
             (definition) throws(FlagsError) in
             stored = try definition.divided()
-            try definition.checkPatterns()
+            try patterns.check(definition)
         }
         for definition in stored {
             try reader.checkIsFirst(node, "segment \(environment)/\(definition.key)")
@@ -245,10 +248,12 @@ private struct Reader {
             failure: reader.failure
         )
         if dependsOnZone { reader.state.zoned.insert(environment.organization) }
+        var patterns = reader.patterns
+        defer { reader.patterns = patterns }
         let definition = try reader.item(rest.expandingFlagRules, as: FlagDefinition.self) {
             (definition) throws(FlagsError) in
             _ = try definition.validatedInAnyStatus()
-            try definition.checkPatterns()
+            try patterns.check(definition.targeting.rules)
         }
         try reader.checkIsFirst(node, "flag \(environment)/\(definition.key)")
         reader.state.flags.append(

@@ -117,7 +117,8 @@ struct Mutation: Sendable {
     /// Sends the change; if the object was changed in the meantime, the error lists how.
     func write(in session: ClusterSession, on terms: WriteTerms) async throws -> WriteResponse {
         do throws(FlagsError) {
-            try self.command.checkPatterns()
+            var patterns = PatternBudget.preliminary
+            try patterns.check(self.command)
         } catch {
             throw CommandFailure.usage(error.message)
         }

@@ -57,18 +57,18 @@ struct AlertPage: PanelPage {
 
     /// The value that a rollback gave everybody.
     private var result: HTML {
-        guard self.alert.kind.isRollback, let flag, !flag.isOn, !flag.isArchived,
+        guard self.alert.kind.isRollback, let flag, !flag.isServing, !flag.isArchived,
             let value = flag.offValue?.excerpt
         else { return "" }
         let dependents = self.store.dependents(of: flag.key, in: self.environment).filter {
-            self.store.flag(self.environment, $0)?.isOn == true
+            self.store.flag(self.environment, $0)?.isServing == true
         }
         let names = self.flagWords.some(dependents.map(\.rawValue), max: PanelLimits.differencesMax)
         let others = self.say(
             " Flags that require it are off too: \(names).",
             " También están apagados los flags que lo requieren: \(names)."
         )
-        let isStillOff = self.store.flag(self.environment, flag.key)?.isOn == false
+        let isStillOff = self.store.flag(self.environment, flag.key)?.isServing == false
         let rest = isStillOff && !dependents.isEmpty ? others : ""
         return self.tell(
             "<p>Result: all users get <code>\(value)</code>.\(rest)</p>",

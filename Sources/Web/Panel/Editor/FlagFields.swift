@@ -49,7 +49,7 @@ struct FlagFields: PanelView {
             "Outside these dates everybody gets \(self.flag.offVariation). To make a change later instead, choose “At…” in the review.",
             "Fuera de estas fechas todos reciben \(self.flag.offVariation). Para hacer un cambio después, elige «Más tarde…» en la revisión."
         )
-        guard !self.flag.isOn else { return "<p class=\"any\">\(live)</p>" }
+        guard !self.flag.isServing else { return "<p class=\"any\">\(live)</p>" }
         guard !self.flag.isArchived, ![.completed, .rolledBack].contains(self.flag.status) else {
             return ""
         }

@@ -26,7 +26,7 @@ struct ExperimentStartAction: PanelAction {
                 starting: .tenancy(start),
                 of: flag
             ),
-            effect: flag.isOn
+            effect: flag.isServing
                 ? "" : self.say("This also turns the flag on.", "Esto también enciende el flag."),
             summary: "\(sizing.html)\(ExperimentPlanView(context: self.context, plan: plan).html)",
             destination: self.link(toExperiment:)

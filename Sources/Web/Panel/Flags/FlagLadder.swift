@@ -16,7 +16,7 @@ struct FlagLadder: PanelView {
         }
         let used = FlagSteps.Step.allCases.filter { !unused.contains($0) }
         return """
-            <ol class="ladder\(if: !self.flag.isOn, " idle")">\(each: used.enumerated(), { self.row($0.element, number: $0.offset + 1) })</ol>
+            <ol class="ladder\(if: !self.flag.isServing, " idle")">\(each: used.enumerated(), { self.row($0.element, number: $0.offset + 1) })</ol>
             \(if: !unused.isEmpty && !self.flag.isArchived, "<div class=\"unused\">\(each: unused, self.addition)</div>")
             """
     }
@@ -102,7 +102,7 @@ struct FlagLadder: PanelView {
             \(HTML.hidden([("key", self.flag.key.rawValue)]))\(PanelForm.base(self.flag.definition))
             \(FlagFields(context: self.context, flag: self.flag).slider)<div id="touch" role="status"></div>
             \(self.saveBar(needs: self.proposable(self.flag.rightToEdit)))</form>
-            \(if: !self.flag.isOn, "<p class=\"any\">\(idle)</p>")\
+            \(if: !self.flag.isServing, "<p class=\"any\">\(idle)</p>")\
             \(self.whoMay(self.proposable(self.flag.rightToEdit)).map { "<p class=\"any\">\($0)</p>" } ?? HTML(""))
             """
     }

@@ -52,7 +52,7 @@ struct FlagLifecycleAction: PanelAction {
             needs: .prepare,
             class: ""
         )
-        let isIdle = flag.isOn && flag.release == nil && flag.experiment == nil
+        let isIdle = flag.isServing && flag.release == nil && flag.experiment == nil
         return """
             <details class="menu more"><summary class="button">\(self.say("More", "Más"))\(icon: .down)</summary>
             <form class="sheet" method="post" action="\(self.link(to: Self.self))">\

@@ -68,7 +68,7 @@ struct FlagNotices: PanelView {
 extension PanelView {
     /// The warning for a flag that is off and has a start date in the future; `nil` for any other.
     func startAdvice(for flag: Flag) -> String? {
-        guard let start = flag.start, start > self.context.now, !flag.isOn, !flag.isArchived
+        guard let start = flag.start, start > self.context.now, !flag.isServing, !flag.isArchived
         else { return nil }
         let time = self.format.moment(start)
         return self.say(

@@ -62,7 +62,7 @@ struct FlagPage: PanelPage {
         let estimate: HTML =
             "\(if: reach.unknownAttributes.isEmpty && !flag.isTrueWhileOff && !recipients.isNobody, ": \(ReachView(context: self.context).words(reach.served))")"
         let isServed =
-            flag.isOn && self.context.now >= flag.start ?? self.context.now
+            flag.isServing && self.context.now >= flag.start ?? self.context.now
             && flag.end.map { self.context.now < $0 } ?? true
         let steps = FlagSteps(context: self.context, flag: flag.definition)
         var sentence: HTML = "\(steps.summary(.schedule)). "
@@ -91,7 +91,7 @@ struct FlagPage: PanelPage {
         let across: HTML =
             "<a class=\"button\" href=\"\(self.link(.flags, self.title, "environments"))\">\(icon: .globe)\(self.say("Environments", "Entornos"))</a>"
         let isOpen =
-            flag.isOn && flag.release == nil && flag.experiment == nil && self.hasChangeSets
+            flag.isServing && flag.release == nil && flag.experiment == nil && self.hasChangeSets
         let more = self.button(
             "\(icon: .plus)\(self.say("Turn on for…", "Encender para…"))",
             FlagSwitchAction.self,
@@ -108,7 +108,7 @@ struct FlagPage: PanelPage {
             \(icon: FlagWords.icon(flag))
             <div><div class="keyed"><h1 id="key">\(self.title)</h1>\(self.copyButton)</div><p>\(sentence)</p><small>\(notes.joined(separator: " · "))</small></div>
             <div class="acts">\(if: !flag.isArchived, links)\(FlagLifecycleAction(context: self.context).menu(for: flag))
-            <span class="lit">\(flag.isOn ? self.say("On", "Encendido") : self.say("Off", "Apagado")) \
+            <span class="lit">\(flag.isServing ? self.say("On", "Encendido") : self.say("Off", "Apagado")) \
             \(self.flagSwitch(flag, self.needs(self.proposable(.release))))</span></div></section>
             """
     }
@@ -141,7 +141,7 @@ struct FlagPage: PanelPage {
 
     /// Schedules the state that the flag has today, which its switch cannot.
     private var laterSwitch: HTML {
-        let (isOn, key) = (self.flag.isOn, self.flag.key)
+        let (isOn, key) = (self.flag.isServing, self.flag.key)
         guard self.lastSchedule(of: [key]) != nil else { return "" }
         return self.button(
             isOn

@@ -50,7 +50,7 @@ extension PanelView {
     fileprivate func writes(turning flags: [Flag], on isOn: Bool) async throws -> [WriteRequest] {
         if isOn { try flags.forEach(self.checkNotRolledBack) }
         let others = flags.filter {
-            (isOn ? !$0.isOn || !$0.isForAnybody : $0.enabled)
+            (isOn ? !$0.isServing || !$0.isForAnybody : $0.enabled)
                 || self.lastSchedule(of: [$0.key]) != nil
         }
         return try await self.context.writes(turning: others.map(\.key), on: isOn)
@@ -167,7 +167,7 @@ struct FlagBulkAction: PanelAction {
 
     /// Names the flags that are in use first, instead of the same difference for each.
     private func describeArchiving(_ flags: [Flag], in change: inout PanelChange) {
-        let (active, others) = (flags.filter(\.isOn), flags.filter { !$0.isOn })
+        let (active, others) = (flags.filter(\.isServing), flags.filter { !$0.isServing })
         let all = self.count(flags.count, ("flag", "flags"), ("flag", "flags"))
         let some = self.count(
             active.count,

@@ -86,8 +86,8 @@ extension PanelView {
         let needs =
             flag.status == .rolledBack ? HTML.disabled(because: self.rollbackAdvice(flag)) : needs
         return """
-            <button class="switch" form="switch" role="switch" aria-checked="\(String(flag.isOn))" \
-            aria-label="\(flag.key.rawValue)" name="switch" value="\(flag.isOn ? "off" : "on") \(flag.key.rawValue)"\(needs)></button>
+            <button class="switch" form="switch" role="switch" aria-checked="\(String(flag.isServing))" \
+            aria-label="\(flag.key.rawValue)" name="switch" value="\(flag.isServing ? "off" : "on") \(flag.key.rawValue)"\(needs)></button>
             """
     }
 
@@ -166,9 +166,6 @@ extension FlagDefinition {
 }
 
 extension Flag {
-    /// Whether its targeting applies, apart from its dates.
-    var isOn: Bool { self.enabled && self.status == .active && !self.isArchived }
-
     /// The kind of all its values.
     var kind: Value.Kind { self.variations.first?.value.kind ?? .bool }
 

@@ -64,7 +64,7 @@ struct ServingCells: PanelView {
                 ?? self.say("a scheduled change is blocked", "un cambio programado está bloqueado")
             return "<a href=\"\(self.link(.releases))#coming\">\(text)</a>"
         }
-        guard flag.isOn, let end = flag.end else { return "" }
+        guard flag.isServing, let end = flag.end else { return "" }
         return "\(self.say("until", "hasta")) \(self.upcoming(end))"
     }
 

@@ -43,7 +43,7 @@ struct FlagQuestion: PanelView {
     /// The side effects of a start, for the top of its form.
     func notices(_ flag: Flag) -> HTML {
         var texts: [String] = []
-        if !flag.isOn {
+        if !flag.isServing {
             texts.append(
                 self.say(
                     "\(flag.key) is off. The start turns it on.",
@@ -95,7 +95,7 @@ struct FlagQuestion: PanelView {
             .filter { $0.status != .completed && $0.status != .rolledBack }
         let rows = Array(free.prefix(6)).map { flag -> HTML in
             let state =
-                flag.isOn ? self.flagWords.percent(flag.rollout) : self.say("off", "apagado")
+                flag.isServing ? self.flagWords.percent(flag.rollout) : self.say("off", "apagado")
             return """
                 <li><a href="\(self.link(changing: ["flag": flag.key.rawValue]))">\(flag.key.rawValue)</a>\
                 <small>\(flag.name)</small><b class="num">\(state)</b></li>

@@ -61,7 +61,7 @@ struct ReleasePlanCards: PanelView {
             """
         }
         let legend =
-            self.flag.isOn
+            self.flag.isServing
             ? self.say("How, from \(now)", "Cómo, desde el \(now)") : self.say("How", "Cómo")
         return
             "<fieldset class=\"plans\"><legend class=\"field\">\(legend)</legend>\(items)</fieldset>"

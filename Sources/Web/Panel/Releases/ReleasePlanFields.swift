@@ -11,7 +11,7 @@ struct ReleasePlanFields: PanelView {
 
     func html(for flag: Flag) -> HTML {
         // The proposed steps take the feature from nobody.
-        let now = flag.isOn ? flag.rollout : RolloutPercentage.none
+        let now = flag.isServing ? flag.rollout : RolloutPercentage.none
         var rows = [("10", "1h"), ("50", "1d")].filter { row in
             (try? self.percentage(row.0)).map { $0 >= now } == true
         }

@@ -133,10 +133,10 @@ struct ReleaseTimeline: PanelView {
         let corners =
             [self.corner(start, flag.rollout.share)] + (flag.end.map { [self.corner($0, 0)] } ?? [])
         return self.lane(
-            flag.isOn ? .clock : .warn,
+            flag.isServing ? .clock : .warn,
             self.flagWords.anchor(flag.key),
             paths: self.outline(from: start, corners),
-            flag.isOn
+            flag.isServing
                 ? self.say("\(share) at once", "\(share) de una vez")
                 : self.say("Off: it will not start", "Apagado: no iniciará"),
             self.format.time(start)

@@ -1,0 +1,108 @@
+package import Flags
+
+/// Estimates of the work of commands and explanations, in about nanoseconds.
+extension FlagStore {
+    private static let workPerPart = 20_000
+    private static let workPerByte = 10
+    private static let workPerClause = 5_000
+    private static let workPerListedValue = 200
+    private static let workPerSearchedValue = 40
+    /// What the commands of all other organizations may have to wait for.
+    private static let lightWorkMax = 10_000_000
+
+    /// Whether applying a command can take so long that no rollback should wait behind it.
+    ///
+    /// Only the order of the log follows from it, so nodes need not agree.
+    package func isHeavy(_ command: Command) -> Bool {
+        guard case .tenancy(let tenancy) = command else {
+            return self.work(changing: command) > Self.lightWorkMax
+        }
+        var set: StoredChangeSet?
+        var last: ChangeSetPortion?
+        switch tenancy.kind {
+        case .submitChanges(let submission):
+            last = submission.portion
+            set = self.changeSets[submission.organization, submission.portion.id]
+        case .runChangeSet(let organization, let id): set = self.changeSets[organization, id]
+        case .decideProposal(let environment, let id, isApproved: true):
+            set = self.changeSets[environment.organization, id]
+        case .removeEnvironment, .removeOrganization, .erasePerson:
+            let tenant = self.tenants[command.organization]
+            let objects = (tenant?.flagCount ?? 0) + (tenant?.companies.count ?? 0)
+            return objects * Self.workPerPart > Self.lightWorkMax
+        default: return false
+        }
+        // The node that asks may not have applied the staged portions yet.
+        let count = last.map { Int($0.offset) + $0.parts.count } ?? set?.set.count ?? 0
+        var work = count * Self.workPerPart + Int(set?.set.bytes ?? 0) * Self.workPerByte
+        for part in ((set?.portions ?? []) + [last?.parts ?? []]).joined() {
+            guard work <= Self.lightWorkMax else { break }
+            work += self.work(changing: part.command)
+        }
+        return work > Self.lightWorkMax
+    }
+
+    /// What an explanation takes beyond the evaluation: it searches the lists of segments for similar values.
+    package func work(explaining key: FlagKey, in environment: EnvironmentID) -> Int {
+        (self.flag(environment, key)?.flag.targeting.segmentKeys ?? []).reduce(0) {
+            $0 + (self.segment(environment, $1)?.definition.included.count ?? 0)
+                * Self.workPerSearchedValue
+        }
+    }
+
+    /// The regular expressions that the flag or segment of a command has already.
+    package func patterns(changedBy command: Command) -> CompiledPatterns {
+        if case .putSegment(let place, let definition) = command,
+            let segment = self.states[place]?.compiledSegment(definition.key)
+        {
+            return segment.patterns
+        }
+        return self.flag(changedBy: command)?.patterns ?? CompiledPatterns()
+    }
+
+    /// The work of a change of a flag or a segment, which checks and compiles all its rules and lists; 0 for other commands.
+    package func work(changing command: Command) -> Int {
+        var work = self.flag(changedBy: command).map { Self.work(of: $0.flag.targeting) } ?? 0
+        switch command {
+        case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
+            work += Self.work(of: definition.targeting)
+        case .updateFlag(_, _, let patch):
+            work += Self.work(
+                of: patch.rules?.map(\.clauses) ?? [],
+                listing: (patch.targets ?? []).reduce(patch.overrides?.count ?? 0) {
+                    $0 + $1.values.count
+                }
+            )
+        case .putSegment(_, let segment):
+            work += Self.work(
+                of: segment.rules,
+                listing: segment.included.count + segment.excluded.count
+            )
+        default: return work
+        }
+        guard command.hasPatterns else { return work }
+        return work + command.patternWork(besides: self.patterns(changedBy: command))
+    }
+
+    private static func work(of targeting: Targeting) -> Int {
+        Self.work(
+            of: targeting.rules.map(\.clauses),
+            listing: targeting.targets.reduce(targeting.overrides.count) { $0 + $1.values.count }
+        )
+    }
+
+    private static func work(of rules: [[Clause]], listing values: Int) -> Int {
+        rules.joined().reduce(values * Self.workPerListedValue) {
+            $0 + Self.workPerClause + $1.values.count * Self.workPerListedValue
+        }
+    }
+
+    private func flag(changedBy command: Command) -> CompiledFlag? {
+        switch command {
+        case .updateFlag(let place, let key, _), .restoreFlag(let place, let key, _, _),
+            .setOverride(let place, let key, _), .removeOverride(let place, let key, _, _):
+            self.flag(place, key)?.compiled
+        default: nil
+        }
+    }
+}
