@@ -68,7 +68,9 @@ extension Replica {
                 in: self.store,
                 by: self.configuration.local,
                 now: time,
-                budget: FlagsLimits.loopWorkMax,
+                budget: FlagsLimits.loopWorkMax
+                    - (evaluate.wantsExplanation
+                        ? self.store.work(explaining: evaluate.key, in: evaluate.environment) : 0),
                 routed: true,
                 isStale: self.isBehind
             ) {

@@ -51,6 +51,7 @@ final class RelayFeed: WatchTap {
             on: relay.eventLoop,
             ring: relay.ring,
             time: relay.time,
+            workers: relay.workers,
             metrics: relay.metrics,
             levels: relay.registry.levels
         )

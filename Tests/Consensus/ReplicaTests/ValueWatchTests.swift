@@ -230,6 +230,40 @@ struct ValueWatchTests {
         #expect(hub.takeDeliveries().map(\.milliseconds) == [35_000])
     }
 
+    @Test func aCostlyFlagIsEvaluatedElsewhereForOneWatchAtATime() throws {
+        var tenant = Tenant()
+        let patterns = (0..<20).map { #"[\w.+-]{1,64}@customer\#($0)\.com"# }
+        let clause = Clause(attribute: "targetingKey", .matches, patterns.map { .string($0) })
+        var flag = FlagDefinition(key: FlagKey("b"), enabled: true, status: .active, rollout: .none)
+        flag.targeting.rules = [Rule(id: "r", clauses: [clause], serve: .variation("on"))]
+        _ = tenant.publish(.createFlag(Self.place, flag))
+        for key in ["a", "c"] { tenant.create(key, rollout: .all) }
+        var hub = WatchHub<WatchEvent>(store: tenant.store)
+        var sink = RecordingSink()
+        let long = String(repeating: "a", count: 900) + "@customer7.com"
+        let slots = [long, long, long, "short"].map { Self.watch(&hub, &sink, $0) }
+        #expect(slots.map { sink.events[$0] != nil } == [false, false, false, true])
+
+        hub.unsubscribe(slots[1])
+        for slot in [slots[0], slots[2]] {
+            let jobs = hub.takeValueJobs()
+            try #require(jobs.count == 1)
+            hub.evaluated(jobs[0].performed())
+            hub.settle(to: &sink)
+            guard case .values(let values)? = sink.events[slot]?.first else {
+                Issue.record("the watch got no values")
+                return
+            }
+            #expect(
+                values.values.map(\.evaluation.value) == [.bool(true), .bool(true), .bool(true)]
+            )
+        }
+
+        let rollback = tenant.publish(.emergencyRollback(Self.place, flag.key))
+        hub.publish(rollback, to: &sink)
+        #expect(hub.takeValueJobs().isEmpty && Self.news(sink, slots[0]) == ["b=false"])
+    }
+
     // MARK: Helpers
 
     private static func watch(

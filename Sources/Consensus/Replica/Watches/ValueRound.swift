@@ -13,7 +13,11 @@ struct ValueRound: Sendable {
         case full
         /// All flags are evaluated.
         case complete
+        /// The next flag takes too long for an event loop; see `ValueJob`.
+        case costly
     }
+
+    private typealias Result = (value: WatchEvent.Values.FlagValue, isNews: Bool)
 
     private struct Place: Sendable {
         var index = 0
@@ -35,6 +39,8 @@ struct ValueRound: Sendable {
     private(set) var gathered: [WatchEvent.Values.FlagValue] = []
     private var bytes = 0
     private var isBegun = false
+    /// The next flag, if another thread has evaluated it.
+    private var next: Result?
     /// The estimated work of the last piece, in about nanoseconds.
     private(set) var work = 0
 
@@ -69,13 +75,19 @@ struct ValueRound: Sendable {
         self.work = 0
         for key in keys {
             guard self.work < FlagsLimits.loopWorkMax else { return .unfinished }
-            let value = self.value(of: key, context, in: view, now: now)
-            if self.isNews(value, context, now: now) {
+            let result =
+                self.next.take()
+                ?? self.evaluate(key, context, now: now, budget: FlagsLimits.loopWorkMax)
+            guard let (value, isNews) = result else { return .costly }
+            if isNews {
                 let size = value.packedBytesMax
                 let isFull =
                     self.gathered.count == ReplicaLimits.valuesPerFrameMax
                     || self.bytes + size > ReplicaLimits.watchFrameBytesMax
-                if isFull, !self.gathered.isEmpty { return .full }
+                if isFull, !self.gathered.isEmpty {
+                    self.next = result
+                    return .full
+                }
                 self.gathered.append(value)
                 self.bytes += size
             }
@@ -85,6 +97,19 @@ struct ValueRound: Sendable {
         return keys.count < max ? .complete : .unfinished
     }
 
+    /// Evaluates the flag that was too costly, with the budget of a request.
+    mutating func evaluateNext(_ context: EvaluationContext, now: Timestamp) {
+        guard let view = self.view, let key = self.nextKeys(in: view, max: 1).first else { return }
+        let failure = WatchEvent.Values.FlagValue(
+            flag: key,
+            evaluation: Evaluation(error: .invalidContext)
+        )
+        self.next =
+            self.evaluate(key, context, now: now, budget: FlagsLimits.requestWorkMax) ?? (
+                failure, true
+            )
+    }
+
     private func nextKeys(in view: EnvironmentView, max: Int) -> [FlagKey] {
         guard let affected = self.affected else {
             return view.flags(after: self.place.key, limit: max).map(\.compiled.flag.key)
@@ -92,17 +117,23 @@ struct ValueRound: Sendable {
         return Array(affected.keys[self.place.index...].prefix(max))
     }
 
-    private mutating func isNews(
-        _ value: WatchEvent.Values.FlagValue,
+    /// `nil` if it takes more work than `budget`.
+    private mutating func evaluate(
+        _ key: FlagKey,
         _ context: EvaluationContext,
-        now: Timestamp
-    ) -> Bool {
+        now: Timestamp,
+        budget: Int
+    ) -> Result? {
+        guard let view = self.view, let value = self.value(of: key, context, in: view, now, budget)
+        else { return nil }
         let isThere = value.evaluation.errorCode != .flagNotFound
-        guard let affected = self.affected else { return isThere }
-        guard let before = self.before else { return true }
-        let earlier = self.value(of: value.flag, context, in: before, now: now)
-        guard affected.timed.contains(value.flag) else { return earlier != value }
-        return isThere || earlier.evaluation.errorCode != .flagNotFound
+        guard let affected = self.affected else { return (value, isThere) }
+        // A rollback does not wait for the costly value that it replaces.
+        guard let before = self.before,
+            let earlier = self.value(of: key, context, in: before, now, FlagsLimits.loopWorkMax)
+        else { return (value, true) }
+        guard affected.timed.contains(key) else { return (value, earlier != value) }
+        return (value, isThere || earlier.evaluation.errorCode != .flagNotFound)
     }
 
     /// What has gathered, as it is sent.
@@ -130,6 +161,7 @@ struct ValueRound: Sendable {
     /// The watch took nothing: it may be long until it does, and values are evaluated anew then.
     mutating func goBack() {
         self.place = self.start
+        self.next = nil
         self.forget()
     }
 
@@ -143,15 +175,17 @@ struct ValueRound: Sendable {
         of key: FlagKey,
         _ context: EvaluationContext,
         in view: EnvironmentView,
-        now: Timestamp
-    ) -> WatchEvent.Values.FlagValue {
+        _ now: Timestamp,
+        _ budget: Int
+    ) -> WatchEvent.Values.FlagValue? {
         let flag = view.compiledFlag(key)?.flag
-        let meter = WorkMeter(view, for: context, budget: FlagsLimits.requestWorkMax)
+        let meter = WorkMeter(view, for: context, budget: budget)
         let evaluation =
             flag?.isHiddenFromClients == true
             ? Evaluation(error: .flagNotFound)
-            : meter.evaluate(key, now: now) ?? Evaluation(error: .invalidContext)
-        self.work += meter.work
+            : meter.evaluate(key, now: now)
+        self.work += min(meter.work, budget)
+        guard let evaluation else { return nil }
         return WatchEvent.Values.FlagValue(
             flag: key,
             evaluation: evaluation,

@@ -8,6 +8,8 @@ enum WatchCursor: Sendable {
     /// A shared snapshot, and which of its parts comes next.
     case rules(snapshot: UInt64, revision: Revision, next: Int)
     case values(ValueRound)
+    /// The round waits for a `ValueJob`.
+    case costly(ValueRound, job: UInt64)
 }
 
 /// Watches that lack something.
@@ -73,6 +75,7 @@ extension WatchHub {
         case .rules(let snapshot, let revision, let next):
             return self.continueSnapshot((snapshot, revision, next), slot, to: &sink)
         case .values(let round): return self.continueValues(round, slot, to: &sink)
+        case .costly: return WatchWork.visit
         case nil: break
         }
         guard !watcher.isSynced else { return WatchWork.visit }

@@ -96,6 +96,9 @@ extension WatchHub {
             self.cursors[slot.rawValue] = .values(round)
             self.enqueue(slot)
             return work
+        case .costly:
+            self.awaitValueJob(round, of: slot)
+            return work
         case .full: isComplete = false
         case .complete: isComplete = true
         }
@@ -121,5 +124,5 @@ extension WatchHub {
     }
 
     /// By this node's clock a date may be ahead that the leader has recorded as passed.
-    private var evaluationTime: Timestamp { max(self.now, self.store.time) }
+    var evaluationTime: Timestamp { max(self.now, self.store.time) }
 }

@@ -22,6 +22,7 @@ package struct WatchHub<Frame> {
     var values = ValueWatches()
     /// What watches are in the middle of being sent.
     var cursors: [Int: WatchCursor] = [:]
+    var valueJobs = ValueJobs()
     var snapshots = SharedSnapshots<Frame>()
     var recent: RecentChanges
     /// The latest change of each environment since `startedAt`.

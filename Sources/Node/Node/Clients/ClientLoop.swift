@@ -50,6 +50,7 @@ final class ClientLoop: Dispatcher, ServedState {
             on: eventLoop,
             ring: SendRing(),
             time: services.time,
+            workers: services.workers,
             metrics: self.metrics,
             levels: services.profile.clientLevels
         )

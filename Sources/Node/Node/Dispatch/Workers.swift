@@ -24,16 +24,19 @@ package final class Workers: Sendable {
         _ workload: Workload,
         _ work: @escaping @Sendable () throws(Status) -> Found
     ) async throws(Status) -> Found {
-        let pool =
-            switch workload {
-            case .query(let organization): self.queries[organization]
-            case .plan(let organization): self.planners[organization]
-            case .evaluation(let organization): self.evaluators[organization]
-            case .rollback(let organization): self.rollbacks[organization]
-            case .encoding: self.encoders
-            case .io: self.readers
-            }
-        return try await pool.run(work)
+        try await self[workload].run(work)
+    }
+
+    /// The threads for a kind of work.
+    subscript(workload: Workload) -> any ThreadPool {
+        switch workload {
+        case .query(let organization): self.queries[organization]
+        case .plan(let organization): self.planners[organization]
+        case .evaluation(let organization): self.evaluators[organization]
+        case .rollback(let organization): self.rollbacks[organization]
+        case .encoding: self.encoders
+        case .io: self.readers
+        }
     }
 
     package func stop() async {

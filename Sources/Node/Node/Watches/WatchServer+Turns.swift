@@ -1,6 +1,7 @@
 internal import BanderaTransport
 internal import NIOCore
 internal import Replica
+internal import Service
 
 /// How the watch hub shares the event loop with the calls of others.
 extension WatchServer {
@@ -40,7 +41,23 @@ extension WatchServer {
         for (slot, revision) in self.sink.takeDelivered() {
             self.hub.acknowledge(slot, revision: revision)
         }
+        self.startValueJobs()
         self.onProgress()
+    }
+
+    private func startValueJobs() {
+        for job in self.hub.takeValueJobs() {
+            let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
+            self.workers[.evaluation(of: job.organization)].submit { isActive in
+                guard isActive else { return }
+                let result = job.performed()
+                bound.eventLoop.execute {
+                    bound.value.hub.evaluated(result)
+                    bound.value.startValueJobs()
+                    bound.value.scheduleTurn()
+                }
+            }
+        }
     }
 
     /// Does the next part of something long after the calls that have come meanwhile.

@@ -14,6 +14,7 @@ package final class WatchServer {
 
     let eventLoop: any EventLoop
     let time: NodeTime
+    let workers: Workers
     /// Sends the frames of one turn of the hub; `nil` where each needs its own system call.
     let ring: SendRing?
     package var hub: WatchHub<WatchFrame>
@@ -35,6 +36,7 @@ package final class WatchServer {
         on eventLoop: any EventLoop,
         ring: SendRing?,
         time: NodeTime,
+        workers: Workers,
         metrics: ClientMetrics,
         levels: ClientLevels
     ) {
@@ -43,6 +45,7 @@ package final class WatchServer {
         self.eventLoop = eventLoop
         self.ring = ring
         self.time = time
+        self.workers = workers
         self.metrics = metrics
         self.levels = levels
     }

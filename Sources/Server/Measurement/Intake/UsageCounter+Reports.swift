@@ -127,7 +127,8 @@ extension UsageReport {
         return self.units.allSatisfy { unit in
             let meter = WorkMeter(view, for: unit.context, budget: budget)
             return (unit.events + unit.counts).allSatisfy {
-                meter.evaluate(FlagKey($0.flag), now: now) != nil
+                // An event without a flag counts for every flag that is measured.
+                !$0.flag.isEmpty && meter.evaluate(FlagKey($0.flag), now: now) != nil
             }
         }
     }

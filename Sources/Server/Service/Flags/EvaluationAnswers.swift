@@ -33,7 +33,7 @@ extension EvaluateRequest: ServedRequest {
         now: Timestamp,
         isStale: Bool
     ) -> EvaluateResponse? {
-        // An explanation compiles the rules of segments again.
+        // An explanation searches the lists of segments for similar values.
         guard !self.wantsExplanation, !self.readsHistory(of: store, for: caller) else { return nil }
         return self.currentAnswer(
             in: store,
