@@ -30,6 +30,7 @@ extension PeerBatch: WireMessage {
                     self.answers,
                     bandera__peer__v1__routed_answer__init
                 ) { $0.fill(&$1, in: arena) }
+                message.prepared = self.prepared?.rawValue ?? 0
                 message.probe = arena.mark(self.probe)
                 message.echo = arena.mark(self.echo)
                 message.vitals = self.vitals?.build(in: arena)
@@ -114,6 +115,7 @@ extension PeerBatch: WireMessage {
             max: max,
             "answers"
         ) { (answer) throws(WireError) -> RoutedAnswer in try RoutedAnswer(answer.pointee) }
+        if message.prepared > 0 { self.prepared = try LogIndex(received: message.prepared) }
         self.probe = message.probe?.pointee.mark
         self.echo = message.echo?.pointee.mark
         if let vitals = message.vitals { self.vitals = try Vitals(vitals.pointee) }

@@ -25,9 +25,12 @@ package struct Forward: Hashable, Sendable {
     package var payload: [UInt8]
     /// The number of revisions that the leader reserves before it.
     package var reserved: Int
+    /// Whether applying it takes long, so that the leader announces it first.
+    package var isHeavy: Bool
 
-    package init(proposal: ProposalID, payload: [UInt8], reserved: Int = 0) {
+    package init(proposal: ProposalID, payload: [UInt8], reserved: Int = 0, isHeavy: Bool = false) {
         self.reserved = reserved
+        self.isHeavy = isHeavy
         self.proposal = proposal
         self.payload = payload
     }
@@ -148,6 +151,8 @@ package struct PeerBatch: Hashable, Sendable {
     package var snapshotChunk: SnapshotChunk?
     /// How much the sender has of one that the receiver offered.
     package var snapshotStatus: SnapshotStatus?
+    /// An announcement whose write the sender is ready to apply at once.
+    package var prepared: LogIndex?
 
     package init() {}
 
@@ -158,6 +163,6 @@ package struct PeerBatch: Hashable, Sendable {
             && self.echo == nil && self.vitals == nil && self.introduction == nil
             && self.refusal == nil && self.administration.isEmpty
             && self.administrationAnswers.isEmpty && self.snapshotOffer == nil
-            && self.snapshotChunk == nil && self.snapshotStatus == nil
+            && self.snapshotChunk == nil && self.snapshotStatus == nil && self.prepared == nil
     }
 }

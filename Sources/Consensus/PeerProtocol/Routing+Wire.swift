@@ -31,6 +31,7 @@ extension Forward {
         message.proposal = self.proposal.build(in: arena)
         message.payload = arena.bytes(self.payload)
         message.reserved = UInt32(self.reserved)
+        message.heavy = self.isHeavy ? 1 : 0
     }
 
     /// Reads the C form.
@@ -38,7 +39,8 @@ extension Forward {
         self.init(
             proposal: try ProposalID(message.proposal),
             payload: try checkedPayload(message.payload.array(), "a forward"),
-            reserved: min(Int(message.reserved), PeerProtocolLimits.reservedMax)
+            reserved: min(Int(message.reserved), PeerProtocolLimits.reservedMax),
+            isHeavy: message.heavy != 0
         )
     }
 }

@@ -125,10 +125,14 @@ extension FlagStore {
 }
 
 extension EntryName {
-    /// `nil` if the entry is no command.
+    /// `nil` if the entry neither is a command nor announces one.
     package init?(_ entry: Entry) {
         guard entry.kind == .command, !entry.isReservation,
-            let write = LoggedWrite(entry.payload, format: FormatLevel.newest, using: Arena())
+            let write = LoggedWrite(
+                Announcement(entry)?.write ?? entry.payload,
+                format: FormatLevel.newest,
+                using: Arena()
+            )
         else { return nil }
         self = write.name(at: Revision(entry.index.rawValue))
     }

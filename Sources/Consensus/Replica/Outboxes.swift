@@ -48,6 +48,10 @@ struct Outboxes: Sendable {
         self.add(bytes: 32, to: peer) { $0.refusals.append(refusal) }
     }
 
+    mutating func add(prepared index: LogIndex, to peer: NodeID) {
+        self.add(bytes: 16, to: peer) { $0.prepared = index }
+    }
+
     mutating func add(_ request: RoutedRequest, to peer: NodeID) {
         self.add(bytes: request.body.count + 32, to: peer) { $0.evaluations.append(request) }
     }

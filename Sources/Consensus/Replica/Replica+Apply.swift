@@ -8,15 +8,17 @@ internal import Raft
 extension Replica {
     /// The job of `Turn.applyJob` was performed; the next turn takes over its result.
     package mutating func applied(_ job: ApplyJob) {
-        // A snapshot may have replaced the state meanwhile.
-        if self.applying?.job.revision == job.revision { self.applying?.job = job }
+        guard let index = self.jobs.finish(job), let leader = self.raft.leader,
+            leader != self.raft.id
+        else { return }
+        self.outboxes.add(prepared: index, to: leader)
     }
 
     /// Applies committed entries, in order, and answers the calls among them.
-    mutating func apply(_ entries: [Entry], into turn: inout Turn) {
+    mutating func apply(_ entries: [Entry]) {
         for entry in entries where self.haltReason == nil {
-            guard self.applying == nil else {
-                self.applying?.behind.append(entry)
+            guard self.jobs.committed == nil else {
+                self.jobs.committed?.behind.append(entry)
                 continue
             }
             let revision = Revision(entry.index.rawValue)
@@ -29,31 +31,48 @@ extension Replica {
                 self.reserved += 1
                 continue
             }
+            if self.jobs.settleSpeculation(by: entry) {
+                self.configuration.willApply?(self.jobs.committed?.job.write.name(at: revision))
+                self.finishApplyJob()
+                continue
+            }
             switch entry.kind {
             case .noOp: self.applyNoOp(entry.payload, at: revision)
             case .configuration: self.store.skip(to: revision)
-            case .command: self.applyCommand(entry.payload, at: revision, into: &turn)
+            case .command:
+                if let announcement = Announcement(entry) {
+                    self.prepare(announcement, at: revision)
+                } else {
+                    self.applyCommand(entry.payload, at: revision)
+                }
             }
-            if self.applying == nil { self.reserved = 0 }
+            if self.jobs.committed == nil { self.reserved = 0 }
         }
         self.raft.applied(through: LogIndex(self.store.applied.rawValue))
     }
 
     /// Takes over the result of another thread, and applies the entries that waited for it.
-    mutating func finishApplyJob(into turn: inout Turn) {
-        guard let applied = self.applying?.job.applied, let (job, behind) = self.applying.take()
+    mutating func finishApplyJob() {
+        guard let (applied, changes) = self.jobs.committed?.job.result,
+            let (job, behind) = self.jobs.committed.take()
         else { return }
         self.store = job.store
-        self.follow(job.write, applied, at: job.revision)
+        self.follow(job.write, applied, changes, at: job.revision)
         self.reserved = 0
-        self.apply(behind, into: &turn)
+        self.apply(behind)
     }
 
-    private mutating func applyCommand(
-        _ payload: [UInt8],
-        at revision: Revision,
-        into turn: inout Turn
-    ) {
+    private mutating func prepare(_ announcement: Announcement, at revision: Revision) {
+        self.store.skip(to: revision)
+        let format = self.store.cluster.format
+        guard let write = LoggedWrite(announcement.write, format: format, using: self.arena),
+            write.raisedFormat == nil
+        else { return }
+        self.configuration.willApply?(write.name(at: revision))
+        self.jobs.speculate(on: announcement, write, self.store)
+    }
+
+    private mutating func applyCommand(_ payload: [UInt8], at revision: Revision) {
         guard let write = LoggedWrite(payload, format: self.store.cluster.format, using: self.arena)
         else {
             // Every node reads the same bytes and comes to the same conclusion: nothing changes.
@@ -69,20 +88,27 @@ extension Replica {
         guard
             max(write.submittedParts, Int(self.reserved) + 1) < self.configuration.applyJobPartsMin
         else {
-            let job = ApplyJob(write, at: revision, on: self.store)
-            (turn.applyJob, self.applying) = (job, (job, []))
-            return
+            return self.jobs.start(write, at: revision, on: self.store)
         }
         let applied = self.store.apply(write, at: revision)
-        self.follow(write, applied, at: revision)
+        self.follow(write, applied, applied.changes, at: revision)
     }
 
     /// Publishes, records and answers a command that the state has applied.
-    private mutating func follow(_ write: LoggedWrite, _ applied: Applied, at revision: Revision) {
+    private mutating func follow(
+        _ write: LoggedWrite,
+        _ applied: Applied,
+        _ changes: [Change],
+        at revision: Revision
+    ) {
         self.configuration.willApply?(nil)
         let (command, request) = (write.command, write.request)
         if case .cluster = request.command { self.followFormat() }
-        self.changes += applied.changes
+        if self.changes.isEmpty, changes.count > 1 {
+            self.changes = changes
+        } else {
+            self.changes += changes
+        }
         if case .recordUsage = request.command {
             for case .alert(let alert) in applied.effects {
                 self.changedOrganizations.insert(alert.environment.organization)

@@ -17,11 +17,9 @@ extension Replica {
     ///
     /// A node of an earlier version stamps writes by its own clock.
     func stamped(_ forward: Forward, _ now: Tick) -> Forward {
-        Forward(
-            proposal: forward.proposal,
-            payload: self.stamped(forward.payload, now),
-            reserved: forward.reserved
-        )
+        var stamped = forward
+        stamped.payload = self.stamped(forward.payload, now)
+        return stamped
     }
 
     /// A packed command, with the cluster's time in place of one that is ahead of it.

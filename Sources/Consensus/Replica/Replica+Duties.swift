@@ -40,21 +40,21 @@ extension Replica {
         {
             return
         }
+        guard !self.held.hasDuty else { return }
         // The replicated time never goes back, whatever the clocks do.
         let time = max(clusterTime, self.store.time)
         let commands =
             raise.map { [$0] } ?? self.store.due(now: time, limit: ReplicaLimits.dutiesMax)
         guard !commands.isEmpty else { return }
-        var payloads: [[UInt8]] = []
-        for command in commands {
-            let reserved = self.store.revisionsToReserve(for: command)
-            payloads.append(self.dutyPayload(command, time: time), reserving: reserved)
+        let writes = commands.map { command in
+            Forward(
+                proposal: self.proposalID(CallID(Duties.proposal)),
+                payload: self.dutyPayload(command, time: time),
+                reserved: self.store.revisionsToReserve(for: command),
+                isHeavy: self.store.isHeavy(command)
+            )
         }
-        guard case .appended(let first, let term) = self.raft.propose(payloads, now: now) else {
-            return
-        }
-        let last = first.rawValue + UInt64(payloads.count) - 1
-        self.duties.proposed = (term, LogIndex(last))
+        _ = self.offer(writes, now: now)
     }
 
     private func dutyPayload(_ command: Command, time: Timestamp) -> [UInt8] {

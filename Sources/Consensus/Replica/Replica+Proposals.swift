@@ -19,6 +19,8 @@ package struct Submission: Sendable {
     package let time: Timestamp?
     /// The number of revisions to reserve before it: see `FlagStore.revisionsToReserve`.
     package let reserved: Int
+    /// See `FlagStore.isHeavy`.
+    package let isHeavy: Bool
 
     package init(
         call: CallID,
@@ -27,8 +29,10 @@ package struct Submission: Sendable {
         organization: String = "",
         isUrgent: Bool = false,
         time: Timestamp? = nil,
-        reserved: Int = 0
+        reserved: Int = 0,
+        isHeavy: Bool = false
     ) {
+        self.isHeavy = isHeavy
         self.reserved = reserved
         self.call = call
         self.payload = payload
@@ -70,6 +74,7 @@ extension Replica {
             isUrgent: submission.isUrgent,
             time: submission.time,
             reserved: submission.reserved,
+            isHeavy: submission.isHeavy,
             acceptedAt: now
         )
         self.shares.add(size, of: organization)
@@ -114,14 +119,7 @@ extension Replica {
                     kept.append(call)
                     continue
                 }
-                self.outboxes.add(
-                    Forward(
-                        proposal: self.proposalID(call),
-                        payload: self.stamped(proposal, now),
-                        reserved: proposal.reserved
-                    ),
-                    to: leader
-                )
+                self.outboxes.add(self.forward(proposal, of: call, now), to: leader)
                 self.handedOver(call)
             }
             self.waiting = kept
@@ -139,16 +137,23 @@ extension Replica {
         }
         while !calls.isEmpty {
             let lot = self.nextLot(of: calls)
-            var payloads: [[UInt8]] = []
-            for call in lot {
-                guard let proposal = self.pending[call] else { continue }
-                payloads.append(self.stamped(proposal, now), reserving: proposal.reserved)
+            let writes = lot.compactMap { call in
+                self.pending[call].map { self.forward($0, of: call, now) }
             }
-            guard case .appended = self.raft.propose(payloads, now: now) else { break }
+            guard self.offer(writes, now: now) == nil else { break }
             for call in lot { self.handedOver(call) }
             calls.removeFirst(lot.count)
         }
         self.waiting = calls + rest
+    }
+
+    private func forward(_ proposal: PendingProposal, of call: CallID, _ now: Tick) -> Forward {
+        Forward(
+            proposal: self.proposalID(call),
+            payload: self.stamped(proposal, now),
+            reserved: proposal.reserved,
+            isHeavy: proposal.isHeavy
+        )
     }
 
     private func nextLot(of calls: [CallID]) -> ArraySlice<CallID> {
@@ -171,59 +176,43 @@ extension Replica {
     }
 
     /// Another node gave this one its clients' writes, believing it to lead.
-    mutating func proposeForwarded(_ forwards: [Forward], from peer: NodeID, now: Tick) {
+    mutating func proposeForwarded(_ forwards: [Forward], now: Tick) {
         guard !forwards.isEmpty else { return }
         let forwards =
             self.raft.role == .leader ? forwards.map { self.stamped($0, now) } : forwards
         guard self.isLedgerBehind else {
-            self.propose(forwards, from: peer, now: now)
+            self.propose(forwards, now: now)
             return
         }
-        let urgent = forwards.filter { self.isUrgent($0) }
-        if !urgent.isEmpty { self.propose(urgent, from: peer, now: now) }
-        let others = forwards.filter { !self.isUrgent($0) }
-        self.refuse(others, from: peer, leader: nil, overloaded: true)
+        let urgent = forwards.filter { self.command(in: $0)?.isUrgent == true }
+        if !urgent.isEmpty { self.propose(urgent, now: now) }
+        let others = forwards.filter { self.command(in: $0)?.isUrgent != true }
+        self.refuse(others, leader: nil, overloaded: true, now: now)
     }
 
-    /// Whether a forwarded write goes through although the record store is behind.
-    private func isUrgent(_ forward: Forward) -> Bool {
-        guard let command = try? LogCommand.decode(forward.payload, using: self.arena),
-            let request = try? WriteRequest.decode(command.request, using: self.arena)
-        else { return false }
-        return request.command.isUrgent
-    }
-
-    private mutating func propose(_ forwards: [Forward], from peer: NodeID, now: Tick) {
-        var payloads: [[UInt8]] = []
-        for forward in forwards { payloads.append(forward.payload, reserving: forward.reserved) }
-        switch self.raft.propose(payloads, now: now) {
-        case .appended:
+    private mutating func propose(_ forwards: [Forward], now: Tick) {
+        switch self.offer(forwards, now: now) {
+        case nil, .appended:
             return
         case .notLeader(let leader):
-            self.refuse(forwards, from: peer, leader: leader, overloaded: false)
+            self.refuse(forwards, leader: leader, overloaded: false, now: now)
         case .transferring(to: let target):
             // Not overloaded: within a moment somebody takes them, and nobody's write fails.
-            self.refuse(forwards, from: peer, leader: target, overloaded: false)
+            self.refuse(forwards, leader: target, overloaded: false, now: now)
         case .overloaded:
-            self.refuse(forwards, from: peer, leader: nil, overloaded: true)
+            self.refuse(forwards, leader: nil, overloaded: true, now: now)
         }
     }
 
-    private mutating func refuse(
-        _ forwards: [Forward],
-        from peer: NodeID,
-        leader: NodeID?,
-        overloaded: Bool
-    ) {
-        for forward in forwards {
-            self.outboxes.add(
-                ForwardRefusal(
-                    proposal: forward.proposal,
-                    leader: leader,
-                    overloaded: overloaded
-                ),
-                to: peer
-            )
+    /// Tells the nodes of writes that they were not appended.
+    mutating func refuse(_ writes: [Forward], leader: NodeID?, overloaded: Bool, now: Tick) {
+        for proposal in writes.lazy.map(\.proposal) {
+            let refusal = ForwardRefusal(proposal: proposal, leader: leader, overloaded: overloaded)
+            if proposal.origin == self.configuration.local.id {
+                self.refused(refusal, by: proposal.origin, now: now)
+            } else {
+                self.outboxes.add(refusal, to: proposal.origin)
+            }
         }
     }
 
@@ -306,7 +295,7 @@ extension Replica {
         self.fail(call, mayBeLogged ? Status.outcomeUnknown : status)
     }
 
-    private func proposalID(_ call: CallID) -> ProposalID {
+    func proposalID(_ call: CallID) -> ProposalID {
         ProposalID(
             origin: self.configuration.local.id,
             incarnation: self.configuration.incarnation,

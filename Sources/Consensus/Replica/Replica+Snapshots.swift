@@ -149,7 +149,7 @@ extension Replica {
         self.changes = []
         self.unrecorded = []
         self.reserved = 0
-        self.applying = nil
+        self.jobs.cancel()
         self.recordedThrough = store.applied
         self.ledgerApplied = store.applied
         self.compactor.reset(to: snapshot.position)

@@ -101,7 +101,7 @@ extension Replica {
             hasLeader: self.raft.leader != nil,
             // Reservations change nothing, so a node that waits for their entry lacks nothing. While it
             // applies a large set, the others do too, and clients would gain nothing by leaving.
-            applied: self.applying == nil
+            applied: self.jobs.committed == nil
                 ? LogIndex(self.raft.applied.rawValue + self.reserved) : self.raft.commit,
             committed: self.links.committed
         )

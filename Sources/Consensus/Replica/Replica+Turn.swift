@@ -33,16 +33,19 @@ extension Replica {
         var turn = Turn()
         let before = self.store.applied
         if self.haltReason == nil {
-            self.finishApplyJob(into: &turn)
+            self.finishApplyJob()
+            self.returnHeld(now)
             self.followLeadership()
             self.handOverWaiting(now)
             self.askForReads(now)
             self.performDuties(now)
+            self.releaseHeld(now)
             while self.raft.hasReady {
                 self.takeReady(into: &turn, now: now)
                 self.followLeadership()
                 self.handOverWaiting(now)
                 self.performDuties(now)
+                self.releaseHeld(now)
             }
             self.followMembership()
             self.finishJob(now)
@@ -57,7 +60,9 @@ extension Replica {
                 self.takeReady(into: &turn, now: now)
                 self.followMembership()
             }
+            self.returnHeld(now)
             self.answerReads()
+            self.jobs.handOut(into: &turn)
         }
         self.publish(since: before, into: &turn)
         self.tellShell(&turn)
@@ -104,7 +109,7 @@ extension Replica {
             )
         }
         if let install = ready.install { turn.install = install }
-        if !ready.committed.isEmpty { self.apply(ready.committed, into: &turn) }
+        if !ready.committed.isEmpty { self.apply(ready.committed) }
     }
 
     private mutating func publish(since before: Revision, into turn: inout Turn) {

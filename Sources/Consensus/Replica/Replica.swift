@@ -88,8 +88,10 @@ package struct Replica {
     var unrecorded: [AppliedRecord] = []
     /// The number of committed reservations after the state's revision.
     var reserved: UInt64 = 0
-    /// The command that another thread applies, with the committed entries that wait behind it.
-    var applying: (job: ApplyJob, behind: [Entry])?
+    /// The commands that another thread applies.
+    var jobs = ApplyJobs()
+    /// What this node has taken as the leader, and not appended yet.
+    var held = HeldWrites()
     var recordedThrough: Revision
     var ledgerApplied: Revision
     /// Gathered for the turn's answer.
@@ -143,6 +145,7 @@ package struct Replica {
         let now = self.lastTick
         guard self.haltReason == nil else { return self.nextVitals }
         let due = min(
+            self.held.announced?.deadline.flatMap { $0 > now ? $0 : nil } ?? .never,
             self.raft.nextDeadline,
             self.nextVitals,
             min(self.reads.nextDeadline(after: now), self.sender.nextDeadline(after: now))
@@ -183,6 +186,7 @@ struct PendingProposal: Sendable {
     let time: Timestamp?
     /// The number of revisions to reserve before it.
     let reserved: Int
+    let isHeavy: Bool
     let acceptedAt: Tick
     /// Whether a leader was given it: then nobody can tell whether it will commit.
     var isHandedOver = false
@@ -284,7 +288,8 @@ extension Replica {
             self.raft.step(message, now: now)
             self.notePositions()
         }
-        self.proposeForwarded(batch.forwards, from: peer, now: now)
+        if let index = batch.prepared { self.held.notePrepared(index, on: peer) }
+        self.proposeForwarded(batch.forwards, now: now)
         for refusal in batch.refusals { self.refused(refusal, by: peer, now: now) }
         for request in batch.evaluations {
             self.answer(request, from: peer, time: self.clock.time(at: now) ?? wallTime)

@@ -28,6 +28,8 @@ package enum ReplicaLimits {
     package static let proposalLotBytesMax = 4 << 20
     /// A change set with this many parts takes some milliseconds, and is applied on another thread.
     package static let applyJobPartsMin = 500
+    /// How often the rollbacks of one organization can go before the same heavy write, so that none can stop it.
+    package static let interruptionsMax = 8
     /// How long writes rest after a node that was taken for the leader refused them.
     package static let forwardPauseMilliseconds: UInt64 = 10
     /// When a caller that was refused for lack of room should try again.

@@ -97,6 +97,8 @@ package struct Turn: Sendable {
     package var fetches: [FetchRequest] = []
     /// Perform it on another thread, then call `Replica.applied`.
     package var applyJob: ApplyJob?
+    /// Release them on another thread: freeing a large result takes long.
+    package var droppedJobs: [ApplyJob] = []
     /// Who belongs to the cluster, when that changed, and in the first turn: open links to the new
     /// peers, close those to the others, tell the client loops.
     package var topology: Topology?

@@ -59,10 +59,23 @@ extension SimulatedWorld {
             let now = self.nodes[index].wallTime(at: self.now)
             submission.at = now.advanced(by: Int64(self.draw(1...1_500)))
         }
+        if self.happens(permille: 300) { self.interruptChangeSet() }
         guard staged > 0 else { return self.send(.submitChanges(submission), to: index) }
         let portion = ChangeSetPortion(organization: organization, parts: Array(parts[..<staged]))
         self.send(.stageChanges(portion), to: index)
         self.staged = StagedChanges(call: CallID(self.nextCall), submission: submission)
+    }
+
+    /// Sends a rollback that may arrive while the nodes prepare a set; it names no flag, so only its place matters.
+    private func interruptChangeSet() {
+        guard let index = self.chooseNode() else { return }
+        self.nextCall += 1
+        let request = WriteRequest(command: .emergencyRollback(Self.environment, FlagKey("none")))
+        let write = self.write(request, call: self.nextCall, index)
+        self.plan(
+            .request(node: index, life: self.nodes[index].life, write),
+            after: self.draw(1...300_000)
+        )
     }
 
     /// Submits the rest of a set, to any node, once its first portion is staged.

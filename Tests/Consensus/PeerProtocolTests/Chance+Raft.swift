@@ -97,7 +97,10 @@ extension Chance {
     mutating func batch() -> PeerBatch {
         var batch = PeerBatch()
         batch.raft = self.messages()
-        batch.forwards = [Forward(proposal: self.proposal(), payload: self.bytes(0...50))]
+        batch.forwards = [
+            Forward(proposal: self.proposal(), payload: self.bytes(0...50), isHeavy: true)
+        ]
+        batch.prepared = LogIndex(7)
         batch.refusals = [
             ForwardRefusal(proposal: self.proposal(), leader: self.node(), overloaded: true),
             ForwardRefusal(

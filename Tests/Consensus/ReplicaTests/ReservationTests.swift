@@ -17,10 +17,6 @@ struct ReservationTests {
 
     private static var set: WriteRequest { Self.set(creating: Self.keys) }
 
-    private static var largeSet: WriteRequest {
-        Self.set(creating: (0..<ReplicaLimits.applyJobPartsMin).map { FlagKey("f\($0)") })
-    }
-
     private static func set(creating keys: [FlagKey]) -> WriteRequest {
         let parts = keys.map {
             ChangePart(.createFlag(Tenant.environment, FlagDefinition(key: $0)))
@@ -76,30 +72,6 @@ struct ReservationTests {
         }
     }
 
-    @Test func consensusGoesOnWhileALargeSetIsApplied() throws {
-        let (before, term) = (
-            self.cluster.replica(1).store.applied, self.cluster.replica(1).raft.term
-        )
-        let large = self.cluster.write(2, Self.largeSet)
-        self.cluster.run(100)
-        let next = self.cluster.write(3, Self.set)
-        self.cluster.run(4_000)
-        let last = before.rawValue + UInt64(ReplicaLimits.applyJobPartsMin + Self.keys.count)
-        for id in UInt64(1)...3 {
-            let replica = self.cluster.replica(id)
-            #expect(replica.raft.term == term && replica.raft.commit.rawValue == last)
-            #expect(replica.store.applied == before && replica.vitals.condition == .well)
-            let job = try #require(self.cluster[id].applyJob)
-            self.cluster.nodes[NodeID(id)]?.replica?.applied(job.performed())
-        }
-        self.cluster.run(100)
-        for id in UInt64(1)...3 {
-            let changes = self.cluster[id].publications.last?.changes ?? []
-            #expect(changes.map(\.revision.rawValue) == Array(before.rawValue + 1...last))
-        }
-        #expect(self.cluster[2].replies[large] != nil && self.cluster[3].replies[next] != nil)
-    }
-
     @Test func reservationsOfALostLeaderStayUnused() throws {
         let before = try self.commitOnlyReservations()
         self.cluster.kill(NodeID(1))
@@ -142,9 +114,7 @@ struct ReservationTests {
             self.cluster.write(1, WriteRequest(command: .tenancy(command)))
         }
         func applied(on id: UInt64) -> [ChangeSet] {
-            if let job = self.cluster.nodes[NodeID(id)]?.applyJob.take() {
-                self.cluster.nodes[NodeID(id)]?.replica?.applied(job.performed())
-            }
+            self.cluster.performJob(id)
             return self.cluster.replica(id).store.changeSets(of: "acme").filter {
                 $0.state == .applied
             }

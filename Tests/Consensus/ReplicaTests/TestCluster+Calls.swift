@@ -62,11 +62,21 @@ extension TestCluster {
             call: call,
             payload: command.encode(),
             isRepeatable: request.session != .zero,
+            isUrgent: request.command.isUrgent,
             time: ahead == 0 ? time : nil,
-            reserved: self.replica(id).store.revisionsToReserve(for: request.command)
+            reserved: self.replica(id).store.revisionsToReserve(for: request.command),
+            isHeavy: self.replica(id).store.isHeavy(request.command)
         )
         self.input(id) { $0.submit(submission, now: self.now) }
         return call
+    }
+
+    /// Performs the job that a node has handed out; returns whether it had one.
+    @discardableResult
+    func performJob(_ id: UInt64) -> Bool {
+        guard let job = self.nodes[NodeID(id)]?.applyJob.take() else { return false }
+        self.input(id) { $0.applied(job.performed()) }
+        return true
     }
 
     /// Opens a session and returns it.

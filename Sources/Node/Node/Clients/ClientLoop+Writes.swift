@@ -117,7 +117,8 @@ extension ClientLoop {
                     for: write.command,
                     isProposal: write.isProposal,
                     by: caller.actor
-                )
+                ),
+                isHeavy: self.store.isHeavy(write.command)
             )
             return .submit(submission)
         }

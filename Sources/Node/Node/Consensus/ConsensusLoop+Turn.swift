@@ -29,7 +29,7 @@ extension ConsensusLoop {
             }
             self.replica.tick(now, wallTime: self.time.wallTime)
         }
-        let turn = self.replica.turn(now)
+        var turn = self.replica.turn(now)
         self.followClock()
         self.metrics.observe(leader: self.replica.raft.leader)
         if let topology = turn.topology { self.follow(topology) }
@@ -37,6 +37,7 @@ extension ConsensusLoop {
         for batch in turn.persists { ports.log.submit(.persist(batch)) }
         for fetch in turn.fetches { ports.log.submit(.fetch(fetch)) }
         for send in turn.sends { self.send(send) }
+        if !turn.droppedJobs.isEmpty { ports.applier.release(&turn.droppedJobs) }
         if let job = turn.applyJob { self.perform(job, on: ports.applier) }
         self.deliver(turn, to: ports.clients, now: now)
         self.gatherRecords(turn, for: ports.ledger)

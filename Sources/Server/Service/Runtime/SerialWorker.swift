@@ -77,4 +77,17 @@ extension JobThread {
             for job in jobs { job() }
         }
     }
+
+    /// Takes values away, and frees them on this thread.
+    package func release<Value: Sendable>(_ values: inout [Value]) {
+        let box = Box(exchange(&values, with: []))
+        self.submit { box.values.withLock { $0 = [] } }
+    }
+}
+
+/// The only owner of some values, whoever lets go of it last.
+private final class Box<Value: Sendable>: Sendable {
+    let values: Mutex<[Value]>
+
+    init(_ values: consuming [Value]) { self.values = Mutex(values) }
 }

@@ -1534,7 +1534,7 @@ void   bandera__peer__v1__log_command__free_unpacked
   assert(message->base.descriptor == &bandera__peer__v1__log_command__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__peer__v1__peer_batch__field_descriptors[18] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__peer_batch__field_descriptors[19] =
 {
   {
     "raft",
@@ -1752,6 +1752,18 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__peer_batch__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "prepared",
+    19,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__PeerBatch, prepared),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__peer_batch__field_indices_by_name[] = {
   11,   /* field[11] = administration */
@@ -1763,6 +1775,7 @@ static const unsigned bandera__peer__v1__peer_batch__field_indices_by_name[] = {
   3,   /* field[3] = evaluations */
   1,   /* field[1] = forwards */
   9,   /* field[9] = introduction */
+  18,   /* field[18] = prepared */
   5,   /* field[5] = probe */
   0,   /* field[0] = raft */
   10,   /* field[10] = refusal */
@@ -1776,7 +1789,7 @@ static const unsigned bandera__peer__v1__peer_batch__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__peer__v1__peer_batch__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 18 }
+  { 0, 19 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__peer_batch__descriptor =
 {
@@ -1786,7 +1799,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__peer_batch__descriptor =
   "Bandera__Peer__V1__PeerBatch",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__PeerBatch),
-  18,
+  19,
   bandera__peer__v1__peer_batch__field_descriptors,
   bandera__peer__v1__peer_batch__field_indices_by_name,
   1,  bandera__peer__v1__peer_batch__number_ranges,
@@ -4422,7 +4435,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__proposal_id__descriptor =
   (ProtobufCMessageInit) bandera__peer__v1__proposal_id__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__forward__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__forward__field_descriptors[4] =
 {
   {
     "proposal",
@@ -4460,8 +4473,21 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__forward__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "heavy",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Forward, heavy),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__forward__field_indices_by_name[] = {
+  3,   /* field[3] = heavy */
   1,   /* field[1] = payload */
   0,   /* field[0] = proposal */
   2,   /* field[2] = reserved */
@@ -4469,7 +4495,7 @@ static const unsigned bandera__peer__v1__forward__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__peer__v1__forward__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__forward__descriptor =
 {
@@ -4479,7 +4505,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__forward__descriptor =
   "Bandera__Peer__V1__Forward",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Forward),
-  3,
+  4,
   bandera__peer__v1__forward__field_descriptors,
   bandera__peer__v1__forward__field_indices_by_name,
   1,  bandera__peer__v1__forward__number_ranges,

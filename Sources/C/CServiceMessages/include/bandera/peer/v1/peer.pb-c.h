@@ -187,10 +187,14 @@ struct  Bandera__Peer__V1__PeerBatch
    * Which cluster's log the sender holds. 0 = none, or none that is named.
    */
   uint64_t cluster;
+  /*
+   * The index of an announcement whose write the sender is ready to apply at once. 0 = none.
+   */
+  uint64_t prepared;
 };
 #define BANDERA__PEER__V1__PEER_BATCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__peer_batch__descriptor) \
-    , 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, NULL, 0, NULL, NULL, 0,NULL, 0,NULL, NULL, NULL, NULL, NULL, 0 }
+    , 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, NULL, 0, NULL, NULL, 0,NULL, 0,NULL, NULL, NULL, NULL, NULL, 0, 0 }
 
 
 /*
@@ -942,10 +946,14 @@ struct  Bandera__Peer__V1__Forward
    * The number of revisions that the leader reserves before it, for the parts of a change set.
    */
   uint32_t reserved;
+  /*
+   * Applying it takes long, so the leader announces it first.
+   */
+  protobuf_c_boolean heavy;
 };
 #define BANDERA__PEER__V1__FORWARD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__forward__descriptor) \
-    , NULL, {0,NULL}, 0 }
+    , NULL, {0,NULL}, 0, 0 }
 
 
 struct  Bandera__Peer__V1__ForwardRefusal
