@@ -103,12 +103,12 @@ class Cluster:
         draft.write_text("".join((self.folder / name / "ca.pem").read_text() for name in folders))
         draft.replace(self.folder / "ca.pem")
 
-    def run(self, command):
+    def run(self, command, seconds=180):
         arguments = ["bandera", *command.split()]
-        return subprocess.run(arguments, cwd=self.folder, env=self.variables, capture_output=True, text=True, timeout=180)
+        return subprocess.run(arguments, cwd=self.folder, env=self.variables, capture_output=True, text=True, timeout=seconds)
 
-    def json(self, command):
-        result = self.run(f"{command} -o json")
+    def json(self, command, seconds=180):
+        result = self.run(f"{command} -o json", seconds)
         assert result.returncode == 0, result.stderr
         return json.loads(result.stdout)
 
