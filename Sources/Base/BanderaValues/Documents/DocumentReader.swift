@@ -1,6 +1,7 @@
 /// Reads a document's members by name, and says which one is missing, unknown or wrong.
 ///
-/// A member that is null is read as if it were missing.
+/// A member that is null is read as if it were missing. Names are compared by their bytes, which is several
+/// times as fast as `==`: a node reads every stored object at its start.
 package struct DocumentReader {
     /// Numbers from here on are milliseconds since 1970, not a year or a day: this is in March 1973.
     private static let millisecondsMin: UInt64 = 100_000_000_000
@@ -15,7 +16,7 @@ package struct DocumentReader {
     /// `what` is what the document stands for in an error, such as `a rule`.
     package init(_ document: Value, _ what: String, _ names: [String]) throws(FlagsError) {
         try self.init(opening: document, what)
-        for field in self.fields where !names.contains(field.name) {
+        for field in self.fields where !names.contains(where: { $0.isSame(as: field.name) }) {
             throw FlagsError(
                 .invalidDocument,
                 "unknown member \(TextRules.quoted(field.name)) in \(what); expected one of: "
@@ -76,8 +77,9 @@ package struct DocumentReader {
 
     /// The member; null when it is missing.
     package func value(_ name: String) -> Value {
-        for index in self.fields.indices where self.fields[index].name == name {
-            return self.fields[index].value
+        let fields = self.fields.span
+        for index in fields.indices where fields[index].name.isSame(as: name) {
+            return fields[index].value
         }
         return .null
     }
@@ -143,6 +145,7 @@ package struct DocumentReader {
     }
 
     /// A whole number; `nil` when it is missing.
+    @specialized(where Number == UInt64)
     package func wholeIfAny<Number: FixedWidthInteger>(
         _ name: String,
         as type: Number.Type = Number.self
@@ -309,12 +312,13 @@ package struct DocumentReader {
 
     /// Runs `read`, and says in its error where in the document it was.
     package func within<Item>(
-        _ name: String,
+        _ name: @autoclosure () -> String,
         _ read: () throws(FlagsError) -> Item
     ) throws(FlagsError) -> Item {
         do {
             return try read()
         } catch {
+            let name = name()
             throw FlagsError(error.code, .inMember(name, error.phrase), member: error.member)
                 .within(self.path(name))
         }
