@@ -272,19 +272,37 @@ def declared(contract: Contract, message: Message) -> list[str]:
     return [*lines, "}", ""]
 
 
+def sparse(one: Property) -> list[str]:
+    """A part that takes one word while it is empty."""
+    stored, empty = f"{one.name}IfAny", f"{one.type}()"
+    return [
+        "",
+        "/// `nil` while it is empty, which saves its memory.",
+        f"@safe @exclusivity(unchecked) private var {stored}: Indirect<{one.type}>?",
+        f"var {one.name}: {one.type} {{",
+        f"get {{ self.{stored}?.wrappedValue ?? {empty} }}",
+        f"set {{ self.{stored} = newValue == {empty} ? nil : Indirect(wrappedValue: newValue) }}",
+        "}",
+    ]
+
+
 def storage(parts: list[Property]) -> list[str]:
     """An object of a type's parts, and what makes two that are equal the same for everybody else."""
     parameters = ", ".join(f"{one.name}: {one.type}" for one in parts)
     copies = ", ".join(f"{one.name}: self.parts.{one.name}" for one in parts)
     tests = [same(one.type, f"lhs.parts.{one.name}", f"rhs.parts.{one.name}") for one in parts]
+    # A group of fields is large, and most values leave it empty.
+    groups = [one for one in parts if one.field and "flat" in one.field.options]
+    plain = [one for one in parts if one not in groups]
     return [
         "/// `@unchecked Sendable`: they change only while a single value holds them,",
         "/// and no access outlasts one accessor, so none can overlap another.",
         "private final class Parts: @unchecked Sendable {",
-        *(f"@safe @exclusivity(unchecked) var {one.name}: {one.type}" for one in parts),
+        *(f"@safe @exclusivity(unchecked) var {one.name}: {one.type}" for one in plain),
+        *(line for one in groups for line in sparse(one)),
         "",
         f"init({parameters}) {{",
-        *(f"self.{one.name} = {one.name}" for one in parts),
+        *(f"self.{one.name} = {one.name}" for one in plain + groups),
         "}",
         "}",
         "",

@@ -20,6 +20,34 @@ import Testing
         }
     }
 
+    @Test func aGroupOfFieldsThatIsEmptiedEqualsOneThatWasNeverSet() {
+        var definition = FlagDefinition(key: FlagKey("x"))
+        definition.audience.plans = ["x"]
+        definition.labels.owner = "x"
+        definition.targeting.weightsHashing.seed = 1
+        #expect(definition.audience.plans == ["x"] && definition.labels.owner == "x")
+        #expect(definition.targeting.weightsHashing.seed == 1)
+        definition.audience.plans = []
+        definition.labels.owner = ""
+        definition.targeting.weightsHashing.seed = 0
+        #expect(Set([definition, FlagDefinition(key: FlagKey("x"))]).count == 1)
+    }
+
+    @Test func sharingEqualPartsChangesNoValue() {
+        let (composed, decomposed) = ("jos\u{E9}", "jose\u{301}")
+        let plain = Fixture.flag { $0.variations = FlagDefinition.defaultVariations }
+        let alike = Fixture.flag(composed) {
+            $0.salt = decomposed
+            $0.createdBy = composed
+            $0.updatedBy = decomposed
+        }
+        for flag in [plain, alike, Samples.flag] {
+            var shared = flag
+            shared.shareEqualParts()
+            #expect(shared == flag)
+        }
+    }
+
     @Test func aCopyThatIsChangedLeavesTheOtherAsItWas() {
         let original = Fixture.flag { $0.name = "first" }
         let edits: [(inout Flag) -> Void] = [

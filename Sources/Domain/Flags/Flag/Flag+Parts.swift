@@ -9,6 +9,15 @@ extension Flag {
         }
         return nil
     }
+
+    /// Saves memory after decoding: fields that are equal share their storage, and no value changes.
+    package mutating func shareEqualParts() {
+        if self.variations == FlagDefinition.defaultVariations {
+            self.variations = FlagDefinition.defaultVariations
+        }
+        if self.salt.isSame(as: self.key.rawValue) { self.salt = self.key.rawValue }
+        if self.updatedBy.isSame(as: self.createdBy) { self.updatedBy = self.createdBy }
+    }
 }
 
 extension Audience {

@@ -75,15 +75,15 @@ extension FlagDefinition {
         }
     }
 
+    /// The variations of a flag that states none.
+    package static let defaultVariations = [
+        Variation(name: "on", value: .bool(true)), Variation(name: "off", value: .bool(false)),
+    ]
+
     /// The definition with the defaults of its empty members.
     package func completed() -> FlagDefinition {
         var complete = self
-        if complete.variations.isEmpty {
-            complete.variations = [
-                Variation(name: "on", value: .bool(true)),
-                Variation(name: "off", value: .bool(false)),
-            ]
-        }
+        if complete.variations.isEmpty { complete.variations = Self.defaultVariations }
         if complete.onVariation.isEmpty {
             complete.onVariation = complete.variations.first?.name ?? ""
         }

@@ -125,8 +125,6 @@ public struct FlagDefinition: Hashable, Sendable {
     private final class Parts: @unchecked Sendable {
         @safe @exclusivity(unchecked) var numberType: String
         @safe @exclusivity(unchecked) var clientSide: Bool
-        @safe @exclusivity(unchecked) var targeting: Targeting
-        @safe @exclusivity(unchecked) var labels: FlagLabels
         @safe @exclusivity(unchecked) var bucketBy: String
         @safe @exclusivity(unchecked) var salt: String
         @safe @exclusivity(unchecked) var offVariation: String
@@ -134,13 +132,40 @@ public struct FlagDefinition: Hashable, Sendable {
         @safe @exclusivity(unchecked) var variations: [Variation]
         @safe @exclusivity(unchecked) var end: Timestamp?
         @safe @exclusivity(unchecked) var start: Timestamp?
-        @safe @exclusivity(unchecked) var audience: Audience
         @safe @exclusivity(unchecked) var rollout: RolloutPercentage
         @safe @exclusivity(unchecked) var status: FlagStatus
         @safe @exclusivity(unchecked) var enabled: Bool
         @safe @exclusivity(unchecked) var description: String
         @safe @exclusivity(unchecked) var name: String
         @safe @exclusivity(unchecked) var key: FlagKey
+
+        /// `nil` while it is empty, which saves its memory.
+        @safe @exclusivity(unchecked) private var targetingIfAny: Indirect<Targeting>?
+        var targeting: Targeting {
+            get { self.targetingIfAny?.wrappedValue ?? Targeting() }
+            set {
+                self.targetingIfAny =
+                    newValue == Targeting() ? nil : Indirect(wrappedValue: newValue)
+            }
+        }
+
+        /// `nil` while it is empty, which saves its memory.
+        @safe @exclusivity(unchecked) private var labelsIfAny: Indirect<FlagLabels>?
+        var labels: FlagLabels {
+            get { self.labelsIfAny?.wrappedValue ?? FlagLabels() }
+            set {
+                self.labelsIfAny = newValue == FlagLabels() ? nil : Indirect(wrappedValue: newValue)
+            }
+        }
+
+        /// `nil` while it is empty, which saves its memory.
+        @safe @exclusivity(unchecked) private var audienceIfAny: Indirect<Audience>?
+        var audience: Audience {
+            get { self.audienceIfAny?.wrappedValue ?? Audience() }
+            set {
+                self.audienceIfAny = newValue == Audience() ? nil : Indirect(wrappedValue: newValue)
+            }
+        }
 
         init(
             numberType: String,
@@ -164,8 +189,6 @@ public struct FlagDefinition: Hashable, Sendable {
         ) {
             self.numberType = numberType
             self.clientSide = clientSide
-            self.targeting = targeting
-            self.labels = labels
             self.bucketBy = bucketBy
             self.salt = salt
             self.offVariation = offVariation
@@ -173,13 +196,15 @@ public struct FlagDefinition: Hashable, Sendable {
             self.variations = variations
             self.end = end
             self.start = start
-            self.audience = audience
             self.rollout = rollout
             self.status = status
             self.enabled = enabled
             self.description = description
             self.name = name
             self.key = key
+            self.targeting = targeting
+            self.labels = labels
+            self.audience = audience
         }
     }
 
