@@ -4,22 +4,25 @@ internal import FlagStore
 internal import Flags
 
 extension FlagStoreContents {
-    /// Why no store can have had these contents; `nil` when one can.
+    /// A reason why no store can have had the contents of a file.
+    enum Fault: String {
+        case duplicate = "it has duplicate rows"
+        case stranger = "it has rows of an organization or environment that does not exist"
+        case newer = "it has rows that are newer than its revision"
+    }
+
+    /// The fault of a file's outline, if any; `LargeTableCheck` checks the other tables.
     ///
     /// An index that lies gives rows twice, or in another order; the tables' keys forbid it.
-    var fault: String? {
+    var fault: Fault? {
         guard Self.ascend(self.organizations, { [$0.id] }),
             Self.ascend(self.environments, { [$0.id.organization, $0.id.environment] }),
             Self.ascend(self.plans, { [$0.organization, $0.id] }),
-            Self.ascend(self.companies, { [$0.organization, $0.id] }),
             Self.ascend(self.members, { [$0.organization, $0.name] }),
             Self.ascend(self.tokens, { [$0.organization, $0.id] }),
             Self.ascend(self.signIns, { [$0.sha256] }),
             Self.ascend(self.resources, \.path),
             Self.ascend(self.codeScans, \.primaryKey),
-            Self.ascend(self.flags, { Self.path($0.environment, $0.flag.key.rawValue) }),
-            Self.ascend(self.segments, { Self.path($0.environment, $0.segment.key) }),
-            Self.ascend(self.totals, { Self.path($0.environment, $0.flag.rawValue) }),
             Self.ascend(self.windows, { [$0.organization] }),
             Self.ascend(self.uncounted, { Self.path($0.environment, "") }),
             Self.ascend(self.removals, { Self.path($0.environment, "") }),
@@ -27,14 +30,9 @@ extension FlagStoreContents {
             Self.ascend(self.releases.map(\.id)), Self.ascend(self.alerts.map(\.id)),
             Self.ascend(self.proposals.map(\.id)), Self.ascend(self.changeSets.map(\.set.id)),
             Self.ascend(self.sessions.map(\.id)), Self.ascend(self.cluster.epochs.map(\.start))
-        else { return "it has duplicate rows" }
-        if self.hasStrangers {
-            return "it has rows of an organization or environment that does not exist"
-        }
-        guard self.revisions.allSatisfy({ $0 <= self.applied }) else {
-            return "it has rows that are newer than its revision"
-        }
-        return nil
+        else { return .duplicate }
+        if self.hasStrangers { return .stranger }
+        return self.revisions.allSatisfy { $0 <= self.applied } ? nil : .newer
     }
 
     /// Whether something belongs to an organization or environment that is not there.
@@ -43,16 +41,15 @@ extension FlagStoreContents {
         let environments = Set(self.environments.map(\.id))
         let owners: [[String]] = [
             self.environments.map(\.id.organization), self.plans.map(\.organization),
-            self.companies.map(\.organization), self.members.map(\.organization),
+            self.members.map(\.organization),
             // A super admin's token belongs to the platform.
             self.tokens.map(\.organization).filter { !$0.isEmpty },
             self.resources.map(\.organization).filter { !$0.isEmpty },
             self.windows.map(\.organization), self.marks.map(\.marks.organization),
         ]
         let places: [[EnvironmentID]] = [
-            self.flags.map(\.environment), self.segments.map(\.environment),
             self.releases.map(\.environment), self.alerts.map(\.environment),
-            self.totals.map(\.environment), self.proposals.map(\.environment),
+            self.proposals.map(\.environment),
             self.codeScans.map(\.environment), self.experiments.map(\.experiment.environment),
             self.uncounted.map(\.environment), self.removals.map(\.environment),
             // A set without a home can be about to create its organization.
@@ -65,10 +62,9 @@ extension FlagStoreContents {
     private var revisions: [Revision] {
         let revisions: [[Revision]] = [
             self.organizations.map(\.revision), self.environments.map(\.revision),
-            self.plans.map(\.revision), self.companies.map(\.revision),
+            self.plans.map(\.revision),
             self.members.map(\.revision), self.tokens.map(\.revision),
-            self.flags.map(\.flag.revision), self.flags.compactMap(\.flag.release),
-            self.segments.map(\.segment.revision), self.releases.map(\.revision),
+            self.releases.map(\.revision),
             self.releases.map(\.id), self.alerts.map(\.id), self.sessions.map(\.id),
             self.proposals.map(\.revision), self.proposals.map(\.id),
             self.codeScans.map(\.revision), self.experiments.map(\.experiment.revision),
@@ -84,18 +80,19 @@ extension FlagStoreContents {
         zip(ids, ids.dropFirst()).allSatisfy { $0 < $1 }
     }
 
-    /// Whether the keys ascend, byte by byte, as SQLite orders them.
     private static func ascend<Item>(_ items: [Item], _ key: (Item) -> [String]) -> Bool {
-        zip(items, items.dropFirst()).allSatisfy { earlier, later in
-            for (lesser, greater) in zip(key(earlier), key(later)) {
-                if lesser.utf8.elementsEqual(greater.utf8) { continue }
-                return lesser.utf8.lexicographicallyPrecedes(greater.utf8)
-            }
-            return false
-        }
+        zip(items, items.dropFirst()).allSatisfy { Self.precedes(key($0), key($1)) }
     }
 
-    private static func path(_ environment: EnvironmentID, _ key: String) -> [String] {
+    /// Compares two keys byte by byte, as SQLite orders them.
+    static func precedes(_ earlier: [String], _ later: [String]) -> Bool {
+        for (lesser, greater) in zip(earlier, later) where !lesser.isSame(as: greater) {
+            return lesser.utf8.lexicographicallyPrecedes(greater.utf8)
+        }
+        return false
+    }
+
+    static func path(_ environment: EnvironmentID, _ key: String) -> [String] {
         [environment.organization, environment.environment, key]
     }
 }

@@ -8,7 +8,17 @@ extension Ledger {
         try self.read { try Self.contents($0) }
     }
 
-    static func contents(_ database: Database) throws -> FlagStoreContents {
+    private static func contents(_ database: Database) throws -> FlagStoreContents {
+        var contents = try Self.outline(database)
+        contents.companies = try database.objects()
+        contents.flags = try Self.flags(database)
+        contents.segments = try database.objects()
+        contents.totals = try database.objects()
+        return contents
+    }
+
+    /// The contents without the large tables, which `LargeTableCheck` reads row by row.
+    static func outline(_ database: Database) throws -> FlagStoreContents {
         guard let state = try database.row(sql: "SELECT * FROM ledger_state") else {
             throw DatabaseError.corrupt("ledger_state is empty")
         }
@@ -19,8 +29,6 @@ extension Ledger {
             organizations: try database.objects(),
             environments: try database.objects(),
             plans: try database.objects(),
-            companies: try database.objects(),
-            flags: try Self.flags(database),
             members: try database.objects(),
             tokens: try database.objects(),
             signIns: try LedgerSchema.has(FormatLevel.epochs, database)
@@ -31,14 +39,12 @@ extension Ledger {
                 ? try database.objects() : [],
             experiments: try LedgerSchema.has(FormatLevel.epochs, database)
                 ? try database.experiments() : [],
-            segments: try database.objects(),
             releases: try database.objects(),
             alerts: try database.objects(),
             proposals: try LedgerSchema.has(FormatLevel.epochs, database)
                 ? try database.objects() : [],
             changeSets: try LedgerSchema.has(FormatLevel.events, database)
                 ? try database.changeSets() : [],
-            totals: try database.objects(),
             windows: try Self.windows(database),
             dropped: UInt64(bitPattern: try state.integer("dropped_usage")),
             marks: try LedgerSchema.has(FormatLevel.events, database) ? try database.marks() : [],
@@ -106,12 +112,20 @@ extension Ledger {
     /// All flags, by organization, environment and key.
     static func flags(_ database: Database) throws -> [FlagStoreContents.EnvironmentFlag] {
         var flags: [FlagStoreContents.EnvironmentFlag] = []
+        try Self.forEachFlag(database) { flags.append($0) }
+        return flags
+    }
+
+    /// Visits all flags in that order, and keeps none in memory.
+    static func forEachFlag(
+        _ database: Database,
+        _ visit: (FlagStoreContents.EnvironmentFlag) -> Void
+    ) throws {
         var decoder = FlagRowDecoder()
         let rows = try database.cursor(
             sql: "SELECT * FROM feature_flags ORDER BY organization, environment, key"
         )
-        while let row = try rows.next() { flags.append(try decoder.placed(row)) }
-        return flags
+        while let row = try rows.next() { visit(try decoder.placed(row)) }
     }
 
     /// The flags of an environment, archived ones too.

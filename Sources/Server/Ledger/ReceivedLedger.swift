@@ -32,11 +32,13 @@ struct ReceivedLedger {
             guard rows <= self.limits.stateRowsMax else {
                 throw self.refusal("it has too many rows: \(rows)")
             }
-            let contents = try Ledger.contents(database)
+            let contents = try Ledger.outline(database)
             guard contents.applied == applied else {
                 throw self.refusal("it is at revision \(contents.applied), not \(applied)")
             }
-            if let fault = contents.fault { throw self.refusal(fault) }
+            if let fault = try contents.fault ?? LargeTableCheck.fault(in: database, of: contents) {
+                throw self.refusal(fault.rawValue)
+            }
             if let fault = try HistoryHeads.fault(in: database, applied: applied) {
                 throw self.refusal(fault)
             }

@@ -81,13 +81,16 @@ extension Database {
     /// Every object of a kind, sorted by its key.
     func objects<Object: StoredObject>(_ type: Object.Type = Object.self) throws -> [Object] {
         var objects: [Object] = []
+        try self.forEach(type) { objects.append($0) }
+        return objects
+    }
+
+    /// Visits every object of a kind in the order of its key, and keeps none in memory.
+    func forEach<Object: StoredObject>(_ type: Object.Type, _ visit: (Object) -> Void) throws {
         let rows = try self.cursor(
             sql: "SELECT * FROM \(Object.table) ORDER BY \(Object.order)"
         )
-        while let row = try rows.next() {
-            objects.append(try Object.read(row))
-        }
-        return objects
+        while let row = try rows.next() { visit(try Object.read(row)) }
     }
 }
 
@@ -234,7 +237,9 @@ extension FlagStoreContents.EnvironmentFlag: StoredObject {
     var document: Value { self.flag.document }
 
     init(document: Value, row: Row) throws {
-        self.init(environment: try row.environment, flag: try Flag(document: document))
+        var flag = try Flag(document: document)
+        flag.shareEqualParts()
+        self.init(environment: try row.environment, flag: flag)
     }
 }
 

@@ -48,8 +48,6 @@ import Testing
             "UPDATE feature_flags SET target_plans = '[1'",
             "UPDATE feature_flags SET variations = replace(hex(zeroblob(100000)), '00', '[')",
             "UPDATE feature_flags SET description = hex(zeroblob(5000000))",
-            "UPDATE feature_flags SET environment = 'nowhere'",
-            "UPDATE feature_flags SET revision = 1000000",
             "UPDATE client_sessions SET last_used = -1",
             "UPDATE client_sessions SET refusal_code = 'no', outcome_revision = NULL",
             "DELETE FROM organizations",
@@ -66,7 +64,6 @@ import Testing
             "UPDATE write_windows SET organization = 'nobody'",
             "UPDATE feature_flags SET targeting = '{\"rules\":7}'",
             "UPDATE feature_flags SET tags = '{}'",
-            "UPDATE feature_flags SET release = 1000000",
             "UPDATE history_heads SET hash = 'x'",
             "UPDATE history_heads SET last_id = last_id - 1",
             "DELETE FROM history_heads",
@@ -104,13 +101,39 @@ import Testing
         try self.expectRefusal(of: change, try Stations(format: FormatLevel.epochs))
     }
 
-    private func expectRefusal(of change: String, _ stations: Stations) throws {
+    @Test(
+        arguments: [
+            "companies SET organization = 'no', document = json_set(document, '$.organization', 'no')",
+            "feature_flags SET environment = 'no'", "segments SET environment = 'no'",
+            "usage_totals SET environment = 'no', document = json_set(document, '$.environment', 'acme/no')",
+        ]
+    )
+    func aRowOfALargeTableNeedsAnOwner(change: String) throws {
+        try self.expectRefusal(of: "UPDATE \(change)", try Stations(), saying: "does not exist")
+    }
+
+    @Test(
+        arguments: [
+            "companies SET revision = 9999, document = json_set(document, '$.revision', 9999)",
+            "feature_flags SET revision = 9999", "feature_flags SET release = 9999",
+            "segments SET revision = 9999, document = json_set(document, '$.revision', 9999)",
+        ]
+    )
+    func aRowOfALargeTableIsNotNewerThanItsFile(change: String) throws {
+        try self.expectRefusal(of: "UPDATE \(change)", try Stations(), saying: "than its revision")
+    }
+
+    private func expectRefusal(
+        of change: String,
+        _ stations: Stations,
+        saying ending: String = ""
+    ) throws {
         let folder = try TemporaryFolder()
         try Data(stations.bytes).write(to: URL(filePath: folder.file))
         try folder.edit(change)
         let bytes = [UInt8](try Data(contentsOf: URL(filePath: folder.file)))
         #expect(bytes != stations.bytes)
-        #expect(try !self.isTaken(bytes, stations))
+        #expect(try !self.isTaken(bytes, stations, refusalEnding: ending))
     }
 
     @Test func aLedgerWithATriggerIsNotOpened() throws {
@@ -124,7 +147,11 @@ import Testing
     }
 
     /// Receives the bytes as a node does, and if they are taken, uses everything in them.
-    private func isTaken(_ bytes: [UInt8], _ stations: Stations) throws -> Bool {
+    private func isTaken(
+        _ bytes: [UInt8],
+        _ stations: Stations,
+        refusalEnding: String = ""
+    ) throws -> Bool {
         let folder = try TemporaryFolder()
         let files = stations.files(folder)
         let label = SnapshotLabel(
@@ -142,7 +169,7 @@ import Testing
         do {
             try files.finish(incoming)
         } catch let error {
-            #expect(error.code == .badCopy, "\(error)")
+            #expect(error.code == .badCopy && error.message.hasSuffix(refusalEnding), "\(error)")
             #expect(folder.names.isEmpty, "\(error)")
             return false
         }
