@@ -36,15 +36,15 @@ def cpu_seconds(node: Node) -> float:
 
 
 def memory(node: Node, field: str = "VmRSS") -> int:
-    """The resident bytes, or with `VmHWM` their peak."""
+    """The resident bytes; with `VmHWM` their peak, and with `RssAnon` those that are not pages of files."""
     [kibibytes] = re.findall(rf"{field}:\s+(\d+)", Path(f"/proc/{node.process.pid}/status").read_text())
     return int(kibibytes) << 10
 
 
 def settled_memory(node: Node) -> int:
-    """jemalloc returns free pages to the system within 10 seconds."""
+    """The anonymous memory, after the 10 seconds in which jemalloc returns free pages to the system."""
     time.sleep(12)
-    return memory(node)
+    return memory(node, "RssAnon")
 
 
 def add_organization(cluster: Cluster, number: int) -> None:
@@ -87,15 +87,15 @@ def measure(cluster: Cluster, count: int, kept: Path | None) -> None:
     else:
         with ThreadPoolExecutor(3) as pool:
             list(pool.map(lambda number: add_organization(cluster, number), range(count)))
-        print(f"after the writes: {settled_memory(node) / MIB:,.0f} MiB")
+        print(f"after the writes: {settled_memory(node) / MIB:,.0f} MiB anonymous")
         node.stop()
         if kept:
             shutil.copytree(data, kept)
     seconds = start(cluster)
     print(f"start: {seconds:.1f} s of CPU time; peak of {memory(node, 'VmHWM') / MIB:,.0f} MiB")
-    resident, flags = settled_memory(node), count * len(ENVIRONMENTS) * FLAGS
-    print(f"memory: {resident / MIB:,.0f} MiB, {empty / MIB:.0f} MiB when empty;", end=" ")
-    print(f"{(resident - empty) / flags:,.0f} bytes for each of {flags:,} flags")
+    anonymous, flags = settled_memory(node), count * len(ENVIRONMENTS) * FLAGS
+    print(f"memory: {anonymous / MIB:,.0f} MiB anonymous, {empty / MIB:.0f} MiB when empty;", end=" ")
+    print(f"{(anonymous - empty) / flags:,.0f} bytes for each of {flags:,} flags")
     back_up(cluster)
 
 

@@ -35,6 +35,8 @@ class Sample:
 
     minute: float
     resident: float
+    # Without the pages of the program's files, which the kernel evicts when it likes.
+    anonymous: float
     descriptors: int
     threads: int
     records: float
@@ -46,8 +48,9 @@ class Sample:
         process = psutil.Process(server.process.pid)
         records = sum(path.stat().st_size for path in server.folder.glob("data/ledger.sqlite"))
         sizes = records / MIB, process.io_counters().write_bytes / MIB
-        resident, cpu_seconds = process.memory_info().rss / MIB, sum(process.cpu_times()[:2])
-        return Sample(minute, resident, process.num_fds(), process.num_threads(), *sizes, cpu_seconds)
+        pages = process.memory_info()
+        memory = pages.rss / MIB, (pages.rss - pages.shared) / MIB
+        return Sample(minute, *memory, process.num_fds(), process.num_threads(), *sizes, sum(process.cpu_times()[:2]))
 
 
 class Team(Organization):
@@ -116,7 +119,7 @@ def soak(team: Team, servers: dict[str, Node], minutes: int) -> dict[str, list[S
     samples: dict[str, list[Sample]] = {name: [] for name in servers}
     tried, failed = collections.Counter[str](), collections.Counter[str]()
     actions, began = team.actions(), time.monotonic()
-    print("minute  process  resident MiB  descriptors  threads  record store MiB  written MiB")
+    print("minute  process  resident MiB  anonymous MiB  descriptors  threads  record store MiB  written MiB")
     for minute in range(minutes + 1):
         while (now := time.monotonic()) < began + minute * 60:
             action = random.choice(actions)
@@ -132,8 +135,8 @@ def soak(team: Team, servers: dict[str, Node], minutes: int) -> dict[str, list[S
                 last = Sample.of(server, (time.monotonic() - began) / 60)
                 samples[name].append(last)
                 print(
-                    f"{minute:6}  {name:7}  {last.resident:12.1f}  {last.descriptors:11}  {last.threads:7}"
-                    f"  {last.records:16.1f}  {last.written:11.1f}"
+                    f"{minute:6}  {name:7}  {last.resident:12.1f}  {last.anonymous:13.1f}  {last.descriptors:11}"
+                    f"  {last.threads:7}  {last.records:16.1f}  {last.written:11.1f}"
                 )
     print("\nfailed:", ", ".join(f"{name} {failed[name]} of {count}" for name, count in sorted(tried.items())))
     return samples
@@ -144,10 +147,11 @@ def summary(samples: list[Sample]) -> str:
     minutes = last.minute - first.minute
     bounds = sorted({(len(samples) - 1) * quarter // 4 for quarter in range(5)})
     quarters = [samples[start : end + 1] for start, end in itertools.pairwise(bounds)]
-    slopes = [statistics.linear_regression([s.minute for s in part], [s.resident for s in part]).slope for part in quarters]
+    slopes = [statistics.linear_regression([s.minute for s in part], [s.anonymous for s in part]).slope for part in quarters]
     return (
-        f"{first.resident:.0f} to {last.resident:.0f} MiB resident, by quarter {' '.join(f'{slope:+.2f}' for slope in slopes)}"
-        f" MiB/min; {first.descriptors} to {last.descriptors} descriptors; {first.threads} to {last.threads} threads;"
+        f"{last.resident:.0f} MiB resident; {first.anonymous:.0f} to {last.anonymous:.0f} MiB anonymous,"
+        f" by quarter {' '.join(f'{slope:+.2f}' for slope in slopes)} MiB/min;"
+        f" {first.descriptors} to {last.descriptors} descriptors; {first.threads} to {last.threads} threads;"
         f" record store {(last.records - first.records) / minutes:+.2f} MiB/min;"
         f" written {(last.written - first.written) / minutes:.1f} MiB/min;"
         f" {(last.cpu_seconds - first.cpu_seconds) / minutes / 60:.1%} of a core"
