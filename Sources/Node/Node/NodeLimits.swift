@@ -79,6 +79,11 @@ package enum NodeLimits {
     /// somebody wants to read it: what changes often meanwhile is written once.
     static let recordLotMax = 4_096
     static let recordLotInterval = TimeAmount.milliseconds(250)
+    /// Fewer rows than this wait for later lots, for at most this long or until somebody reads.
+    ///
+    /// Even a transaction of one write changes about 150 kB of pages.
+    static let recordRowsMin = 500
+    static let recordDelayMax = TimeAmount.seconds(5)
     /// The smallest frame that holds any event of a watch: the largest segment and some more.
     static let watchFrameBytesMin: UInt32 = 1 << 20
     /// A peer whose connection is silent for longer is taken for gone when it connects again.

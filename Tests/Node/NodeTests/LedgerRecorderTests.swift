@@ -74,6 +74,34 @@ struct LedgerRecorderTests {
         #expect(try ledger.applied() == Revision(7))
     }
 
+    @Test func smallLotsWaitUntilAnyReadOrTheTimer() throws {
+        let folder = try ScratchFolder(under: "/tmp")
+        defer { folder.remove() }
+        let files = LedgerFolder(folder.path, identity: Self.identity)
+        let recorder = LedgerRecorder(
+            ledger: try files.open(),
+            folder: files,
+            recorded: .zero,
+            runtime: SystemRuntime()
+        ) { _ in }
+        defer { recorder.close() }
+        func recorded(after job: LedgerThread.Job) throws -> UInt64 {
+            recorder.perform([job])
+            return try recorder.ledger.applied().rawValue
+        }
+        func read(_ revision: UInt64) -> LedgerThread.Job {
+            .read(LedgerThread.Read(atLeast: Revision(revision), perform: { _ in }))
+        }
+        #expect(try recorded(after: .gather([], through: Revision(1))) == 0)
+        #expect(try recorded(after: .gather([], through: Revision(2))) == 0)
+        #expect(try recorded(after: .retry) == 2)
+        #expect(try recorded(after: .gather([], through: Revision(3))) == 2)
+        // The panel names no revision.
+        #expect(try recorded(after: read(0)) == 3)
+        #expect(try recorded(after: read(4)) == 3)
+        #expect(try recorded(after: .gather([], through: Revision(4))) == 4)
+    }
+
     /// The records come in lots, and the next one may be a quarter of a second away.
     @Test func whoeverWaitsForARecordHasItFetched() throws {
         let folder = try ScratchFolder(under: "/tmp")

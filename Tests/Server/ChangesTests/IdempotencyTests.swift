@@ -59,7 +59,7 @@ struct IdempotencyTests {
         var holder = admin
         holder.token = token.first["secret"].string
         try holder.request("GET", "/api/v1/identity").success()
-        admin.cluster.advance(by: .seconds(3))
+        admin.cluster.advance(by: .seconds(6))
         let folder = admin.cluster.folder.path
         var stored = Data()
         for file in try FileManager.default.subpathsOfDirectory(atPath: folder)

@@ -152,16 +152,31 @@ extension ConsensusLoop {
             let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
             self.eventLoop.scheduleTask(in: NodeLimits.recordLotInterval) {
                 bound.value.isRecordLotScheduled = false
-                bound.value.submitRecords()
+                bound.value.submitRecords(mayWait: true)
+                bound.value.limitRecordDelay()
             }
         }
     }
 
-    func submitRecords() {
+    /// Ends the wait of small lots in time.
+    private func limitRecordDelay() {
+        guard !self.isRecordDelayLimited, self.ports != nil else { return }
+        self.isRecordDelayLimited = true
+        let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
+        self.eventLoop.scheduleTask(in: NodeLimits.recordDelayMax) {
+            bound.value.isRecordDelayLimited = false
+            bound.value.ports?.ledger.submit(.retry)
+        }
+    }
+
+    func submitRecords(mayWait: Bool = false) {
         guard let through = self.recordsThrough, let ports = self.ports else {
             return
         }
-        ports.ledger.submit(.record(self.records, through: through))
+        ports.ledger.submit(
+            mayWait
+                ? .gather(self.records, through: through) : .record(self.records, through: through)
+        )
         self.records = []
         self.recordsThrough = nil
         if let wanted = self.recordsWanted, wanted <= through { self.recordsWanted = nil }

@@ -85,6 +85,7 @@ package final class ConsensusLoop {
     /// Up to where somebody waits for the record store; `nil` while nobody does.
     var recordsWanted: Revision?
     var isRecordLotScheduled = false
+    var isRecordDelayLimited = false
     /// Whoever waits for this node to be ready to stop.
     var stopping: EventLoopPromise<StopOutcome>?
 
@@ -108,6 +109,7 @@ package final class ConsensusLoop {
         for link in self.links.values { link.stop() }
         self.links = [:]
         self.submitRecords()
+        self.ports?.ledger.submit(.retry)
         self.ports = nil
         self.stopping?.succeed(.ready)
         self.stopping = nil

@@ -16,7 +16,7 @@ final class LedgerRecorder: @unchecked Sendable {
     private let durations: DurationRecorder
     private let report: @Sendable (LedgerThread.Event) -> Void
     private var recorded: Revision
-    /// Handed over and not yet recorded: more than one lot only while writing fails or is held.
+    /// Handed over and not yet recorded: more than one lot while they are small, or writing fails or is held.
     private var backlog: [AppliedRecord] = []
     private var backlogThrough: Revision
     private var hasFailed = false
@@ -57,12 +57,14 @@ final class LedgerRecorder: @unchecked Sendable {
         var snapshot: SnapshotPosition?
         for job in jobs {
             switch job {
-            case .record(let applied, let revision):
+            case .record(let applied, let revision), .gather(let applied, let revision):
                 self.backlogThrough = revision
                 if self.backlog.isEmpty { self.backlog = applied } else { self.backlog += applied }
             case .read(let read):
                 self.reads.append(read)
             case .hold(let hold):
+                // A comparison of nodes includes what has gathered.
+                self.record()
                 self.begin(hold)
             case .release(let id):
                 self.holds.removeAll { $0 == id }
@@ -81,7 +83,7 @@ final class LedgerRecorder: @unchecked Sendable {
         }
         // What is still to be recorded is in the snapshot.
         if let snapshot { self.install(snapshot) }
-        guard !self.hasFailed else { return }
+        guard !self.hasFailed, !self.mayWait(after: jobs) else { return }
         self.record()
         if mustBeDurable, !self.hasFailed { self.makeDurable() }
         self.readWhatIsDue()
@@ -101,6 +103,23 @@ final class LedgerRecorder: @unchecked Sendable {
     }
 
     // MARK: Recording
+
+    /// Whether the backlog is small, and nobody needs it yet.
+    private func mayWait(after jobs: [LedgerThread.Job]) -> Bool {
+        guard jobs.allSatisfy({ if case .gather = $0 { true } else { false } }), self.reads.isEmpty,
+            self.digests.isEmpty
+        else { return false }
+        var rows = 0
+        for effect in self.backlog.lazy.flatMap(\.applied.effects) {
+            switch effect {
+            case .usage(let usage): rows += usage.count
+            case .changeSetPortion(let portion, _): rows += portion.parts.count
+            default: rows += 1
+            }
+            guard rows < NodeLimits.recordRowsMin else { return false }
+        }
+        return true
+    }
 
     /// Records as far as it may, with a stop at each revision that is to be digested.
     private func record() {

@@ -12,6 +12,8 @@ final class LedgerThread: Sendable {
     enum Job: Sendable {
         /// Applied commands, and the revision they lead up to.
         case record([AppliedRecord], through: Revision)
+        /// The same, but if they have few rows, they wait for the next job of another kind.
+        case gather([AppliedRecord], through: Revision)
         /// A read of everything up to a revision, made once that is recorded, on another thread.
         case read(Read)
         /// Record nothing until the hold is released or turned into a digest.
@@ -26,7 +28,7 @@ final class LedgerThread: Sendable {
         case emptyLog
         /// Swap the received snapshot in: its marker is durable in the log.
         case install(SnapshotPosition)
-        /// Try again what a full disk or a lock prevented.
+        /// Record what has gathered, or what a full disk or a lock prevented.
         case retry
     }
 
