@@ -165,8 +165,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Operations",
             """
-            BanderaClientProtocol BanderaWire FlagStore Flags Ledger PeerProtocol Raft Relaying
-            Replica Service
+            BanderaClientProtocol BanderaUsage BanderaWire FlagStore Flags Ledger Logging
+            PeerProtocol Raft Relaying Replica Service
             """
         ),
         library(

@@ -12,21 +12,26 @@ extension UsageResolution {
         return isOver ? time : Timestamp(milliseconds: start)
     }
 
-    /// How long periods are kept before they are forgotten: minutes for two days, hours for 90
-    /// days, days for five years.
-    package var retentionMilliseconds: Int64 {
+    /// The start of the period that is `count` periods before that of `time`.
+    package func start(_ count: UInt32, before time: Timestamp) -> Timestamp {
+        let (earlier, isOver) = time.milliseconds.subtractingReportingOverflow(
+            Int64(count) * self.milliseconds
+        )
+        return self.start(of: isOver ? time : Timestamp(milliseconds: earlier))
+    }
+
+    /// The number of past periods whose totals are kept: two days of minutes, 90 days of hours, and
+    /// five years of days.
+    package var periodsKept: UInt32 {
         switch self {
-        case .minute: 2 * UsageResolution.day.milliseconds
-        case .hour: 90 * UsageResolution.day.milliseconds
-        case .day: 1_827 * UsageResolution.day.milliseconds
+        case .minute: 2 * 1_440
+        case .hour: 90 * 24
+        case .day: 1_827
         }
     }
 
-    /// The first period that is still kept at `now`: earlier ones are to be forgotten.
+    /// The first period whose totals are still kept at `now`.
     package func oldestKept(at now: Timestamp) -> Timestamp {
-        let (oldest, isOver) = now.milliseconds.subtractingReportingOverflow(
-            self.retentionMilliseconds
-        )
-        return self.start(of: Timestamp(milliseconds: isOver ? now.milliseconds : oldest))
+        self.start(self.periodsKept, before: now)
     }
 }

@@ -32,6 +32,14 @@ package struct ClusterState: Documented, Hashable {
     package var revocations: [CertificateRevocation]
     /// The last recoveries and restores, oldest first.
     package var recoveries: [Recovery] = []
+    /// The retention that an operator has set or an upgrade has kept; none before format level 4.
+    package var ownRetention: RetentionState?
+
+    /// The retention in force.
+    package var retention: RetentionState {
+        self.ownRetention
+            ?? RetentionState(FormatRules(self.format).hasRetention ? .standard : .longest)
+    }
 
     /// That of a new cluster, and of one that release 591e845 wrote.
     package init(
@@ -61,7 +69,7 @@ package struct ClusterState: Documented, Hashable {
 }
 
 extension ClusterState {
-    /// `format`, `id` in hexadecimal, `epochs`, `revocations`, `notifications` and `recoveries`.
+    /// `format`, `id` in hexadecimal, `epochs`, `revocations`, `notifications`, `recoveries` and `retention`.
     package var document: Value {
         .document([
             "format": .whole(self.format),
@@ -70,12 +78,15 @@ extension ClusterState {
             "recoveries": .documents(self.recoveries),
             "epochs": .documents(self.epochs),
             "revocations": .documents(self.revocations),
+            "retention": self.ownRetention?.document ?? .null,
         ])
     }
 
     /// Reads `document`.
     package init(document: Value) throws(FlagsError) {
-        let names = ["format", "id", "epochs", "revocations", "notifications", "recoveries"]
+        let names = [
+            "format", "id", "epochs", "revocations", "notifications", "recoveries", "retention",
+        ]
         let reader = try DocumentReader(document, "a cluster's state", names)
         let id = try reader.text("id", default: "")
         guard let id = UInt64(id.isEmpty ? "0" : id, radix: 16) else {
@@ -89,6 +100,7 @@ extension ClusterState {
         )
         self.notifications = try reader.itemIfAny("notifications") ?? NotificationState()
         self.recoveries = try reader.items("recoveries")
+        self.ownRetention = try reader.itemIfAny("retention")
     }
 }
 

@@ -15,6 +15,10 @@ extension FlagStore {
                         + "raised one by one, not to \(level)"
                 )
             }
+            // An upgrade deletes no usage: only a cluster without data gets the shorter default.
+            if level == FormatLevel.fourth, !self.tenants.isEmpty {
+                self.cluster.ownRetention = self.cluster.retention
+            }
             self.cluster.format = level
             if self.cluster.id == 0 { self.cluster.id = epoch }
             self.cluster.begin(epoch, at: stamp.revision)

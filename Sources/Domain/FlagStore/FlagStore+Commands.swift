@@ -80,6 +80,7 @@ extension FlagStore {
             try self.prune(.history(through: revision), of: organization, stamp)
         case .pruneUsage(let organization, let time, let sha256):
             try self.prune(.usage(before: time, sha256: sha256), of: organization, stamp)
+        case .setRetention(let retention): try self.set(retention, stamp)
         case .decideProposal(let environment, let id, let isApproved):
             try self.decide(id, in: environment, isApproved: isApproved, stamp)
         case .startExperiment(let environment, let key, let plan):

@@ -25,6 +25,11 @@ extension FlagStore {
             tenant.releases.values.map(\.release).filter(\.isUnfinished)
         }
         var effects: [Effect] = []
+        // The floors may lie ahead now. Record stores delete all expired rows before the time goes back.
+        if !self.cluster.retention.floors.isEmpty {
+            self.cluster.ownRetention?.floors = [:]
+            effects.append(.cluster(self.cluster))
+        }
         for before in unfinished.sorted(by: { $0.id < $1.id }) {
             var release = before
             release.restartHold(ifAfter: self.time)

@@ -6,6 +6,8 @@ internal import Flags
 package struct FlagStoreLimits: Hashable, Sendable {
     /// Resources of one kind in an organization; the service layer has lower limits for most kinds.
     package static let resourcesPerKindMax = 100_000
+    /// The longest retention of history that can be set.
+    static let historyDaysMax: UInt32 = 3_660
     /// The size of a resource as JSON.
     package static let resourceBytesMax = 64 << 10
     /// How long the receipt of an idempotency key is kept, by the times of commands.

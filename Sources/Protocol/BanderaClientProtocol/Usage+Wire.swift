@@ -10,6 +10,7 @@ extension UsageQueryResponse: WireMessage {
                 message.table = arena.usage(self.rows)
                 message.is_cut = self.isCut ? 1 : 0
                 message.may_be_in_others = self.mayBeInOthers ? 1 : 0
+                message.has_expired = self.hasExpired ? 1 : 0
             }
         )
     }
@@ -27,6 +28,7 @@ extension UsageQueryResponse: WireMessage {
                 isCut: raw.is_cut != 0
             )
             response.mayBeInOthers = raw.may_be_in_others != 0
+            response.hasExpired = raw.has_expired != 0
             return response
         }
     }

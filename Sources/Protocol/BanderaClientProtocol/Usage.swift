@@ -8,6 +8,8 @@ package struct UsageQueryResponse: Hashable, Sendable {
     package var isCut: Bool
     /// Whether usage of the value that the query names may be in rows of `UsageRow.others`.
     package var mayBeInOthers = false
+    /// Whether the oldest periods are missing, because only their totals are still kept.
+    package var hasExpired = false
 
     package init(revision: Revision, rows: [UsageRow], isCut: Bool) {
         self.revision = revision

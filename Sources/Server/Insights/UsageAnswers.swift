@@ -23,6 +23,7 @@ extension UsageQuery: ServedRequest {
                 rows: page.rows,
                 isCut: page.isCut
             )
+            response.hasExpired = page.hasExpired
             guard !["", UsageRow.others].contains(self.value) else { return response }
             var others = selection
             others.value = UsageRow.others

@@ -21,6 +21,8 @@ extension Database {
             if time < clock {
                 try transaction.write(LedgerBatch(Array(batch[start..<index])))
                 try self.forgetUsage(at: clock, countMax: .max)
+                var sweep = UsageSweep()
+                _ = try sweep.step(in: self, at: clock, countMax: .max)
                 start = index
             }
             clock = time

@@ -16,7 +16,7 @@ extension LastRemoval: StoredObject {
 extension Database {
     private static let inEnvironments = [
         "feature_flags", "segments", "releases", "alerts", "proposals", "usage_totals",
-        "feature_usage", "code_scans",
+        "code_scans",
     ]
     private static let inOrganizations = [
         "environments", "plans", "companies", "members", "tokens", "write_windows",
@@ -31,6 +31,10 @@ extension Database {
                 arguments: [id.organization, id.environment]
             )
         }
+        try self.removeUsage(
+            where: "organization = ? AND environment = ?",
+            [id.organization, id.environment]
+        )
         try self.removeExperiments(
             where: "organization = ? AND environment = ?",
             [id.organization, id.environment]
@@ -56,6 +60,7 @@ extension Database {
         for table in Self.inEnvironments + Self.inOrganizations + ofEvents {
             try self.execute(sql: "DELETE FROM \(table) WHERE organization = ?", arguments: [id])
         }
+        try self.removeUsage(where: "organization = ?", [id])
         try self.removeExperiments(where: "organization = ?", [id])
         try self.remove(Organization.self, [id])
     }

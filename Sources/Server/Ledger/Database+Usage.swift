@@ -11,11 +11,13 @@ internal import SQLite
 extension Database {
     /// Adds what records counted, in order, each judged by the clock of its own command.
     func write(counted: [(effect: Effect, clock: Timestamp)]) throws {
+        guard !counted.isEmpty else { return }
+        let retention = try self.retention()
         var denied = CallPeriods(.denied, self)
         var reads = CallPeriods(.reads, self)
         for (effect, clock) in counted {
             switch effect {
-            case .usage(let rows): try self.add(rows, at: clock)
+            case .usage(let rows): try self.add(rows, at: clock, retention)
             case .denied(let calls, let time): try denied.add(calls, at: time)
             case .reads(let calls, let time): try reads.add(calls, at: time)
             case .personErased(let person, _):
@@ -25,15 +27,32 @@ extension Database {
         }
     }
 
-    private func add(_ rows: [UsageRow], at clock: Timestamp) throws {
+    /// The retention in force at the recorded revision.
+    func retention() throws -> RetentionState {
+        var cluster = ClusterState()
+        guard try LedgerSchema.has(FormatLevel.epochs, self),
+            let row = try self.cachedStatement(sql: Self.retentionQuery).row()
+        else { return cluster.retention }
+        cluster.format = UInt32(clamping: try row.integer("format"))
+        cluster.ownRetention = try row.textIfAny("retention").map {
+            try RetentionState(document: JSONReader.value($0))
+        }
+        return cluster.retention
+    }
+
+    private static let retentionQuery =
+        "SELECT format, json_extract(document, '$.retention') AS retention FROM cluster_state"
+
+    private func add(_ rows: [UsageRow], at clock: Timestamp, _ retention: RetentionState) throws {
         guard !rows.isEmpty else { return }
         var statement = try RowStatement(self, sql: Self.usageAddition)
         for resolution in UsageResolution.allCases {
-            let oldest = resolution.oldestKept(at: clock)
+            let ofTotals = retention.oldestKept(resolution, by: .total, at: clock)
+            let ofOthers = retention.oldestKept(resolution, by: .company, at: clock)
             for row in rows {
                 let start = resolution.start(of: row.start)
                 // What would be forgotten at once is not written: a batch may end here or later.
-                guard start >= oldest else { continue }
+                guard start >= (row.dimension == .total ? ofTotals : ofOthers) else { continue }
                 statement.fill(row, in: resolution, from: start)
                 try statement.run()
             }
@@ -51,6 +70,26 @@ extension Database {
         for table in try CallTable.all(in: self) {
             let statement = try self.cachedStatement(sql: Self.removal(from: table))
             try statement.execute(arguments: [oldest, countMax])
+        }
+    }
+
+    /// Removes the usage of an organization, or of one of its environments.
+    ///
+    /// Searches each period that has rows, and so reads no rows of others.
+    func removeUsage(where owner: String, _ names: StatementArguments) throws {
+        let statement = try self.cachedStatement(
+            sql: """
+                WITH RECURSIVE periods(ms) AS (
+                    SELECT min(start_ms) FROM feature_usage WHERE resolution = ?1
+                    UNION ALL
+                    SELECT (SELECT min(start_ms) FROM feature_usage WHERE resolution = ?1 AND start_ms > ms)
+                    FROM periods WHERE ms IS NOT NULL
+                )
+                DELETE FROM feature_usage WHERE resolution = ?1 AND start_ms IN periods AND \(owner)
+                """
+        )
+        for resolution in UsageResolution.allCases {
+            try statement.execute(arguments: [resolution.rawValue] + names)
         }
     }
 

@@ -103,6 +103,7 @@ extension Ledger {
     ]
     private static let usageQuery = """
         SELECT * FROM feature_usage WHERE resolution = ? AND start_ms >= ?
+            AND (dimension = 'total' OR start_ms >= ?)
         ORDER BY start_ms, organization, environment, dimension, flag, variation, value
         """
     private static let historyQuery = "SELECT * FROM release_history WHERE id < ? ORDER BY id"
@@ -111,9 +112,11 @@ extension Ledger {
     /// when they come to it.
     private static func feedUsage(_ database: Database, to digest: inout RowDigest) throws {
         let clock = try Self.time(database)
+        let retention = try database.retention()
         for resolution in UsageResolution.allCases {
-            let oldest = resolution.oldestKept(at: clock).milliseconds
-            try digest.feed(Self.usageQuery, [resolution.rawValue, oldest])
+            let ofTotals = retention.oldestKept(resolution, by: .total, at: clock).milliseconds
+            let ofOthers = retention.oldestKept(resolution, by: .company, at: clock).milliseconds
+            try digest.feed(Self.usageQuery, [resolution.rawValue, ofTotals, ofOthers])
         }
         try Self.feed(.denied, at: clock, to: &digest)
     }

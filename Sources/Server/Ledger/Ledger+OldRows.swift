@@ -27,6 +27,24 @@ extension Ledger {
         }
     }
 
+    /// The revision of an organization's last change before `time`; `nil` if its history has none left.
+    ///
+    /// The rows about pruning do not count, or an idle organization would be pruned for ever.
+    package func lastChange(
+        of organization: String,
+        before time: Timestamp
+    ) throws(LedgerError) -> Revision? {
+        try self.read { database in
+            try database.row(
+                sql: """
+                    SELECT revision FROM release_history
+                    WHERE organization = ? AND time_ms < ? AND kind <> 'history' ORDER BY id DESC LIMIT 1
+                    """,
+                arguments: [organization, time.milliseconds]
+            )?.revision("revision")
+        }
+    }
+
     /// The rows of usage that the next step deletes, as lines of JSON.
     package func oldUsage(
         of organization: String,

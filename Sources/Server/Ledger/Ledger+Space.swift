@@ -2,7 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import SQLite
 
-/// Returns the space of pruned rows to the file system, with SQLite's incremental vacuum.
+/// Returns the space of pruned and expired rows to the file system, with SQLite's incremental vacuum.
 ///
 /// Release 591e845 rejects snapshots in that mode. So a file gets it at format level 2, not when it is
 /// created.
@@ -11,7 +11,8 @@ extension Ledger {
     ///
     /// It does not throw, because the caller would record the batch again. The next write reports a
     /// disk failure; after other errors, the next step of pruning tries again.
-    func returnSpace(after batch: [LedgerRecord]) {
+    func returnSpace(after batch: [LedgerRecord], hasSwept: Bool) {
+        if hasSwept { try? self.useWriter(self.shrinkIfSparse) }
         for record in batch {
             switch record.effects.first {
             case .cluster: try? self.useWriter(self.enableShrinking)
@@ -22,9 +23,7 @@ extension Ledger {
     }
 
     private func enableShrinking(_ database: Database) throws {
-        func setting(_ name: String) throws -> Int {
-            try database.value(Int.self, sql: "PRAGMA \(name)") ?? 0
-        }
+        let setting = database.setting
         let bytes = try (setting("page_count") - setting("freelist_count")) * setting("page_size")
         guard try setting("auto_vacuum") == 0, bytes <= self.limits.rebuiltBytesMax,
             try LedgerSchema.has(FormatLevel.epochs, database)
@@ -35,6 +34,15 @@ extension Ledger {
         try database.execute(sql: "PRAGMA temp_store = MEMORY")
         defer { try? database.execute(sql: "PRAGMA temp_store = DEFAULT") }
         try database.execute(sql: "PRAGMA auto_vacuum = INCREMENTAL; VACUUM")
+    }
+
+    /// New usage reuses the pages of expired usage, so only a shorter retention leaves this many free.
+    private func shrinkIfSparse(_ database: Database) throws {
+        let spare = try max(self.limits.returnedPagesMax, database.setting("page_count") / 4)
+        guard try database.setting("freelist_count") > spare,
+            try database.setting("auto_vacuum") != 0
+        else { return }
+        try self.shrink(database)
     }
 
     private func shrink(_ database: Database) throws {
@@ -52,5 +60,11 @@ extension Ledger {
         try database.setBusyTimeout(seconds: 0)
         defer { try? database.setBusyTimeout(seconds: self.limits.busyTimeoutSeconds) }
         try database.checkpoint(.truncate)
+    }
+}
+
+extension Database {
+    fileprivate func setting(_ name: String) throws -> Int {
+        try self.value(Int.self, sql: "PRAGMA \(name)") ?? 0
     }
 }

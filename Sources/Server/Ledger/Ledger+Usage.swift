@@ -1,4 +1,5 @@
 internal import BanderaUsage
+internal import FlagStore
 package import Flags
 internal import SQLite
 
@@ -45,6 +46,8 @@ package struct UsagePage: Hashable, Sendable {
     package let rows: [UsageRow]
     /// Whether there was more than `usageRowsMax`: ask for less.
     package let isCut: Bool
+    /// Whether the oldest periods are missing, because only their totals are still kept.
+    package let hasExpired: Bool
 }
 
 extension Ledger {
@@ -55,24 +58,30 @@ extension Ledger {
     package func usage(_ selection: UsageSelection) throws(LedgerError) -> UsagePage {
         try self.read { database in
             var rows: [UsageRow] = []
-            let periods = selection.starts(at: try Self.time(database))
+            let periods = try selection.starts(in: database)
             let isCut = try selection.visit(periods, in: database, self.limits.usageRowsMax) {
                 rows.append($0)
             }
-            return UsagePage(revision: try Self.applied(database), rows: rows, isCut: isCut)
+            return UsagePage(
+                revision: try Self.applied(database),
+                rows: rows,
+                isCut: isCut,
+                hasExpired: try selection.hasExpired(in: database)
+            )
         }
     }
 
     /// Passes at most `rowsMax` rows to `take`, newest period first; returns whether there are more,
-    /// or some were pruned.
+    /// or some were pruned or have expired before their totals.
     package func visitUsage(
         _ selection: UsageSelection,
         rowsMax: Int,
         _ take: (UsageRow) -> Void
     ) throws(LedgerError) -> Bool {
         try self.read { database in
-            let periods = selection.starts(at: try Self.time(database))
+            let periods = try selection.starts(in: database)
             if try selection.visit(periods.reversed(), in: database, rowsMax, take) { return true }
+            if try selection.hasExpired(in: database) { return true }
             let end = try OldUsage.prunedUntil(of: selection.environment.organization, database)
             return end.map { selection.from < $0 } ?? false
         }
@@ -91,7 +100,7 @@ extension Ledger {
         _ selection: UsageSelection
     ) throws(LedgerError) -> [FlagKey: [Timestamp: UInt64]] {
         try self.read { database in
-            let periods = selection.starts(at: try Self.time(database))
+            let periods = try selection.starts(in: database)
             let rows = try database.cursor(
                 sql: """
                     SELECT flag, start_ms, evaluations FROM feature_usage
@@ -125,18 +134,34 @@ extension UsageSelection {
 
     /// The beginnings of the periods that are asked for and kept; reports may be a little ahead of
     /// the clock.
-    fileprivate func starts(at clock: Timestamp) -> [Int64] {
+    fileprivate func starts(in database: Database) throws -> [Int64] {
         func bounded(_ time: Timestamp) -> Int64 {
             min(max(time.milliseconds, -Self.timeMax), Self.timeMax)
         }
         let length = self.resolution.milliseconds
-        let now = Timestamp(milliseconds: bounded(clock))
+        let now = Timestamp(milliseconds: bounded(try Ledger.time(database)))
         let last = self.resolution.start(of: now).milliseconds + UsageResolution.day.milliseconds
         let end = min(bounded(self.to), last)
-        let from = max(bounded(self.from), self.resolution.oldestKept(at: now).milliseconds)
+        let oldest = try database.retention().oldestKept(
+            self.resolution,
+            by: self.dimension,
+            at: now
+        )
+        let from = max(bounded(self.from), oldest.milliseconds)
         var first = self.resolution.start(of: Timestamp(milliseconds: from)).milliseconds
         if first < from { first += length }
         return Array(stride(from: first, to: end, by: Int(length)))
+    }
+
+    /// Whether a selected period has totals, but no longer rows of the dimension.
+    fileprivate func hasExpired(in database: Database) throws -> Bool {
+        guard self.dimension != .total else { return false }
+        let oldest = try database.retention()
+            .oldestKept(self.resolution, by: self.dimension, at: try Ledger.time(database))
+        var totals = self
+        (totals.dimension, totals.value, totals.to) = (.total, "", min(self.to, oldest))
+        return try totals.visit(try totals.starts(in: database).reversed(), in: database, 0) { _ in
+        }
     }
 
     /// Searches each period; retention leaves some thousand.

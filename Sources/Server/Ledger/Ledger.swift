@@ -26,6 +26,8 @@ package final class Ledger: Sendable {
     let failure = Mutex<LedgerError?>(nil)
     /// What holds the file at a revision, or did so last.
     let pinned = Mutex<PinnedLedger?>(nil)
+    /// How far expired usage is deleted.
+    private let sweep = Mutex(UsageSweep())
     /// Recent results of slow reads, for callers that repeat them.
     package let slowReads = SlowReads()
 
@@ -110,19 +112,21 @@ package final class Ledger: Sendable {
     /// end; every history row is written. When it throws, nothing of the batch is recorded.
     package func record(_ batch: [LedgerRecord], applied: Revision) throws(LedgerError) {
         try self.checkpointIfDue()
+        var sweep = self.sweep.withLock { $0 }
+        var hasSwept = false
         try self.write { database in
             let transaction = LedgerTransaction(database, hash: self.hash)
             let merged = try database.writeInParts(batch, hash: self.hash)
             try transaction.write(merged)
             try transaction.advance(to: applied, time: batch.last?.time, path: self.path)
             if let clock = batch.last?.time {
-                try database.forgetUsage(
-                    at: clock,
-                    countMax: self.limits.usageForgottenMin + 2 * merged.usageRows
-                )
+                let countMax = self.limits.usageForgottenMin + 2 * merged.usageRows
+                try database.forgetUsage(at: clock, countMax: countMax)
+                hasSwept = try sweep.step(in: database, at: clock, countMax: countMax)
             }
         }
-        self.returnSpace(after: batch)
+        self.sweep.withLock { $0 = sweep }
+        self.returnSpace(after: batch, hasSwept: hasSwept)
     }
 
     /// The revision up to which everything is recorded.

@@ -1,5 +1,6 @@
 internal import BanderaChecksum
 internal import BanderaUsage
+internal import FlagStore
 internal import Flags
 internal import SQLite
 
@@ -7,8 +8,10 @@ internal import SQLite
 ///
 /// Expired periods are left out: each node removes them at its own pace.
 struct OldUsage {
-    private static let period =
-        "FROM feature_usage WHERE resolution = ? AND start_ms = ? AND organization = ?"
+    private static let period = """
+        FROM feature_usage WHERE resolution = ? AND start_ms = ? AND organization = ?
+            AND (dimension = 'total' OR start_ms >= ?)
+        """
 
     private let organization: String
     private let clock: Timestamp
@@ -21,17 +24,22 @@ struct OldUsage {
     }
 
     /// The arguments of `period`; one search for each avoids reading other organizations' rows.
-    private var periods: [StatementArguments] {
-        UsageResolution.allCases.flatMap { resolution in
+    private func periods(_ database: Database) throws -> [StatementArguments] {
+        let retention = try database.retention()
+        return UsageResolution.allCases.flatMap { resolution in
+            let ofOthers = retention.oldestKept(resolution, by: .company, at: self.clock)
+                .milliseconds
             let first = resolution.oldestKept(at: self.clock).milliseconds
             return stride(from: first, to: self.end.milliseconds, by: Int(resolution.milliseconds))
-                .map { [resolution.rawValue, $0, self.organization] as StatementArguments }
+                .map {
+                    [resolution.rawValue, $0, self.organization, ofOthers] as StatementArguments
+                }
         }
     }
 
     func count(_ database: Database) throws -> Int {
         let statement = try database.cachedStatement(sql: "SELECT count(*) \(Self.period)")
-        return try self.periods.reduce(0) {
+        return try self.periods(database).reduce(0) {
             try $0 + (statement.value(Int.self, arguments: $1) ?? 0)
         }
     }
@@ -42,7 +50,7 @@ struct OldUsage {
             sql: "SELECT * \(Self.period) ORDER BY \(Database.usageKey)"
         )
         var (rows, lines) = ([Row](), "")
-        for period in self.periods {
+        for period in try self.periods(database) {
             let cursor = statement.cursor(arguments: period)
             while let row = try cursor.next() {
                 guard lines.utf8.count < PruningStep.usageBytes else { return (rows, lines) }

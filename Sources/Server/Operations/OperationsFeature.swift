@@ -1,7 +1,7 @@
 package import BanderaClientProtocol
 package import Service
 
-/// Reports on the cluster: status, health, uptime, topology and retention.
+/// Reports on the cluster: status, health, uptime and topology. It also prunes expired history.
 package struct OperationsFeature: Feature {
     /// Regions whose clients use the nodes of another region.
     let regionMap: [RegionMapping]
@@ -33,5 +33,8 @@ package struct OperationsFeature: Feature {
         methods.add(RevocationsRequest.self)
         methods.add(OldRowsRequest.self)
         methods.add(OldUsageRequest.self)
+        methods.add(RetentionRequest.self)
     }
+
+    package func run(on host: any FeatureHost) async { await HistoryExpiry(host: host).run() }
 }

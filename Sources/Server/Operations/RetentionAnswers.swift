@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
+internal import FlagStore
 internal import Ledger
 package import Service
 
@@ -27,5 +28,14 @@ extension OldUsageRequest: ServedRequest {
                 )
             }
         }
+    }
+}
+
+extension RetentionRequest: ServedRequest {
+    package func answer(in context: ServiceContext) throws(Status) -> RetentionResponse {
+        RetentionResponse(
+            revision: context.store.applied,
+            retention: context.store.cluster.retention.setting
+        )
     }
 }

@@ -28,7 +28,7 @@ import Testing
     }
 
     @Test func coarserPeriodsAreKeptLonger() {
-        let kept = UsageResolution.allCases.map(\.retentionMilliseconds)
+        let kept = UsageResolution.allCases.map { Int64($0.periodsKept) * $0.milliseconds }
         #expect(kept == kept.sorted() && Set(kept).count == 3)
     }
 }

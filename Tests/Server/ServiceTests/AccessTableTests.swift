@@ -185,6 +185,7 @@ struct AccessTableTests {
                 .superAdmin
             ),
             (.cluster(.revoke(.holder("operator/ana"))), .superAdmin),
+            (.tenancy(.init(kind: .setRetention(.standard))), .superAdmin),
         ]
         for (command, role) in least {
             for other in Role.allCases where other.isHuman {
@@ -259,6 +260,7 @@ struct AccessTableTests {
             CallCountsRequest(organization: organization, since: start, until: start).encode()
         case .oldRows: OldRowsRequest(organization: organization, before: start).encode()
         case .oldUsage: OldUsageRequest(organization: organization, before: start).encode()
+        case .retention: RetentionRequest().encode()
         case .diskUse: DiskUseRequest().encode()
         case .diagnose: DiagnoseRequest().encode()
         case .verifyHistory: VerifyHistoryRequest(organization: organization).encode()

@@ -328,6 +328,7 @@ struct RoleTableSamples {
         },
         "flag scans remove": Self.tenancy { .removeCodeScan($0, "shop") },
         "history prune": Self.tenancy { .pruneHistory($0.organization, Revision(1)) },
+        "cluster retention": Self.tenancy { _ in .setRetention(.standard) },
         "member invite": { [.invite(InviteRequest(organization: $0.organization, name: "eva"))] },
         "member accounts": { [.accounts(AccountsRequest(organization: $0.organization))] },
         "member erase": Self.tenancy { .erasePerson($0.organization, "eva") },

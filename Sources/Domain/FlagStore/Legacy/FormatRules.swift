@@ -75,6 +75,8 @@ struct FormatRules {
     var deniesUnknownActors: Bool { self.level >= FormatLevel.fourth }
     /// A change of the value that a draft serves needs the permission to release, and approvals.
     var guardsValuesOfDrafts: Bool { self.level >= FormatLevel.fourth }
+    /// Usage by company, plan, role and region can expire before its totals.
+    var hasRetention: Bool { self.level >= FormatLevel.fourth }
     /// History and watches have only the entries of a segment's long lists that changed.
     var recordsSegmentEdits: Bool { self.level >= FormatLevel.fourth }
     /// Removals and erasures reach everything that a person holds, created or waits for.

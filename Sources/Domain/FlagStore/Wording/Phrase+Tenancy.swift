@@ -2,6 +2,10 @@ package import Flags
 
 /// Organizations, environments, plans, companies, branding and quotas.
 extension Phrase {
+    static let retentionOutOfRange = Phrase(
+        en: "the retention's {0} must be from {1} to {2}",
+        es: "{0} de la retención debe estar entre {1} y {2}"
+    )
     static let writeQuotaExceeded = Phrase(
         en:
             "{0} may change {1} things in a second: wait for the next one, or ask for a greater quota of writes",

@@ -254,6 +254,10 @@ extension TenancyCommand {
         ///
         /// For operators.
         case pruneUsage(String, Timestamp, String)
+        /// Set how long history and usage are kept.
+        ///
+        /// The cluster deletes older rows. For operators.
+        case setRetention(Retention)
         /// Start an experiment with the variations of a flag.
         case startExperiment(EnvironmentID, FlagKey, ExperimentPlan)
         /// Stop the experiment of a flag.
@@ -291,6 +295,7 @@ extension TenancyCommand {
         case .removeCodeScan(let environment, _): environment
         case .pruneHistory: nil
         case .pruneUsage: nil
+        case .setRetention: nil
         case .startExperiment(let environment, _, _): environment
         case .stopExperiment(let environment, _, _): environment
         case .steer(let value): value.environment
@@ -317,6 +322,7 @@ extension TenancyCommand {
         case .removeCodeScan(let environment, _): environment.organization
         case .pruneHistory(let organization, _): organization
         case .pruneUsage(let organization, _, _): organization
+        case .setRetention: ""
         case .startExperiment(let environment, _, _): environment.organization
         case .stopExperiment(let environment, _, _): environment.organization
         case .steer(let value): value.environment.organization
@@ -346,6 +352,7 @@ extension TenancyCommand {
         case .removeCodeScan: .uploadReferences
         case .pruneHistory: .managePlatform
         case .pruneUsage: .managePlatform
+        case .setRetention: .managePlatform
         case .startExperiment: .release
         case .stopExperiment: .release
         case .steer: .manageCluster
@@ -373,6 +380,7 @@ extension TenancyCommand {
         case .removeCodeScan(_, let repository): ("remove", "scan", repository)
         case .pruneHistory(let organization, _): ("prune", "history", organization)
         case .pruneUsage(let organization, _, _): ("prune", "usage", organization)
+        case .setRetention: ("set", "retention", "")
         case .startExperiment(_, let flag, _): ("start", "experiment", flag.rawValue)
         case .stopExperiment(_, let flag, _): ("stop", "experiment", flag.rawValue)
         case .steer(let value): ("steer", "experiment", value.flag.rawValue)

@@ -47,6 +47,7 @@ extension TenancyCommand {
         case .removeCodeScan: 2
         case .pruneHistory: 2
         case .pruneUsage: 2
+        case .setRetention: 4
         case .startExperiment(_, _, let plan): max(2, plan.formatLevel)
         case .stopExperiment: 2
         case .steer(let value): max(2, value.formatLevel)

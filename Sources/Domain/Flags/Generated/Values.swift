@@ -49,6 +49,59 @@ extension ListEdit: Packed {
     }
 }
 
+/// How long the cluster keeps history, and usage by company, plan, role and region.
+package struct Retention: Hashable, Sendable {
+    /// The days of history, up to 3,660.
+    ///
+    /// 0 = no limit.
+    package var historyDays: UInt32
+    /// The minutes for which usage per minute is kept, from 1 to 2,880.
+    package var usageMinutes: UInt32
+    /// The hours for which usage per hour is kept, from 1 to 2,160.
+    package var usageHours: UInt32
+    /// The days for which usage per day is kept, from 1 to 1,827.
+    package var usageDays: UInt32
+
+    package init(historyDays: UInt32, usageMinutes: UInt32, usageHours: UInt32, usageDays: UInt32) {
+        self.historyDays = historyDays
+        self.usageMinutes = usageMinutes
+        self.usageHours = usageHours
+        self.usageDays = usageDays
+    }
+}
+
+extension Retention: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 4 }
+}
+
+extension Retention: Documented {
+    private static let names = ["history_days", "usage_minutes", "usage_hours", "usage_days"]
+
+    /// An object of `history_days`, `usage_minutes`, `usage_hours`, `usage_days`.
+    package var document: Value {
+        .document([
+            "history_days": .whole(self.historyDays), "usage_minutes": .whole(self.usageMinutes),
+            "usage_hours": .whole(self.usageHours), "usage_days": .whole(self.usageDays),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a retention", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            historyDays: try reader.whole("history_days"),
+            usageMinutes: try reader.whole("usage_minutes"),
+            usageHours: try reader.whole("usage_hours"),
+            usageDays: try reader.whole("usage_days")
+        )
+    }
+}
+
 /// The number of events that were not counted for one cause.
 package struct EventCount: Hashable, Sendable {
     /// Such as `unknown_flag`, `missing_unit` or `late`.

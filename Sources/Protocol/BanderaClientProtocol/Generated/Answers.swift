@@ -174,6 +174,15 @@ extension OldUsageResponse: JSONAnswer {
     }
 }
 
+extension RetentionResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("retention", self.retention.document)
+        json.endObject()
+    }
+}
+
 extension ClusterHealthResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

@@ -497,6 +497,9 @@ extension TenancyCommand.Kind {
                 message.before_ms = before.milliseconds
                 message.sha256 = arena.bytes(sha256)
             }
+        case .setRetention(let value):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_SET_RETENTION
+            message.set_retention = value.build(in: arena)
         case .startExperiment(let environment, let flag, let plan):
             message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_START_EXPERIMENT
             message.start_experiment = arena.message(bandera__v1__start_experiment__init) {
@@ -609,6 +612,8 @@ extension TenancyCommand.Kind {
                 Timestamp(milliseconds: raw.before_ms),
                 try raw.sha256.identifier("sha256")
             )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_SET_RETENTION:
+            self = .setRetention(try readMessage(message.set_retention, "set retention"))
         case BANDERA__V1__TENANCY_COMMAND__KIND_START_EXPERIMENT:
             let raw = try require(message.start_experiment, "start experiment").pointee
             self = .startExperiment(

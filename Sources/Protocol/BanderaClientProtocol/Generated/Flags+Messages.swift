@@ -1272,6 +1272,30 @@ extension DeliveryReport: WireStruct {
     }
 }
 
+extension Retention: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__Retention>?)
+    {
+        bandera__flags__v1__retention__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__Retention, in arena: Arena) {
+        message.history_days = self.historyDays
+        message.usage_minutes = self.usageMinutes
+        message.usage_hours = self.usageHours
+        message.usage_days = self.usageDays
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__Retention>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            historyDays: raw.history_days,
+            usageMinutes: raw.usage_minutes,
+            usageHours: raw.usage_hours,
+            usageDays: raw.usage_days
+        )
+    }
+}
+
 extension UncountedEvents: WireStruct {
     package static func initialize(
         _ message: UnsafeMutablePointer<Bandera__Flags__V1__UncountedEvents>?

@@ -226,6 +226,97 @@ extension OldUsageResponse: WireMessage {
     }
 }
 
+/// Requests the retention of the cluster.
+package struct RetentionRequest: Hashable, Sendable {
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
+    package var atLeast: Revision
+
+    package init(atLeast: Revision = .zero) {
+        self.atLeast = atLeast
+    }
+}
+
+extension RetentionRequest: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__RetentionRequest>?)
+    {
+        bandera__v1__retention_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__RetentionRequest, in arena: Arena) {
+        message.at_least = self.atLeast.rawValue
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__RetentionRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(atLeast: Revision(raw.at_least))
+    }
+}
+
+extension RetentionRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> RetentionRequest {
+        try arena.unpack(bytes, with: bandera__v1__retention_request__unpack) {
+            (message) throws(WireError) -> RetentionRequest in try RetentionRequest(message)
+        }
+    }
+}
+
+/// The retention of the cluster.
+package struct RetentionResponse: Hashable, Sendable {
+    /// The revision at which it was read.
+    package var revision: Revision
+    /// The retention.
+    package var retention: Retention
+
+    package init(revision: Revision, retention: Retention) {
+        self.revision = revision
+        self.retention = retention
+    }
+}
+
+extension RetentionResponse: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__RetentionResponse>?)
+    {
+        bandera__v1__retention_response__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__RetentionResponse, in arena: Arena) {
+        message.revision = self.revision.rawValue
+        message.retention = self.retention.build(in: arena)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__RetentionResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            revision: Revision(raw.revision),
+            retention: try readMessage(raw.retention, "retention")
+        )
+    }
+}
+
+extension RetentionResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> RetentionResponse {
+        try arena.unpack(bytes, with: bandera__v1__retention_response__unpack) {
+            (message) throws(WireError) -> RetentionResponse in try RetentionResponse(message)
+        }
+    }
+}
+
 /// Requests the changes of a flag.
 package struct HistoryRequest: Hashable, Sendable {
     /// The environment.

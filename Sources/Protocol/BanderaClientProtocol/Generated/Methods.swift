@@ -27,6 +27,7 @@ extension ClientMethod {
         case .verifyHistory: VerifyHistoryRequest.self
         case .oldRows: OldRowsRequest.self
         case .oldUsage: OldUsageRequest.self
+        case .retention: RetentionRequest.self
         case .status: StatusRequest.self
         case .clusterHealth: ClusterHealthRequest.self
         case .diskUse: DiskUseRequest.self
@@ -163,6 +164,10 @@ package enum MethodCall: Hashable, Sendable {
     ///
     /// For operators.
     case oldUsage(OldUsageRequest)
+    /// Get how long history and usage are kept.
+    ///
+    /// For operators.
+    case retention(RetentionRequest)
     /// Get the role and health of each node.
     case status(StatusRequest)
     /// Checks the leader, nodes, links, disks, clocks, certificates and backups, as the node
@@ -375,6 +380,7 @@ package enum MethodCall: Hashable, Sendable {
         case .verifyHistory: self = .verifyHistory(try VerifyHistoryRequest.decode(body))
         case .oldRows: self = .oldRows(try OldRowsRequest.decode(body))
         case .oldUsage: self = .oldUsage(try OldUsageRequest.decode(body))
+        case .retention: self = .retention(try RetentionRequest.decode(body))
         case .status: self = .status(try StatusRequest.decode(body))
         case .clusterHealth: self = .clusterHealth(try ClusterHealthRequest.decode(body))
         case .diskUse: self = .diskUse(try DiskUseRequest.decode(body))
@@ -467,6 +473,7 @@ package enum MethodCall: Hashable, Sendable {
         case .verifyHistory(let request): request
         case .oldRows(let request): request
         case .oldUsage(let request): request
+        case .retention(let request): request
         case .status(let request): request
         case .clusterHealth(let request): request
         case .diskUse(let request): request
@@ -557,6 +564,7 @@ package enum MethodCall: Hashable, Sendable {
         case .verifyHistory(let request): request.question(own: own)
         case .oldRows(let request): request.question(own: own)
         case .oldUsage(let request): request.question(own: own)
+        case .retention(let request): request.question(own: own)
         case .status(let request): request.question(own: own)
         case .clusterHealth(let request): request.question(own: own)
         case .diskUse(let request): request.question(own: own)
@@ -968,6 +976,19 @@ extension OldUsageRequest: MethodRequest {
 }
 
 extension OldUsageRequest: JSONRequest {}
+
+extension RetentionRequest: MethodRequest {
+    package typealias Answer = RetentionResponse
+    package static let method = ClientMethod.retention
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.managePlatform)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension RetentionRequest: JSONRequest {}
 
 extension StatusRequest: MethodRequest {
     package typealias Answer = StatusResponse

@@ -6,6 +6,7 @@ extension UsageQueryResponse: JSONAnswer {
         json.member("revision", self.revision.rawValue)
         json.member("cut", self.isCut)
         if self.mayBeInOthers { json.member("may_be_in_others", true) }
+        if self.hasExpired { json.member("expired", true) }
         json.members("rows", self.rows) { row, json in
             json.beginObject()
             json.name("start")

@@ -21,6 +21,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     case verifyHistory = "bandera.v1.Flags/VerifyHistory"
     case oldRows = "bandera.v1.Flags/OldRows"
     case oldUsage = "bandera.v1.Flags/OldUsage"
+    case retention = "bandera.v1.Flags/Retention"
     case status = "bandera.v1.Cluster/Status"
     case clusterHealth = "bandera.v1.Cluster/Health"
     case diskUse = "bandera.v1.Cluster/DiskUse"

@@ -165,6 +165,7 @@ enum CommandExamples {
         bandera cluster relays
         bandera cluster diagnose diagnosis.json
         bandera cluster transfer --to 2
+        bandera cluster retention --history-days 400 --usage-days 30
         bandera cluster backup flags.backup
         bandera cluster verify-backup flags.backup
         bandera cluster list-backups .

@@ -21,6 +21,10 @@ enum UsageRendering {
             note +=
                 "\nthe result is truncated: query a shorter period, a single flag or a single value"
         }
+        if response.hasExpired {
+            note +=
+                "\nthe oldest periods have expired: use a coarser --resolution, or leave out --by"
+        }
         if response.mayBeInOthers {
             note +=
                 "\nthere may be more: in this period, small values were counted together as \(UsageRow.others)"

@@ -37,6 +37,7 @@ enum AuditWords {
             ("old history of", "historial antiguo de")
         ),
         ("usage", ("Pruned usage", "Uso depurado"), ("old usage of", "datos de uso antiguos de")),
+        ("retention", ("Retention", "Retención"), ("the retention of", "la retención de")),
         ("plan", ("Plans", "Planes"), ("the plan", "el plan")),
         ("company", ("Companies", "Empresas"), ("the company", "la empresa")),
         ("member", ("Members", "Miembros"), ("the member", "al miembro")),

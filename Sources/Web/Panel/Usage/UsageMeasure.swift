@@ -93,8 +93,8 @@ extension PanelView {
         .notice(
             .warn,
             self.tell(
-                "<b>The figures are incomplete.</b> The oldest records of the period are not counted: they were pruned, or there are too many.",
-                "<b>Las cifras están incompletas.</b> No se cuentan los registros más antiguos del periodo: se depuraron o son demasiados."
+                "<b>The figures are incomplete.</b> The oldest records of the period are not counted: they have expired or were pruned, or there are too many.",
+                "<b>Las cifras están incompletas.</b> No se cuentan los registros más antiguos del periodo: vencieron, se depuraron o son demasiados."
             )
         )
     }

@@ -269,6 +269,7 @@ enum EveryMethod {
                 CallCountsRequest(organization: owner, since: start, until: end)
             )
         case .oldRows: _ = try await client.call(OldRowsRequest(organization: owner, before: end))
+        case .retention: _ = try await client.call(RetentionRequest())
         case .oldUsage: _ = try await client.call(OldUsageRequest(organization: owner, before: end))
         case .rankOrganizations: _ = try await client.call(RankOrganizationsRequest())
         case .diskUse: _ = try await client.call(DiskUseRequest())
@@ -294,7 +295,7 @@ enum EveryMethod {
 
     /// Those that are about nobody's objects.
     static let ofNobody: Set<ClientMethod> = [
-        .oldRows, .oldUsage, .diskUse, .diagnose, .rankOrganizations,
+        .retention, .oldRows, .oldUsage, .diskUse, .diagnose, .rankOrganizations,
         .notifications, .testNotification,
         .whoAmI, .topology, .status, .clusterHealth, .administer, .stateHash, .revocations, .inject,
         .signInLink,

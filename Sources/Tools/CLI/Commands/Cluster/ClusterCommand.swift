@@ -15,6 +15,7 @@ struct ClusterCommand: AsyncParsableCommand {
             ClusterBackupCommand.self, ClusterVerifyBackupCommand.self, ClusterRestoreCommand.self,
             ClusterListBackupsCommand.self, ClusterRelaysCommand.self,
             ClusterDiagnoseCommand.self,
+            ClusterRetentionCommand.self,
         ]
     )
 }

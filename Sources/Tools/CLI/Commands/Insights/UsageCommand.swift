@@ -18,14 +18,15 @@ struct UsageCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Query usage by period, variation and a dimension such as plan or region.",
             discussion: """
-                Data per minute is kept for 2 days, per hour for 90 days and per day for 5 years. \
+                Totals per minute are kept for 2 days, per hour for 90 days and per day for 5 years; \
+                the rows of --by, by default, for 1 hour, 7 days and 90 days ('cluster retention'). \
                 The row '(others)' contains small values: beyond the first 200 of a minute on a node, \
                 a value is counted by name once it has more than about 0.5 % of that minute's events.
 
-                  bandera usage query new_search --from 2h --resolution minute --by plan
+                  bandera usage query new_search --from 1h --resolution minute --by plan
 
-                JSON fields: revision, cut, may_be_in_others, rows (start, flag, variation, dimension, value, and \
-                the counts).
+                JSON fields: revision, cut, may_be_in_others, expired, rows (start, flag, variation, dimension, \
+                value, and the counts).
                 """
         )
 

@@ -3112,6 +3112,51 @@ void   bandera__flags__v1__event_marks__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__event_marks__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__retention__init
+                     (Bandera__Flags__V1__Retention         *message)
+{
+  static const Bandera__Flags__V1__Retention init_value = BANDERA__FLAGS__V1__RETENTION__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__retention__get_packed_size
+                     (const Bandera__Flags__V1__Retention *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__retention__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__retention__pack
+                     (const Bandera__Flags__V1__Retention *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__retention__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__retention__pack_to_buffer
+                     (const Bandera__Flags__V1__Retention *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__retention__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__Retention *
+       bandera__flags__v1__retention__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__Retention *)
+     protobuf_c_message_unpack (&bandera__flags__v1__retention__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__retention__free_unpacked
+                     (Bandera__Flags__V1__Retention *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__retention__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__event_count__init
                      (Bandera__Flags__V1__EventCount         *message)
 {
@@ -10654,6 +10699,83 @@ const ProtobufCMessageDescriptor bandera__flags__v1__event_marks__descriptor =
   bandera__flags__v1__event_marks__field_indices_by_name,
   1,  bandera__flags__v1__event_marks__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__event_marks__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__retention__field_descriptors[4] =
+{
+  {
+    "history_days",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Retention, history_days),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "usage_minutes",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Retention, usage_minutes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "usage_hours",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Retention, usage_hours),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "usage_days",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Retention, usage_days),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__retention__field_indices_by_name[] = {
+  0,   /* field[0] = history_days */
+  3,   /* field[3] = usage_days */
+  2,   /* field[2] = usage_hours */
+  1,   /* field[1] = usage_minutes */
+};
+static const ProtobufCIntRange bandera__flags__v1__retention__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__retention__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.Retention",
+  "Retention",
+  "Bandera__Flags__V1__Retention",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__Retention),
+  4,
+  bandera__flags__v1__retention__field_descriptors,
+  bandera__flags__v1__retention__field_indices_by_name,
+  1,  bandera__flags__v1__retention__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__retention__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__event_count__field_descriptors[2] =

@@ -7,7 +7,7 @@
 #endif
 
 #include "bandera/client/v1/client.pb-c.h"
-static const ProtobufCMethodDescriptor bandera__v1__flags__method_descriptors[19] =
+static const ProtobufCMethodDescriptor bandera__v1__flags__method_descriptors[20] =
 {
   { "Write", &bandera__v1__write_request__descriptor, &bandera__v1__write_response__descriptor },
   { "Get", &bandera__v1__get_flag_request__descriptor, &bandera__v1__get_flag_response__descriptor },
@@ -28,6 +28,7 @@ static const ProtobufCMethodDescriptor bandera__v1__flags__method_descriptors[19
   { "VerifyHistory", &bandera__v1__verify_history_request__descriptor, &bandera__v1__verify_history_response__descriptor },
   { "OldRows", &bandera__v1__old_rows_request__descriptor, &bandera__v1__old_rows_response__descriptor },
   { "OldUsage", &bandera__v1__old_usage_request__descriptor, &bandera__v1__old_usage_response__descriptor },
+  { "Retention", &bandera__v1__retention_request__descriptor, &bandera__v1__retention_response__descriptor },
 };
 const unsigned bandera__v1__flags__method_indices_by_name[] = {
   14,        /* Audit */
@@ -42,6 +43,7 @@ const unsigned bandera__v1__flags__method_indices_by_name[] = {
   17,        /* OldRows */
   18,        /* OldUsage */
   13,        /* RemovalList */
+  19,        /* Retention */
   8,        /* Rules */
   10,        /* ScanKeys */
   7,        /* Segments */
@@ -57,7 +59,7 @@ const ProtobufCServiceDescriptor bandera__v1__flags__descriptor =
   "Flags",
   "Bandera__V1__Flags",
   "bandera.v1",
-  19,
+  20,
   bandera__v1__flags__method_descriptors,
   bandera__v1__flags__method_indices_by_name
 };
@@ -212,6 +214,14 @@ void bandera__v1__flags__old_usage(ProtobufCService *service,
 {
   assert(service->descriptor == &bandera__v1__flags__descriptor);
   service->invoke(service, 18, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__flags__retention(ProtobufCService *service,
+                                   const Bandera__V1__RetentionRequest *input,
+                                   Bandera__V1__RetentionResponse_Closure closure,
+                                   void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__flags__descriptor);
+  service->invoke(service, 19, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
                                Bandera__V1__Flags_ServiceDestroy destroy)

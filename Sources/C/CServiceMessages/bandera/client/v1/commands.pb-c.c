@@ -2652,7 +2652,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[20] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[21] =
 {
   {
     "delete_flag",
@@ -2894,6 +2894,18 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "set_retention",
+    58,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, set_retention),
+    &bandera__flags__v1__retention__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   13,   /* field[13] = cancel_change_set */
@@ -2910,6 +2922,7 @@ static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   1,   /* field[1] = remove_environment */
   2,   /* field[2] = remove_organization */
   12,   /* field[12] = run_change_set */
+  20,   /* field[20] = set_retention */
   17,   /* field[17] = sign_out_member */
   10,   /* field[10] = stage_changes */
   7,   /* field[7] = start_experiment */
@@ -2917,12 +2930,13 @@ static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   8,   /* field[8] = stop_experiment */
   11,   /* field[11] = submit_changes */
 };
-static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[3 + 1] =
+static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 30, 17 },
   { 50, 18 },
-  { 0, 20 }
+  { 58, 20 },
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -2932,10 +2946,10 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  20,
+  21,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
-  3,  bandera__v1__tenancy_command__number_ranges,
+  4,  bandera__v1__tenancy_command__number_ranges,
   (ProtobufCMessageInit) bandera__v1__tenancy_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

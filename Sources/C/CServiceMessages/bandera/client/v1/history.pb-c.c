@@ -187,6 +187,96 @@ void   bandera__v1__old_usage_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__old_usage_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__retention_request__init
+                     (Bandera__V1__RetentionRequest         *message)
+{
+  static const Bandera__V1__RetentionRequest init_value = BANDERA__V1__RETENTION_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__retention_request__get_packed_size
+                     (const Bandera__V1__RetentionRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__retention_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__retention_request__pack
+                     (const Bandera__V1__RetentionRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__retention_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__retention_request__pack_to_buffer
+                     (const Bandera__V1__RetentionRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__retention_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RetentionRequest *
+       bandera__v1__retention_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RetentionRequest *)
+     protobuf_c_message_unpack (&bandera__v1__retention_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__retention_request__free_unpacked
+                     (Bandera__V1__RetentionRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__retention_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__retention_response__init
+                     (Bandera__V1__RetentionResponse         *message)
+{
+  static const Bandera__V1__RetentionResponse init_value = BANDERA__V1__RETENTION_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__retention_response__get_packed_size
+                     (const Bandera__V1__RetentionResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__retention_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__retention_response__pack
+                     (const Bandera__V1__RetentionResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__retention_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__retention_response__pack_to_buffer
+                     (const Bandera__V1__RetentionResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__retention_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RetentionResponse *
+       bandera__v1__retention_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RetentionResponse *)
+     protobuf_c_message_unpack (&bandera__v1__retention_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__retention_response__free_unpacked
+                     (Bandera__V1__RetentionResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__retention_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__history_request__init
                      (Bandera__V1__HistoryRequest         *message)
 {
@@ -865,6 +955,95 @@ const ProtobufCMessageDescriptor bandera__v1__old_usage_response__descriptor =
   bandera__v1__old_usage_response__field_indices_by_name,
   1,  bandera__v1__old_usage_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__old_usage_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__retention_request__field_descriptors[1] =
+{
+  {
+    "at_least",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RetentionRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__retention_request__field_indices_by_name[] = {
+  0,   /* field[0] = at_least */
+};
+static const ProtobufCIntRange bandera__v1__retention_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor bandera__v1__retention_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RetentionRequest",
+  "RetentionRequest",
+  "Bandera__V1__RetentionRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__RetentionRequest),
+  1,
+  bandera__v1__retention_request__field_descriptors,
+  bandera__v1__retention_request__field_indices_by_name,
+  1,  bandera__v1__retention_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__retention_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__retention_response__field_descriptors[2] =
+{
+  {
+    "revision",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RetentionResponse, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "retention",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RetentionResponse, retention),
+    &bandera__flags__v1__retention__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__retention_response__field_indices_by_name[] = {
+  1,   /* field[1] = retention */
+  0,   /* field[0] = revision */
+};
+static const ProtobufCIntRange bandera__v1__retention_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__retention_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RetentionResponse",
+  "RetentionResponse",
+  "Bandera__V1__RetentionResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__RetentionResponse),
+  2,
+  bandera__v1__retention_response__field_descriptors,
+  bandera__v1__retention_response__field_indices_by_name,
+  1,  bandera__v1__retention_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__retention_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__history_request__field_descriptors[6] =

@@ -406,7 +406,7 @@ const ProtobufCMessageDescriptor bandera__v1__usage_query__descriptor =
   (ProtobufCMessageInit) bandera__v1__usage_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__usage_query_response__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__usage_query_response__field_descriptors[5] =
 {
   {
     "revision",
@@ -456,17 +456,31 @@ static const ProtobufCFieldDescriptor bandera__v1__usage_query_response__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "has_expired",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageQueryResponse, has_expired),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__usage_query_response__field_indices_by_name[] = {
+  4,   /* field[4] = has_expired */
   2,   /* field[2] = is_cut */
   3,   /* field[3] = may_be_in_others */
   0,   /* field[0] = revision */
   1,   /* field[1] = table */
 };
-static const ProtobufCIntRange bandera__v1__usage_query_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__usage_query_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 11, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__usage_query_response__descriptor =
 {
@@ -476,10 +490,10 @@ const ProtobufCMessageDescriptor bandera__v1__usage_query_response__descriptor =
   "Bandera__V1__UsageQueryResponse",
   "bandera.v1",
   sizeof(Bandera__V1__UsageQueryResponse),
-  4,
+  5,
   bandera__v1__usage_query_response__field_descriptors,
   bandera__v1__usage_query_response__field_indices_by_name,
-  1,  bandera__v1__usage_query_response__number_ranges,
+  2,  bandera__v1__usage_query_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__usage_query_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -84,6 +84,7 @@ typedef struct Bandera__Flags__V1__CallCount Bandera__Flags__V1__CallCount;
 typedef struct Bandera__Flags__V1__DeliveryReport Bandera__Flags__V1__DeliveryReport;
 typedef struct Bandera__Flags__V1__UsageBatch Bandera__Flags__V1__UsageBatch;
 typedef struct Bandera__Flags__V1__EventMarks Bandera__Flags__V1__EventMarks;
+typedef struct Bandera__Flags__V1__Retention Bandera__Flags__V1__Retention;
 typedef struct Bandera__Flags__V1__EventCount Bandera__Flags__V1__EventCount;
 typedef struct Bandera__Flags__V1__UncountedEvents Bandera__Flags__V1__UncountedEvents;
 typedef struct Bandera__Flags__V1__Observations Bandera__Flags__V1__Observations;
@@ -3154,6 +3155,34 @@ struct  Bandera__Flags__V1__EventMarks
 
 
 /*
+ * How long the cluster keeps history, and usage by company, plan, role and region.
+ */
+struct  Bandera__Flags__V1__Retention
+{
+  ProtobufCMessage base;
+  /*
+   * The days of history, up to 3,660. 0 = no limit.
+   */
+  uint32_t history_days;
+  /*
+   * The minutes for which usage per minute is kept, from 1 to 2,880.
+   */
+  uint32_t usage_minutes;
+  /*
+   * The hours for which usage per hour is kept, from 1 to 2,160.
+   */
+  uint32_t usage_hours;
+  /*
+   * The days for which usage per day is kept, from 1 to 1,827.
+   */
+  uint32_t usage_days;
+};
+#define BANDERA__FLAGS__V1__RETENTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__retention__descriptor) \
+    , 0, 0, 0, 0 }
+
+
+/*
  * The number of events that were not counted for one cause.
  */
 struct  Bandera__Flags__V1__EventCount
@@ -5056,6 +5085,25 @@ Bandera__Flags__V1__EventMarks *
 void   bandera__flags__v1__event_marks__free_unpacked
                      (Bandera__Flags__V1__EventMarks *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__Retention methods */
+void   bandera__flags__v1__retention__init
+                     (Bandera__Flags__V1__Retention         *message);
+size_t bandera__flags__v1__retention__get_packed_size
+                     (const Bandera__Flags__V1__Retention   *message);
+size_t bandera__flags__v1__retention__pack
+                     (const Bandera__Flags__V1__Retention   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__retention__pack_to_buffer
+                     (const Bandera__Flags__V1__Retention   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__Retention *
+       bandera__flags__v1__retention__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__retention__free_unpacked
+                     (Bandera__Flags__V1__Retention *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__EventCount methods */
 void   bandera__flags__v1__event_count__init
                      (Bandera__Flags__V1__EventCount         *message);
@@ -5531,6 +5579,9 @@ typedef void (*Bandera__Flags__V1__UsageBatch_Closure)
 typedef void (*Bandera__Flags__V1__EventMarks_Closure)
                  (const Bandera__Flags__V1__EventMarks *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__Retention_Closure)
+                 (const Bandera__Flags__V1__Retention *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__EventCount_Closure)
                  (const Bandera__Flags__V1__EventCount *message,
                   void *closure_data);
@@ -5660,6 +5711,7 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__call_count__descript
 extern const ProtobufCMessageDescriptor bandera__flags__v1__delivery_report__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__event_marks__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__retention__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__event_count__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__uncounted_events__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor;

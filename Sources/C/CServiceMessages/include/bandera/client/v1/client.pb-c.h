@@ -117,6 +117,10 @@ struct Bandera__V1__Flags_Service
                     const Bandera__V1__OldUsageRequest *input,
                     Bandera__V1__OldUsageResponse_Closure closure,
                     void *closure_data);
+  void (*retention)(Bandera__V1__Flags_Service *service,
+                    const Bandera__V1__RetentionRequest *input,
+                    Bandera__V1__RetentionResponse_Closure closure,
+                    void *closure_data);
 };
 typedef void (*Bandera__V1__Flags_ServiceDestroy)(Bandera__V1__Flags_Service *);
 void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
@@ -143,7 +147,8 @@ void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
       function_prefix__ ## call_counts,\
       function_prefix__ ## verify_history,\
       function_prefix__ ## old_rows,\
-      function_prefix__ ## old_usage  }
+      function_prefix__ ## old_usage,\
+      function_prefix__ ## retention  }
 void bandera__v1__flags__write(ProtobufCService *service,
                                const Bandera__V1__WriteRequest *input,
                                Bandera__V1__WriteResponse_Closure closure,
@@ -219,6 +224,10 @@ void bandera__v1__flags__old_rows(ProtobufCService *service,
 void bandera__v1__flags__old_usage(ProtobufCService *service,
                                    const Bandera__V1__OldUsageRequest *input,
                                    Bandera__V1__OldUsageResponse_Closure closure,
+                                   void *closure_data);
+void bandera__v1__flags__retention(ProtobufCService *service,
+                                   const Bandera__V1__RetentionRequest *input,
+                                   Bandera__V1__RetentionResponse_Closure closure,
                                    void *closure_data);
 typedef struct Bandera__V1__Cluster_Service Bandera__V1__Cluster_Service;
 struct Bandera__V1__Cluster_Service

@@ -344,6 +344,7 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_CODE_SCAN = 7,
   BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_HISTORY = 50,
   BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_USAGE = 51,
+  BANDERA__V1__TENANCY_COMMAND__KIND_SET_RETENTION = 58,
   BANDERA__V1__TENANCY_COMMAND__KIND_START_EXPERIMENT = 8,
   BANDERA__V1__TENANCY_COMMAND__KIND_STOP_EXPERIMENT = 9,
   BANDERA__V1__TENANCY_COMMAND__KIND_STEER = 10,
@@ -405,6 +406,10 @@ struct  Bandera__V1__TenancyCommand
      * Delete the oldest rows of usage. For operators.
      */
     Bandera__V1__PruneUsage *prune_usage;
+    /*
+     * Set how long history and usage are kept. The cluster deletes older rows. For operators.
+     */
+    Bandera__Flags__V1__Retention *set_retention;
     /*
      * Start an experiment with the variations of a flag.
      */

@@ -20,6 +20,8 @@ typedef struct Bandera__V1__OldRowsRequest Bandera__V1__OldRowsRequest;
 typedef struct Bandera__V1__OldRowsResponse Bandera__V1__OldRowsResponse;
 typedef struct Bandera__V1__OldUsageRequest Bandera__V1__OldUsageRequest;
 typedef struct Bandera__V1__OldUsageResponse Bandera__V1__OldUsageResponse;
+typedef struct Bandera__V1__RetentionRequest Bandera__V1__RetentionRequest;
+typedef struct Bandera__V1__RetentionResponse Bandera__V1__RetentionResponse;
 typedef struct Bandera__V1__HistoryRequest Bandera__V1__HistoryRequest;
 typedef struct Bandera__V1__HistoryResponse Bandera__V1__HistoryResponse;
 typedef struct Bandera__V1__AuditRequest Bandera__V1__AuditRequest;
@@ -125,6 +127,42 @@ struct  Bandera__V1__OldUsageResponse
 #define BANDERA__V1__OLD_USAGE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__old_usage_response__descriptor) \
     , {0,NULL} }
+
+
+/*
+ * Requests the retention of the cluster.
+ */
+struct  Bandera__V1__RetentionRequest
+{
+  ProtobufCMessage base;
+  /*
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
+   */
+  uint64_t at_least;
+};
+#define BANDERA__V1__RETENTION_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__retention_request__descriptor) \
+    , 0 }
+
+
+/*
+ * The retention of the cluster.
+ */
+struct  Bandera__V1__RetentionResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The revision at which it was read.
+   */
+  uint64_t revision;
+  /*
+   * The retention.
+   */
+  Bandera__Flags__V1__Retention *retention;
+};
+#define BANDERA__V1__RETENTION_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__retention_response__descriptor) \
+    , 0, NULL }
 
 
 /*
@@ -597,6 +635,44 @@ Bandera__V1__OldUsageResponse *
 void   bandera__v1__old_usage_response__free_unpacked
                      (Bandera__V1__OldUsageResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__RetentionRequest methods */
+void   bandera__v1__retention_request__init
+                     (Bandera__V1__RetentionRequest         *message);
+size_t bandera__v1__retention_request__get_packed_size
+                     (const Bandera__V1__RetentionRequest   *message);
+size_t bandera__v1__retention_request__pack
+                     (const Bandera__V1__RetentionRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__retention_request__pack_to_buffer
+                     (const Bandera__V1__RetentionRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RetentionRequest *
+       bandera__v1__retention_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__retention_request__free_unpacked
+                     (Bandera__V1__RetentionRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__RetentionResponse methods */
+void   bandera__v1__retention_response__init
+                     (Bandera__V1__RetentionResponse         *message);
+size_t bandera__v1__retention_response__get_packed_size
+                     (const Bandera__V1__RetentionResponse   *message);
+size_t bandera__v1__retention_response__pack
+                     (const Bandera__V1__RetentionResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__retention_response__pack_to_buffer
+                     (const Bandera__V1__RetentionResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RetentionResponse *
+       bandera__v1__retention_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__retention_response__free_unpacked
+                     (Bandera__V1__RetentionResponse *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__HistoryRequest methods */
 void   bandera__v1__history_request__init
                      (Bandera__V1__HistoryRequest         *message);
@@ -801,6 +877,12 @@ typedef void (*Bandera__V1__OldUsageRequest_Closure)
 typedef void (*Bandera__V1__OldUsageResponse_Closure)
                  (const Bandera__V1__OldUsageResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__RetentionRequest_Closure)
+                 (const Bandera__V1__RetentionRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__RetentionResponse_Closure)
+                 (const Bandera__V1__RetentionResponse *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__HistoryRequest_Closure)
                  (const Bandera__V1__HistoryRequest *message,
                   void *closure_data);
@@ -841,6 +923,8 @@ extern const ProtobufCMessageDescriptor bandera__v1__old_rows_request__descripto
 extern const ProtobufCMessageDescriptor bandera__v1__old_rows_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__old_usage_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__old_usage_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__retention_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__retention_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__history_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__history_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__audit_request__descriptor;

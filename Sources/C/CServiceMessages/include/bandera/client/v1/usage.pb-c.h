@@ -99,10 +99,14 @@ struct  Bandera__V1__UsageQueryResponse
    * Whether the requested `value` may be among the values that were counted together as others.
    */
   protobuf_c_boolean may_be_in_others;
+  /*
+   * Whether the oldest periods are missing, because only their totals are still kept.
+   */
+  protobuf_c_boolean has_expired;
 };
 #define BANDERA__V1__USAGE_QUERY_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__usage_query_response__descriptor) \
-    , 0, NULL, 0, 0 }
+    , 0, NULL, 0, 0, 0 }
 
 
 typedef enum {
