@@ -160,8 +160,8 @@ extension UsageSelection {
             .oldestKept(self.resolution, by: self.dimension, at: try Ledger.time(database))
         var totals = self
         (totals.dimension, totals.value, totals.to) = (.total, "", min(self.to, oldest))
-        return try totals.visit(try totals.starts(in: database).reversed(), in: database, 0) { _ in
-        }
+        let periods = try totals.starts(in: database)
+        return try totals.visit(periods.reversed(), in: database, 0) { _ in }
     }
 
     /// Searches each period; retention leaves some thousand.

@@ -1,7 +1,7 @@
 package import BanderaClientProtocol
 package import Service
 
-/// Reports on the cluster: status, health, uptime and topology. It also prunes expired history.
+/// Reports on the cluster: status, health, uptime and topology; and prunes expired history.
 package struct OperationsFeature: Feature {
     /// Regions whose clients use the nodes of another region.
     let regionMap: [RegionMapping]

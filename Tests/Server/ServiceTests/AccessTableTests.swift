@@ -185,7 +185,15 @@ struct AccessTableTests {
                 .superAdmin
             ),
             (.cluster(.revoke(.holder("operator/ana"))), .superAdmin),
-            (.tenancy(.init(kind: .setRetention(.standard))), .superAdmin),
+            (
+                .tenancy(
+                    .init(
+                        kind: .setRetention(
+                            Retention(historyDays: 1, usageMinutes: 1, usageHours: 1, usageDays: 1)
+                        )
+                    )
+                ), .superAdmin
+            ),
         ]
         for (command, role) in least {
             for other in Role.allCases where other.isHuman {
