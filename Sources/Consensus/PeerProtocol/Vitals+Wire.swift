@@ -26,6 +26,7 @@ extension Vitals {
                 message.watches = activity.watches
                 message.slowest_push_us = activity.slowestPushMicroseconds
                 message.certificate_end_ms = activity.certificateEnd
+                message.version = arena.bytes(activity.version)
                 message.event_storage = arena.bytes(activity.events?.storage ?? "")
                 message.is_event_file_failing = activity.events?.isFileFailing == true ? 1 : 0
                 message.is_event_engine_failing = activity.events?.isEngineFailing == true ? 1 : 0
@@ -94,6 +95,10 @@ extension Vitals {
             )
             self.activity?.certificateEnd = message.certificate_end_ms
             self.activity?.events = try Events(message)
+            self.activity?.version = try message.version.string(
+                byteCountMax: PeerProtocolLimits.nameBytesMax,
+                "version"
+            )
         }
         guard message.has_older_clients != 0 else { return }
         self.olderClients = try readMessages(

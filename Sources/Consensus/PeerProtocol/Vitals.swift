@@ -107,6 +107,8 @@ package struct Vitals: Hashable, Sendable {
         /// The end of its certificate, in milliseconds since 1970; 0 if that is unknown.
         package var certificateEnd: Int64 = 0
         package var events: Events?
+        /// The version of its program; empty before 0.4.
+        package var version = ""
 
         package init(outageStart: Int64, watches: UInt64, slowestPushMicroseconds: UInt64) {
             self.outageStart = outageStart

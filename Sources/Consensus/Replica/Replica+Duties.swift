@@ -28,11 +28,11 @@ extension Replica {
     mutating func performDuties(_ now: Tick) {
         let dueAt = self.duties.dueAt
         self.duties.dueAt = nil
-        guard self.raft.role == .leader else { return }
+        guard self.raft.role == .leader, let present = self.clock.time(at: now) else { return }
         // The level does not wait for the next look: until it is raised, nodes refuse newer commands.
-        let raise = self.formatCommand()
+        let raise = self.formatCommand(at: max(present, self.store.time))
         let applied = self.raft.applied
-        guard let clusterTime = raise == nil ? dueAt : self.clock.time(at: now),
+        guard let clusterTime = raise == nil ? dueAt : present,
             !self.isLedgerBehind, self.raft.term(at: applied) == self.raft.term
         else { return }
         if let proposed = self.duties.proposed, proposed.term == self.raft.term,

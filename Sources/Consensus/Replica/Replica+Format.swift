@@ -5,17 +5,31 @@ internal import Raft
 
 /// The format level that the cluster writes by, and the epochs of its log, see ``FormatLevel``.
 extension Replica {
-    /// What raises the level, when this node leads and every member's build knows the next one.
+    /// The leader's next step towards a higher level: it raises the level, or changes the countdown.
     ///
     /// A member that is down may come back with an older build, so it is waited for.
-    func formatCommand() -> Command? {
+    func formatCommand(at time: Timestamp) -> Command? {
         let next = self.store.cluster.format + 1
-        guard next <= self.configuration.formatMax,
-            self.raft.membership.configuration.members.allSatisfy({ self.knows(next, $0) })
-        else { return nil }
-        return .cluster(
-            ClusterCommand(.raiseFormat(to: next, epoch: self.configuration.incarnation))
-        )
+        guard next <= self.configuration.formatMax else { return nil }
+        let members = self.raft.membership.configuration.members
+        let isSupported = members.allSatisfy { self.knows(next, $0) }
+        let raise = ClusterCommand(.raiseFormat(to: next, epoch: self.configuration.incarnation))
+        guard next > FormatLevel.immediateMax, !self.isFounder else {
+            return isSupported ? .cluster(raise) : nil
+        }
+        let countdown = UpgradeCountdown(in: self.store)
+        guard !members.contains(where: { (self.links[$0]?.format ?? next) < next }) else {
+            return countdown == nil ? nil : UpgradeCountdown.command(ending: nil, for: next)
+        }
+        // A later end was set while the clocks were ahead.
+        let latest = time.advanced(by: self.configuration.finalizationMilliseconds)
+        guard let countdown, countdown.end <= latest else {
+            return isSupported ? UpgradeCountdown.command(ending: latest, for: next) : nil
+        }
+        guard countdown.isConfirmed else {
+            return UpgradeCountdown.command(ending: countdown.end, for: next)
+        }
+        return isSupported && countdown.end <= time ? .cluster(raise) : nil
     }
 
     /// Whether a node's build said that it knows a level, on the connection that is open now.

@@ -12,6 +12,8 @@ package struct NodeView: Equatable, Sendable {
     package let roundTripMicroseconds: UInt64?
     /// By how much its clock is ahead of the cluster's time; `nil` when it does not tell.
     package let clockAheadMilliseconds: Int64?
+    /// The newest format level that its build knows; `nil` before the first connection.
+    package let formatMax: UInt32?
 
     package init(
         member: Member,
@@ -20,7 +22,8 @@ package struct NodeView: Equatable, Sendable {
         isReachable: Bool,
         lastHeardMilliseconds: UInt64?,
         roundTripMicroseconds: UInt64?,
-        clockAheadMilliseconds: Int64?
+        clockAheadMilliseconds: Int64?,
+        formatMax: UInt32? = nil
     ) {
         self.member = member
         self.isVoter = isVoter
@@ -29,6 +32,7 @@ package struct NodeView: Equatable, Sendable {
         self.lastHeardMilliseconds = lastHeardMilliseconds
         self.roundTripMicroseconds = roundTripMicroseconds
         self.clockAheadMilliseconds = clockAheadMilliseconds
+        self.formatMax = formatMax
     }
 }
 
@@ -45,7 +49,8 @@ extension Replica {
                     isReachable: true,
                     lastHeardMilliseconds: 0,
                     roundTripMicroseconds: 0,
-                    clockAheadMilliseconds: self.clock.aheadMilliseconds
+                    clockAheadMilliseconds: self.clock.aheadMilliseconds,
+                    formatMax: self.configuration.formatMax
                 )
             }
             let link = self.links[member.id]
@@ -58,7 +63,8 @@ extension Replica {
                 isReachable: (link?.isUp ?? false) && isFresh,
                 lastHeardMilliseconds: heard,
                 roundTripMicroseconds: link?.roundTrips.median,
-                clockAheadMilliseconds: self.clock.aheadMilliseconds(of: member.id)
+                clockAheadMilliseconds: self.clock.aheadMilliseconds(of: member.id),
+                formatMax: link?.format
             )
         }
     }

@@ -100,6 +100,8 @@ package struct Replica {
     var changedOrganizations: Set<String> = []
     var nextVitals: Tick
     var lastTick = Tick(0)
+    /// Whether this process began the cluster as one of its first members, so that there is no release to return to.
+    let isFounder: Bool
     /// Memory for the messages inside log entries; shared by copies of this value, so a replica
     /// MUST stay on one thread.
     let arena = Arena()
@@ -118,6 +120,8 @@ package struct Replica {
         )
         self.configuration = configuration
         self.raft = raft
+        self.isFounder =
+            raft.last.index == .zero && raft.membership.configuration.members.contains(raft.id)
         self.baseTiming = raft.timing
         self.store = store
         self.recordedThrough = store.applied

@@ -16,6 +16,8 @@ package struct ReplicaConfiguration: Sendable {
     package let incarnation: UInt64
     /// The newest format level that the build knows; lower only where an earlier one is played.
     package var formatMax = FormatLevel.newest
+    /// How long all members support a format level before the leader finalizes the upgrade.
+    package var finalizationMilliseconds = ReplicaLimits.finalizationMilliseconds
     /// How often a process has started on the data folder, this one included; 0 = not counted.
     package var startNumber: UInt64 = 0
     /// Whether heartbeats and timeouts grow with the measured round trips.

@@ -14,6 +14,8 @@ package enum ReplicaLimits {
     package static let pendingUrgentMax = 64
     /// Dates and steps of releases that a leader records at once.
     package static let dutiesMax = 256
+    /// How long all members support a format level before the leader finalizes the upgrade.
+    package static let finalizationMilliseconds: Int64 = 86_400_000
     /// How long a write waits for a leader before its caller is told that there is none.
     package static let leaderWaitMillisecondsMax: UInt64 = 10_000
     /// By how much a node's clock may differ from the median of the voters' clocks and still be the

@@ -146,6 +146,8 @@ package struct FlagStore: Sendable {
     /// Environments that ask for approvals.
     var guardedCount: Int
     @Indirect var sessions: SessionTable
+    /// Whether guards of later format levels act; only in copies, see `guardingEarly`.
+    var guardsEarly = false
 
     /// Creates an empty store.
     package init(limits: FlagStoreLimits = FlagStoreLimits()) {

@@ -1,4 +1,5 @@
 package import BanderaTransport
+internal import Flags
 internal import Ledger
 package import RaftStorage
 package import WebClient
@@ -50,6 +51,8 @@ package struct NodeEnvironment: Sendable {
     var linkSwitch: (@Sendable (_ peer: UInt64, _ region: String) -> LinkSwitch)?
     /// By what the process can be ended; `nil` when the node shares it with others.
     package var process: NodeProcess?
+    /// The newest format level of the node; lower only where a test plays an earlier release.
+    package var formatMax: UInt32 = FormatLevel.newest
     /// Requests that take this long are logged as slow.
     package var slowMilliseconds: UInt32 = 1_000
 

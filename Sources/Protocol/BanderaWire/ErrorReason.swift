@@ -92,7 +92,7 @@ extension ErrorReason {
     package static let sessionExpired = Self(rawValue: "session_expired")
     /// The write session has already had a later write.
     package static let sequenceTooOld = Self(rawValue: "sequence_too_old")
-    /// The request needs a newer release on all nodes.
+    /// The request needs a newer release on all nodes, and then `bandera cluster finalize-upgrade`.
     package static let formatLevel = Self(rawValue: "FORMAT_LEVEL")
     /// The history of that time was pruned.
     package static let pruned = Self(rawValue: "PRUNED")

@@ -31,7 +31,8 @@ extension StatusResponse {
             links: report.links,
             drill: drill ?? "",
             absentNodes: isOperator ? report.absentNodes(inGroup: absent) : [],
-            clusterID: isOperator ? context.store.cluster.id : 0
+            clusterID: isOperator ? context.store.cluster.id : 0,
+            finalizesAt: UpgradeCountdown(in: context.store)?.end
         )
     }
 }

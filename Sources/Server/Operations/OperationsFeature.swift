@@ -30,6 +30,7 @@ package struct OperationsFeature: Feature {
         }
         methods.add(TopologyRequest.self) { try await $0.answer(in: $1, regionMap: self.regionMap) }
         methods.add(OverviewRequest.self) { try await $0.answer(in: $1, startedAt: self.startedAt) }
+        methods.add(FinalizeUpgradeRequest.self)
         methods.add(RevocationsRequest.self)
         methods.add(OldRowsRequest.self)
         methods.add(OldUsageRequest.self)

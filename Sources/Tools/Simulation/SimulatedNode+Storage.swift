@@ -91,6 +91,7 @@ extension SimulatedNode {
             )
         }
         configuration.formatMax = self.formatMax
+        configuration.finalizationMilliseconds = SimulationLimits.finalizationMilliseconds
         configuration.adaptsTiming = plan.core.adaptsTiming
         configuration.startNumber = self.starts
         // Nodes must agree, whichever thread applies a set.

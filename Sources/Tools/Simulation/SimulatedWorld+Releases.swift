@@ -21,6 +21,20 @@ extension SimulatedWorld {
         self.note("somebody asks node \(index + 1) for \(command)")
         let request = WriteRequest(command: command)
         self.ask(index, self.write(request, call: self.nextCall, index))
+        if self.nextCall % 16 == 0 { self.finalizeUpgrade(at: index) }
+    }
+
+    /// An operator who races with the leader's countdown.
+    private func finalizeUpgrade(at index: Int) {
+        let node = self.nodes[index]
+        guard let store = node.replica?.storeInPlace(), UpgradeCountdown(in: store) != nil else {
+            return
+        }
+        self.nextCall += 1
+        self.note("somebody asks node \(index + 1) to finalize the upgrade")
+        let raise = ClusterCommand(.raiseFormat(to: store.cluster.format + 1, epoch: 0))
+        let request = WriteRequest(command: .cluster(raise))
+        self.ask(index, self.write(request, call: self.nextCall, index))
     }
 
     private func releaseCommand(at node: SimulatedNode) -> Command {

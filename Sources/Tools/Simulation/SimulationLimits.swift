@@ -4,6 +4,8 @@ enum SimulationLimits {
     static let nodesMax = 16
     /// After healing, a cluster that has not converged by then has stalled.
     static let convergenceMicrosecondsMax: SimulatedTime = 30_000_000
+    /// The day after which a leader finalizes an upgrade, short enough to end in a run.
+    static let finalizationMilliseconds: Int64 = 1_000
     /// A run that is longer by events than any sensible one: something runs in circles.
     static let eventsMax = 3_000_000
     /// How many states of the record store are kept as candidates.

@@ -45,6 +45,8 @@ package final class VirtualCluster {
     package let folder: ScratchFolder
     /// More settings for the nodes that start from now on, as `BANDERA__*` variables.
     package var settings: [String: String]
+    /// The newest format level of the nodes that start from now on; a lower one plays an earlier release.
+    package var formatMax: UInt32
     let certificates: ClusterCertificates
     let ports: VirtualPorts
     var relays: [VirtualRelay] = []
@@ -54,14 +56,16 @@ package final class VirtualCluster {
     private let network: VirtualNetwork
     private let wallClock: WallClock
 
-    /// Starts nodes in the regions MX, CO and AR, and waits until they take writes of the newest format level.
+    /// Starts nodes in the regions MX, CO and AR, and waits until they take writes of their newest format level.
     ///
     /// - Parameter files: texts by name, for settings that name files.
     package init(
         nodes count: Int = 1,
         settings: [String: String] = [:],
-        files: [String: String] = [:]
+        files: [String: String] = [:],
+        formatMax: UInt32 = FormatLevel.newest
     ) throws {
+        self.formatMax = formatMax
         self.nodeIDs = Array(1...UInt64(count))
         self.settings = settings
         self.network = VirtualNetwork(on: self.runtime)
@@ -79,7 +83,7 @@ package final class VirtualCluster {
         }
         try self.wait(for: "the newest format level") {
             try self.nodeIDs.allSatisfy {
-                try self.store(of: $0).cluster.format == FormatLevel.newest
+                try self.store(of: $0).cluster.format == formatMax
             }
         }
         try self.waitUntilCurrent()
@@ -198,6 +202,8 @@ extension VirtualCluster {
             variables: self.settings
         )
         var environment = self.environment
+        environment.formatMax = self.formatMax
+        self.network.formats[id] = self.formatMax
         environment.peers = self.network.peers(
             of: try PeerIdentity(cluster: Self.name, name: .node(id)),
             id: id

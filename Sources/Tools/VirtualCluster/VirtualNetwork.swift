@@ -15,6 +15,8 @@ final class VirtualNetwork {
     var nodes: [UInt64: NodeCore] = [:] { didSet { self.reconnect() } }
     /// The nodes that reach no other; clients still reach them.
     var isolated: Set<UInt64> = [] { didSet { self.reconnect() } }
+    /// The newest format level of each node's build.
+    var formats: [UInt64: UInt32] = [:]
     fileprivate var links: [VirtualLink] = []
 
     init(on runtime: VirtualRuntime) { self.runtime = runtime }
@@ -113,8 +115,11 @@ private final class VirtualLink: PeerChannel {
         guard self.isUp != (self.consensus != nil && self.receiver != nil) else { return }
         self.isUp.toggle()
         if self.isUp {
-            self.receiver?.reached(self.origin, format: FormatLevel.newest)
-            self.consensus?.peerConnected(self.peer, format: FormatLevel.newest)
+            let format = { (node: NodeID) in
+                self.network.formats[node.rawValue] ?? FormatLevel.newest
+            }
+            self.receiver?.reached(self.origin, format: format(self.origin))
+            self.consensus?.peerConnected(self.peer, format: format(self.peer))
         } else {
             self.network.nodes[self.peer.rawValue]?.consensus.value.peerClosed(self.origin)
             self.consensus?.peerDisconnected(self.peer)

@@ -14,7 +14,7 @@ struct FormatTests {
         NodeID(1): FormatLevel.first, NodeID(2): FormatLevel.first, NodeID(3): FormatLevel.first,
     ]
 
-    @Test func theLevelIsRaisedWhenTheLastMemberIsUpgraded() {
+    @Test func theFirstLevelsAreRaisedWhenTheLastMemberIsUpgraded() {
         let cluster = TestCluster(voters: 3, formats: Self.released)
         cluster.elect()
         for id in UInt64(1)...3 {
@@ -25,7 +25,8 @@ struct FormatTests {
             cluster.start(NodeID(id))
             cluster.elect()
         }
-        #expect(cluster.run(3_000) { Self.formats(of: cluster) == Self.newest(3) })
+        cluster.run(3_000)
+        #expect(Self.formats(of: cluster) == [3, 3, 3])
         Self.expectSameState(cluster)
     }
 

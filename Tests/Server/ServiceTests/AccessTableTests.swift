@@ -315,6 +315,7 @@ struct AccessTableTests {
         case .readBackup: ReadBackupRequest(id: 1, offset: 0).encode()
         case .stateHash: StateHashRequest.hold.encode()
         case .revocations: RevocationsRequest().encode()
+        case .finalizeUpgrade: FinalizeUpgradeRequest().encode()
         case .inject: InjectRequest(fault: .none).encode()
         case .change:
             ChangeRequest(

@@ -22,6 +22,7 @@ import Testing
             .change, .promote, .cloneFlag, .undo, .apply, .transfer,
             .putChannel, .removeChannel, .testChannel, .testNotification, .inject, .invite,
             .withdrawInvitation, .resubmit, .retryRelease, .switchFlag, .editSegment,
+            .finalizeUpgrade,
         ]
         for method in ClientMethod.allCases {
             let call = try AccessTableTests.call(method, in: AccessTableTests.own)

@@ -237,14 +237,15 @@ import TimeZones
                 "region":"MX","zone":"a","role":"leader","term":3,"commit":120,"applied":119,\
                 "health":"healthy","condition":null,"client_address":"127.0.0.1:7001",\
                 "peer_address":"127.0.0.1:7101","last_heard_ms":0,"heard":true,"clock_ahead_ms":0,\
-                "snapshot_bytes":0,"snapshot_received_bytes":0,"timing":null}],"links":[],\
-                "backups":null,"drill":null,"findings":[]}
+                "snapshot_bytes":0,"snapshot_received_bytes":0,"timing":null,"version":null,\
+                "format_level_max":null}],"links":[],"backups":null,"drill":null,"findings":[],\
+                "format_level":1,"finalizes_at":null}
                 """
         )
         #expect(
             document.rendered(.table) == """
-                NODE  NAME  REGION  ZONE  ROLE    TERM  COMMIT  APPLIED  HEALTH   CLIENTS         LAST HEARD
-                   1  mx-1  MX      a     leader     3     120      119  healthy  127.0.0.1:7001        0 ms
+                NODE  NAME  REGION  ZONE  ROLE    TERM  COMMIT  APPLIED  HEALTH   CLIENTS         LAST HEARD  VERSION
+                   1  mx-1  MX      a     leader     3     120      119  healthy  127.0.0.1:7001        0 ms  -
 
                 """
         )

@@ -378,6 +378,7 @@ struct RoleTableSamples {
         "certificates revoked": { _ in [.revocations(RevocationsRequest())] },
         "cluster health": { _ in [.status(StatusRequest())] },
         "cluster correct-time": Self.write { _ in .cluster(.correctTime) },
+        "cluster finalize-upgrade": { _ in [.finalizeUpgrade(FinalizeUpgradeRequest())] },
         "drill run": { _ in [.inject(InjectRequest(fault: .none))] },
     ]
 

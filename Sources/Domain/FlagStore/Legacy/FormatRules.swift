@@ -4,10 +4,17 @@ internal import Flags
 ///
 /// Old logs are replayed, and nodes of two releases apply the same entries. A rule of a released level is therefore
 /// frozen, and so is the behaviour without it. A change of behaviour adds a rule to the newest level.
+///
+/// A rule that only refuses commands is a *guard*, and compares `guardLevel`: nodes apply it before the log while an
+/// upgrade is not finalized.
 struct FormatRules {
     private let level: UInt32
+    private let guardLevel: UInt32
 
-    init(_ level: UInt32) { self.level = level }
+    init(_ level: UInt32, guardsEarly: Bool = false) {
+        self.level = level
+        self.guardLevel = guardsEarly ? FormatLevel.newest : level
+    }
 
     // MARK: Level 2
 
@@ -56,7 +63,7 @@ struct FormatRules {
     // MARK: Level 4
 
     /// A proposal runs with its author's current permissions and token, not with the platform's.
-    var checksProposalAuthors: Bool { self.level >= FormatLevel.fourth }
+    var checksProposalAuthors: Bool { self.guardLevel >= FormatLevel.fourth }
     /// Schedules and steps of releases run only while their author and their approvals are valid.
     var checksMandates: Bool { self.level >= FormatLevel.fourth }
     /// A rollback stops the waiting sets that change the prerequisites of the flags that depend on it.
@@ -68,13 +75,13 @@ struct FormatRules {
     /// A developer can propose what a release manager can change.
     var letsDevelopersPropose: Bool { self.level >= FormatLevel.fourth }
     /// An administrator cannot require more approvals than the other members can give.
-    var limitsApprovalsToTeam: Bool { self.level >= FormatLevel.fourth }
+    var limitsApprovalsToTeam: Bool { self.guardLevel >= FormatLevel.fourth }
     /// Rebased schedules keep the limits of change sets.
     var limitsRebasedSchedules: Bool { self.level >= FormatLevel.fourth }
     /// An actor of no known kind has no permissions, instead of the platform's.
-    var deniesUnknownActors: Bool { self.level >= FormatLevel.fourth }
+    var deniesUnknownActors: Bool { self.guardLevel >= FormatLevel.fourth }
     /// A change of the value that a draft serves needs the permission to release, and approvals.
-    var guardsValuesOfDrafts: Bool { self.level >= FormatLevel.fourth }
+    var guardsValuesOfDrafts: Bool { self.guardLevel >= FormatLevel.fourth }
     /// Usage by company, plan, role and region can expire before its totals.
     var hasRetention: Bool { self.level >= FormatLevel.fourth }
     /// History and watches have only the entries of a segment's long lists that changed.
@@ -86,5 +93,5 @@ struct FormatRules {
 }
 
 extension FlagStore {
-    var rules: FormatRules { FormatRules(self.cluster.format) }
+    var rules: FormatRules { FormatRules(self.cluster.format, guardsEarly: self.guardsEarly) }
 }

@@ -6,9 +6,9 @@
 #endif
 public struct ClusterCommand: Hashable, Sendable {
     package enum Kind: Hashable, Sendable {
-        /// By the leader: from here on all nodes write and judge by this format level.
+        /// From here on all nodes write and judge by this format level.
         ///
-        /// `epoch` names the leader's process: the first epoch of the log begins here.
+        /// `epoch` names the leader's process: the first epoch of the log begins here. It is 0 if an operator asked.
         case raiseFormat(to: UInt32, epoch: UInt64)
         /// By a node: channels, deliveries or incidents have changed.
         case notifications(NotificationChange)

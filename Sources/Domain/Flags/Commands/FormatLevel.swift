@@ -1,8 +1,8 @@
 /// What nodes write to the log, to their records and to each other, and how they judge commands.
 ///
-/// A build knows all levels up to its newest. The leader raises the cluster's level by a log entry
-/// once every member's build knows the next one; until then commands, judgements, history rows and
-/// snapshots are exactly those of the level before. So nodes of two releases never differ.
+/// A build knows all levels up to its newest. A log entry raises the cluster's level, never before every
+/// member's build knows the next one; until then commands, judgements, history rows and snapshots are
+/// exactly those of the level before. So nodes of two releases never differ.
 ///
 /// A change of any of these gets a new level: raise ``newest``, and add the new behaviour to
 /// `FormatRules`.
@@ -19,6 +19,8 @@ package enum FormatLevel {
     package static let fourth: UInt32 = 4
     /// The newest that this build knows.
     package static let newest = Self.fourth
+    /// The last level that the leader raises without delay; later ones wait until the upgrade is finalized.
+    package static let immediateMax = Self.events
 }
 
 extension Command {

@@ -53,6 +53,7 @@ extension ConsensusLoop {
         )
         self.replica.activity?.certificateEnd = self.activity.certificateEnd
         self.replica.activity?.events = ports.events.vitals
+        self.replica.activity?.version = ProductVersion.text
     }
 
     private func measureUptime(

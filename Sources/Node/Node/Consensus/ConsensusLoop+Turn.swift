@@ -33,7 +33,10 @@ extension ConsensusLoop {
         self.followClock()
         self.metrics.observe(leader: self.replica.raft.leader)
         if let topology = turn.topology { self.follow(topology) }
-        if turn.publication != nil { self.followRevocations() }
+        if turn.publication != nil {
+            self.followRevocations()
+            self.followFormat()
+        }
         for batch in turn.persists { ports.log.submit(.persist(batch)) }
         for fetch in turn.fetches { ports.log.submit(.fetch(fetch)) }
         for send in turn.sends { self.send(send) }

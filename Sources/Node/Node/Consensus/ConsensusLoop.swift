@@ -65,6 +65,8 @@ package final class ConsensusLoop {
     /// Who led when that was last logged.
     var reportedLeader: NodeID?
     var isTimingReported = false
+    /// The format level that the node started with, or has last logged.
+    private var format: UInt32
     /// The revocations that connections go by.
     private var revocations: [CertificateRevocation] = []
     var views: [CallID] = []
@@ -92,6 +94,7 @@ package final class ConsensusLoop {
     init(eventLoop: any EventLoop, replica: Replica, time: NodeTime, logger: Logger) {
         self.eventLoop = eventLoop
         self.replica = replica
+        self.format = replica.store.cluster.format
         self.time = time
         self.logger = logger
     }
@@ -206,6 +209,21 @@ extension ConsensusLoop {
             """,
             metadata: ["peer": "\(peer.rawValue)"]
         )
+    }
+}
+
+// MARK: - The format level
+
+extension ConsensusLoop {
+    /// Tells the operator when the level has risen.
+    func followFormat() {
+        let format = self.replica.store.cluster.format
+        guard format != self.format else { return }
+        self.logger.notice(
+            "format level raised",
+            metadata: ["from": "\(self.format)", "to": "\(format)"]
+        )
+        self.format = format
     }
 }
 

@@ -49,6 +49,7 @@ extension NodeStart {
                 incarnation: incarnation,
                 diskID: recovery.diskID
             )
+        replica.formatMax = self.environment.formatMax
         replica.startNumber = recovery.startNumber
         replica.adaptsTiming = self.configuration.timing.adapts
         replica.webURL = self.configuration.web?.ownURL(of: local) ?? ""

@@ -41,7 +41,7 @@ package final class WatchServer {
         levels: ClientLevels
     ) {
         self.hub = WatchHub(store: store)
-        self.shared = SharedStore(store)
+        self.shared = SharedStore(store.guardingEarly)
         self.eventLoop = eventLoop
         self.ring = ring
         self.time = time
@@ -65,7 +65,7 @@ package final class WatchServer {
     /// - Parameter committedAt: when the oldest of them arrived, by `DurationRecorder.now`.
     package func adopt(_ publication: Publication, committedAt: UInt64?) {
         self.hub.now = self.time.now
-        self.shared = SharedStore(publication.store)
+        self.shared = SharedStore(publication.store.guardingEarly)
         self.hub.adopt(publication)
         if let committedAt { self.commitTimes.record(publication.changes, at: committedAt) }
         // The answers of this turn go out before the fan-out, which may take long.
@@ -79,7 +79,7 @@ package final class WatchServer {
     /// Takes over a state that may be of another history, and sends every watch a snapshot.
     package func replace(by store: FlagStore) {
         self.hub.now = self.time.now
-        self.shared = SharedStore(store)
+        self.shared = SharedStore(store.guardingEarly)
         self.hub.replace(by: store)
         self.scheduleTurn()
     }

@@ -290,6 +290,17 @@ extension RevokedCertificates: JSONAnswer {
     }
 }
 
+extension FinalizeUpgradeResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("previous_format_level", self.previousFormatLevel)
+        json.member("format_level", self.formatLevel)
+        json.member("dry_run", self.isDryRun)
+        json.endObject()
+    }
+}
+
 extension InjectResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

@@ -281,6 +281,14 @@ package struct NodeStatus: Hashable, Sendable {
     ///
     /// Only for operators, and absent if the node is unreachable or runs an earlier release.
     package var events: NodeEvents?
+    /// The version of its program; without the patch number before 0.4.
+    ///
+    /// Empty = unknown.
+    package var version: String
+    /// The newest format level that its program supports.
+    ///
+    /// 0 = unknown.
+    package var formatMax: UInt32
 
     package init(
         id: UInt64,
@@ -302,7 +310,9 @@ package struct NodeStatus: Hashable, Sendable {
         timing: NodeTiming? = nil,
         backups: NodeBackups? = nil,
         load: NodeLoad? = nil,
-        events: NodeEvents? = nil
+        events: NodeEvents? = nil,
+        version: String = "",
+        formatMax: UInt32 = 0
     ) {
         self.id = id
         self.name = name
@@ -324,6 +334,8 @@ package struct NodeStatus: Hashable, Sendable {
         self.backups = backups
         self.load = load
         self.events = events
+        self.version = version
+        self.formatMax = formatMax
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -339,6 +351,7 @@ package struct NodeStatus: Hashable, Sendable {
             && lhs.snapshotBytes == rhs.snapshotBytes
             && lhs.snapshotReceivedBytes == rhs.snapshotReceivedBytes && lhs.timing == rhs.timing
             && lhs.backups == rhs.backups && lhs.load == rhs.load && lhs.events == rhs.events
+            && lhs.version.isSame(as: rhs.version) && lhs.formatMax == rhs.formatMax
     }
 }
 
@@ -368,6 +381,8 @@ extension NodeStatus: WireStruct {
         message.backups = self.backups?.build(in: arena)
         message.load = self.load?.build(in: arena)
         message.events = self.events?.build(in: arena)
+        message.version = arena.bytes(self.version)
+        message.format_max = self.formatMax
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__NodeStatus>) throws(WireError) {
@@ -392,7 +407,9 @@ extension NodeStatus: WireStruct {
             timing: try readMessageIfAny(raw.timing),
             backups: try readMessageIfAny(raw.backups),
             load: try readMessageIfAny(raw.load),
-            events: try readMessageIfAny(raw.events)
+            events: try readMessageIfAny(raw.events),
+            version: try raw.version.identifier("version"),
+            formatMax: raw.format_max
         )
     }
 }
@@ -623,6 +640,8 @@ package struct StatusResponse: Hashable, Sendable {
     ///
     /// 0 = unknown.
     package var clusterID: UInt64
+    /// The time at which the leader finalizes an upgrade, if all nodes support it then.
+    package var finalizesAt: Timestamp?
 
     package init(
         nodes: [NodeStatus],
@@ -637,7 +656,8 @@ package struct StatusResponse: Hashable, Sendable {
         links: [NodeLink] = [],
         drill: String = "",
         absentNodes: [AbsentNode] = [],
-        clusterID: UInt64 = 0
+        clusterID: UInt64 = 0,
+        finalizesAt: Timestamp? = nil
     ) {
         self.nodes = nodes
         self.leader = leader
@@ -652,6 +672,7 @@ package struct StatusResponse: Hashable, Sendable {
         self.drill = drill
         self.absentNodes = absentNodes
         self.clusterID = clusterID
+        self.finalizesAt = finalizesAt
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -662,6 +683,7 @@ package struct StatusResponse: Hashable, Sendable {
             && lhs.replicatedTime == rhs.replicatedTime && lhs.time == rhs.time
             && lhs.links == rhs.links && lhs.drill.isSame(as: rhs.drill)
             && lhs.absentNodes == rhs.absentNodes && lhs.clusterID == rhs.clusterID
+            && lhs.finalizesAt == rhs.finalizesAt
     }
 }
 
@@ -687,6 +709,10 @@ extension StatusResponse: WireStruct {
         message.n_absent_nodes = self.absentNodes.count
         message.absent_nodes = arena.messages(self.absentNodes)
         message.cluster_id = self.clusterID
+        if let finalizesAt = self.finalizesAt {
+            message.finalizes_case = BANDERA__V1__STATUS_RESPONSE__FINALIZES_FINALIZES_AT_MS
+            message.finalizes_at_ms = finalizesAt.milliseconds
+        }
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__StatusResponse>) throws(WireError) {
@@ -709,7 +735,10 @@ extension StatusResponse: WireStruct {
                 max: ListMax.absentNode,
                 "absent nodes"
             ),
-            clusterID: raw.cluster_id
+            clusterID: raw.cluster_id,
+            finalizesAt: raw.finalizes_case
+                == BANDERA__V1__STATUS_RESPONSE__FINALIZES_FINALIZES_AT_MS
+                ? Timestamp(milliseconds: raw.finalizes_at_ms) : nil
         )
     }
 }
@@ -982,6 +1011,117 @@ extension AdministerResponse: WireMessage {
     ) throws(WireError) -> AdministerResponse {
         try arena.unpack(bytes, with: bandera__v1__administer_response__unpack) {
             (message) throws(WireError) -> AdministerResponse in try AdministerResponse(message)
+        }
+    }
+}
+
+/// Requests the end of an upgrade.
+package struct FinalizeUpgradeRequest: Hashable, Sendable {
+    /// Only check that all nodes support the newest format level.
+    package var isDryRun: Bool
+
+    package init(isDryRun: Bool = false) {
+        self.isDryRun = isDryRun
+    }
+}
+
+extension FinalizeUpgradeRequest: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__V1__FinalizeUpgradeRequest>?
+    ) {
+        bandera__v1__finalize_upgrade_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__FinalizeUpgradeRequest, in arena: Arena) {
+        message.dry_run = self.isDryRun ? 1 : 0
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__FinalizeUpgradeRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(isDryRun: raw.dry_run != 0)
+    }
+}
+
+extension FinalizeUpgradeRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> FinalizeUpgradeRequest {
+        try arena.unpack(bytes, with: bandera__v1__finalize_upgrade_request__unpack) {
+            (message) throws(WireError) -> FinalizeUpgradeRequest in
+            try FinalizeUpgradeRequest(message)
+        }
+    }
+}
+
+/// The result of finalizing an upgrade.
+package struct FinalizeUpgradeResponse: Hashable, Sendable {
+    /// The revision from which the format level is in effect; after a dry run, the node's
+    /// current revision.
+    package var revision: Revision
+    /// The format level before the call.
+    package var previousFormatLevel: UInt32
+    /// The new format level.
+    ///
+    /// It equals the previous one if there was nothing to finalize.
+    package var formatLevel: UInt32
+    /// Whether the call was a dry run.
+    package var isDryRun: Bool
+
+    package init(
+        revision: Revision,
+        previousFormatLevel: UInt32,
+        formatLevel: UInt32,
+        isDryRun: Bool
+    ) {
+        self.revision = revision
+        self.previousFormatLevel = previousFormatLevel
+        self.formatLevel = formatLevel
+        self.isDryRun = isDryRun
+    }
+}
+
+extension FinalizeUpgradeResponse: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__V1__FinalizeUpgradeResponse>?
+    ) {
+        bandera__v1__finalize_upgrade_response__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__FinalizeUpgradeResponse, in arena: Arena) {
+        message.revision = self.revision.rawValue
+        message.previous_format_level = self.previousFormatLevel
+        message.format_level = self.formatLevel
+        message.dry_run = self.isDryRun ? 1 : 0
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__FinalizeUpgradeResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            revision: Revision(raw.revision),
+            previousFormatLevel: raw.previous_format_level,
+            formatLevel: raw.format_level,
+            isDryRun: raw.dry_run != 0
+        )
+    }
+}
+
+extension FinalizeUpgradeResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> FinalizeUpgradeResponse {
+        try arena.unpack(bytes, with: bandera__v1__finalize_upgrade_response__unpack) {
+            (message) throws(WireError) -> FinalizeUpgradeResponse in
+            try FinalizeUpgradeResponse(message)
         }
     }
 }

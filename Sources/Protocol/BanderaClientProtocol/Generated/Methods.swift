@@ -36,6 +36,7 @@ extension ClientMethod {
         case .administer: AdministerRequest.self
         case .stateHash: StateHashRequest.self
         case .revocations: RevocationsRequest.self
+        case .finalizeUpgrade: FinalizeUpgradeRequest.self
         case .inject: InjectRequest.self
         case .tenancy: TenancyRequest.self
         case .whoAmI: WhoAmIRequest.self
@@ -98,10 +99,10 @@ extension ClientMethod {
     /// Whether it changes something: it is not simply asked again.
     package var isWrite: Bool {
         switch self {
-        case .write, .administer, .inject, .change, .switchFlag, .editSegment, .promote, .cloneFlag,
-            .undo, .resubmit, .retryRelease, .apply, .testNotification, .putChannel, .removeChannel,
-            .testChannel, .putEventSettings, .eraseEvents, .saveMetric, .removeMetric, .invite,
-            .withdrawInvitation, .saveReleasePlan, .removeReleasePlan:
+        case .write, .administer, .finalizeUpgrade, .inject, .change, .switchFlag, .editSegment,
+            .promote, .cloneFlag, .undo, .resubmit, .retryRelease, .apply, .testNotification,
+            .putChannel, .removeChannel, .testChannel, .putEventSettings, .eraseEvents, .saveMetric,
+            .removeMetric, .invite, .withdrawInvitation, .saveReleasePlan, .removeReleasePlan:
             true
         default: false
         }
@@ -199,6 +200,10 @@ package enum MethodCall: Hashable, Sendable {
     ///
     /// For operators.
     case revocations(RevocationsRequest)
+    /// Raise the format level after all nodes were upgraded.
+    ///
+    /// Earlier versions cannot run afterwards. For operators.
+    case finalizeUpgrade(FinalizeUpgradeRequest)
     /// Inject a temporary fault into the node that answers.
     ///
     /// For operators. The node refuses unless its configuration allows drills.
@@ -389,6 +394,7 @@ package enum MethodCall: Hashable, Sendable {
         case .administer: self = .administer(try AdministerRequest.decode(body))
         case .stateHash: self = .stateHash(try StateHashRequest.decode(body))
         case .revocations: self = .revocations(try RevocationsRequest.decode(body))
+        case .finalizeUpgrade: self = .finalizeUpgrade(try FinalizeUpgradeRequest.decode(body))
         case .inject: self = .inject(try InjectRequest.decode(body))
         case .tenancy: self = .tenancy(try TenancyRequest.decode(body))
         case .whoAmI: self = .whoAmI(try WhoAmIRequest.decode(body))
@@ -482,6 +488,7 @@ package enum MethodCall: Hashable, Sendable {
         case .administer(let request): request
         case .stateHash(let request): request
         case .revocations(let request): request
+        case .finalizeUpgrade(let request): request
         case .inject(let request): request
         case .tenancy(let request): request
         case .whoAmI(let request): request
@@ -573,6 +580,7 @@ package enum MethodCall: Hashable, Sendable {
         case .administer(let request): request.question(own: own)
         case .stateHash(let request): request.question(own: own)
         case .revocations(let request): request.question(own: own)
+        case .finalizeUpgrade(let request): request.question(own: own)
         case .inject(let request): request.question(own: own)
         case .tenancy(let request): request.question(own: own)
         case .whoAmI(let request): request.question(own: own)
@@ -1079,6 +1087,17 @@ extension RevocationsRequest: MethodRequest {
 }
 
 extension RevocationsRequest: JSONRequest {}
+
+extension FinalizeUpgradeRequest: MethodRequest {
+    package typealias Answer = FinalizeUpgradeResponse
+    package static let method = ClientMethod.finalizeUpgrade
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension FinalizeUpgradeRequest: JSONRequest {}
 
 extension InjectRequest: MethodRequest {
     package typealias Answer = InjectResponse

@@ -36,6 +36,8 @@ extension StatusResponse: JSONAnswer {
             json.member("message", finding.text(in: .english))
             json.endObject()
         }
+        json.member("format_level", self.formatLevel)
+        json.member("finalizes_at", self.finalizesAt)
     }
 
     private func writeBackups(to json: inout JSONWriter) {
@@ -84,6 +86,8 @@ extension NodeStatus: JSONAnswer {
         json.member("snapshot_received_bytes", self.snapshotReceivedBytes)
         json.name("timing")
         if let timing = self.timing { timing.write(to: &json) } else { json.null() }
+        json.member("version", self.version.isEmpty ? nil : self.version)
+        json.member("format_level_max", self.formatMax == 0 ? nil : UInt64(self.formatMax))
         guard let load = self.load else { return json.endObject() }
         json.member("subscribers", load.subscribers)
         json.members("pushes", load.pushes) { minute, json in

@@ -30,6 +30,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     case administer = "bandera.v1.Cluster/Administer"
     case stateHash = "bandera.v1.Cluster/StateHash"
     case revocations = "bandera.v1.Cluster/Revocations"
+    case finalizeUpgrade = "bandera.v1.Cluster/FinalizeUpgrade"
     case inject = "bandera.v1.Drills/Inject"
     case tenancy = "bandera.v1.Tenancy/List"
     case whoAmI = "bandera.v1.Tenancy/WhoAmI"

@@ -117,6 +117,7 @@ extension ChangesFeature {
         in context: PlanningContext
     ) throws(Status) -> PreparedWrite {
         let write = completed ?? request
+        try write.checkGuards(in: context.store, by: context.caller, at: context.now)
         var answer = WriteResponse(revision: context.store.applied)
         if write.isDryRun {
             answer.previews = try write.previews(

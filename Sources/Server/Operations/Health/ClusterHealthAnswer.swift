@@ -65,7 +65,11 @@ extension ClusterHealthResponse {
                 HealthFinding("notifications", .warning, failing, else: "no channel is failing")
             )
         }
-        self.init(checks + status.networkAndBackupChecks)
+        checks += status.networkAndBackupChecks
+        if let state = status.upgradeState {
+            checks.append(HealthFinding(name: "upgrade", status: .ok, message: state.english))
+        }
+        self.init(checks)
     }
 }
 

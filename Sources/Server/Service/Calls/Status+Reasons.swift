@@ -36,7 +36,7 @@ extension Status {
         Status(Refusal(code: .invalid, message: phrase))
     }
 
-    /// Some nodes run an earlier release.
+    /// Some nodes run an earlier release, or the upgrade is not finalized.
     package static let formatTooLow = Status(
         code: .failedPrecondition,
         message: .upgradeNodesFirst,

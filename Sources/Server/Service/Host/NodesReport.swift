@@ -124,8 +124,18 @@ extension NodesReport {
             condition: Self.condition(view),
             clockAheadMilliseconds: view.clockAheadMilliseconds ?? 0,
             snapshotBytes: snapshot?.bytes ?? 0,
-            snapshotReceivedBytes: snapshot?.receivedBytes ?? 0
+            snapshotReceivedBytes: snapshot?.receivedBytes ?? 0,
+            version: Self.version(view),
+            formatMax: view.formatMax ?? 0
         )
+    }
+
+    /// Releases before 0.4 do not say their version, but each has a format level of its own.
+    private static func version(_ view: NodeView) -> String {
+        guard let level = view.formatMax, level <= FormatLevel.events else {
+            return view.vitals?.activity?.version ?? ""
+        }
+        return "0.\(max(level, FormatLevel.first))"
     }
 
     private static func role(_ view: NodeView) -> NodeRole {

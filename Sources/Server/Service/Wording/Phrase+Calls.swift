@@ -30,9 +30,9 @@ extension Phrase {
     )
     static let upgradeNodesFirst = Phrase(
         en:
-            "some nodes run an earlier release that does not know this command; upgrade all nodes first",
+            "the cluster's format level is too low for this command; upgrade all nodes first, and then run 'bandera cluster finalize-upgrade'",
         es:
-            "algunos nodos ejecutan una versión anterior que no admite este cambio; actualiza todos los nodos primero"
+            "el nivel de formato del clúster no admite este cambio; actualiza todos los nodos primero, y luego ejecuta 'bandera cluster finalize-upgrade'"
     )
     package static let noFlag = Phrase(
         en: "there is no flag {0} in {1}",

@@ -30,6 +30,20 @@ extension WriteRequest {
         guard self.format <= format else { throw .formatTooLow }
     }
 
+    /// Refuses what a guard of the newest format level refuses, while an upgrade is not finalized.
+    package func checkGuards(
+        in store: FlagStore,
+        by caller: Caller,
+        at now: Timestamp
+    ) throws(Status) {
+        switch store.earlyVerdict(on: self.command, self.stamp(after: store, by: caller, at: now)) {
+        case .guarded(let refusal)?:
+            throw Status(refusal, of: self.command, to: caller.authority, in: store)
+        case .needsNewestFormat?: throw .formatTooLow
+        case nil: break
+        }
+    }
+
     /// Refuses the write if this node's state shows that its organization has no writes left.
     package func checkQuota(in store: FlagStore, now: Timestamp) throws(Status) {
         do throws(Refusal) {

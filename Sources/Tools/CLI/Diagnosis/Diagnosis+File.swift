@@ -39,7 +39,7 @@ extension NodeDiagnosis {
         json.beginObject()
         json.member("address", self.address)
         if let status = try? self.status.get() {
-            json.member("format_level", max(status.format, FormatLevel.first))
+            json.member("format_level", status.formatLevel)
             json.name("status")
             status.write(to: &json)
         }
@@ -58,7 +58,7 @@ extension ClusterHealthResponse {
     /// The checks whose messages are only about nodes; that of `notifications` can quote a receiver.
     private static let quoted: Set = [
         "connection", "leader", "nodes", "disks", "clocks", "certificates", "links", "timing",
-        "backups", "group", "events",
+        "backups", "group", "events", "upgrade",
     ]
 
     fileprivate var shareable: Value {

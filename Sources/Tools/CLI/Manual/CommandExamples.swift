@@ -200,6 +200,7 @@ enum CommandExamples {
         ~ bandera cluster replace 3 4
         ~ bandera cluster remove 4
         ~ bandera cluster correct-time
+        ~ bandera cluster finalize-upgrade
         ~ bandera cluster recover --config node.json
         ~ bandera cluster restore flags.backup --config node.json
         """

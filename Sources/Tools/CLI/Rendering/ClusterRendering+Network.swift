@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 internal import Flags
 internal import Operations
 
-/// The links, the timing and the backups of a cluster.
+/// The links, the timing, the backups and the format level of a cluster.
 extension ClusterRendering {
     /// The lines that follow the table of nodes, problems first.
     static func details(_ status: StatusResponse) -> [String] {
@@ -11,7 +11,7 @@ extension ClusterRendering {
         lines += status.findings.map { $0.text(in: .english) }
         lines += status.nodes.compactMap { self.network(of: $0, in: status) }
         if let backups = status.backupState { lines.append(backups.english) }
-        return lines
+        return lines + [status.formatState.english]
     }
 
     private static func network(of node: NodeStatus, in status: StatusResponse) -> String? {

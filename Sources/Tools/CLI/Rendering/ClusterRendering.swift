@@ -12,7 +12,7 @@ enum ClusterRendering {
                 .words("REGION"), .words("ZONE"), .words("ROLE"),
                 .numbers("TERM"), .numbers("COMMIT"),
                 .numbers("APPLIED"), .words("HEALTH"),
-                .words("CLIENTS"), .numbers("LAST HEARD"),
+                .words("CLIENTS"), .numbers("LAST HEARD"), .words("VERSION"),
             ],
             rows: status.nodes.map { node in
                 [
@@ -20,11 +20,26 @@ enum ClusterRendering {
                     String(node.term), String(node.commit), String(node.applied),
                     node.healthText, node.clientAddress,
                     node.wasHeard ? "\(node.lastHeardMilliseconds) ms" : "never",
+                    node.version.isEmpty ? "-" : node.version,
                 ]
             }
         )
         let lines = [table.text] + status.clockWarnings
         return Document(text: lines.joined(separator: "\n"), json: status)
+    }
+
+    /// The result of finalizing an upgrade.
+    static func document(_ answer: FinalizeUpgradeResponse) -> Document {
+        let rise = "the format level from \(answer.previousFormatLevel) to \(answer.formatLevel)"
+        let text =
+            if answer.previousFormatLevel == answer.formatLevel {
+                "there is nothing to finalize: the format level is \(answer.formatLevel)"
+            } else if answer.isDryRun {
+                "dry run: nothing was changed; the command would raise \(rise)"
+            } else {
+                "raised \(rise), revision \(answer.revision)"
+            }
+        return Document(text: text, json: answer)
     }
 
     /// The result of a dry run.

@@ -8,7 +8,7 @@ extension APIRoute {
         .rankOrganizations, .getFlag, .listFlags, .history, .evaluate, .evaluateAll, .segments,
         .getSegment, .rules, .staleFlags, .scanKeys, .codeScans, .codeReferences, .removalList,
         .audit, .auditPlatform, .callCounts, .callCountsPlatform, .verifyHistory,
-        .verifyHistoryPlatform, .status, .clusterHealth, .topology, .revocations,
+        .verifyHistoryPlatform, .status, .clusterHealth, .topology, .revocations, .finalizeUpgrade,
         .listOrganizations, .getOrganization, .listEnvironments, .listPlans, .getPlan, .getCompany,
         .getMember, .getToken, .listCompanies, .listMembers, .listTokens, .listTokensPlatform,
         .whoAmI, .releases, .waitForRelease, .experiments, .proposals, .alerts, .alertsPlatform,
@@ -493,6 +493,18 @@ extension APIRoute {
             RevocationsRequest(atLeast: try reader.revision("at_least")),
             MethodCall.revocations,
             window: try ListWindow(reader)
+        )
+    }
+
+    private static let finalizeUpgrade = APIRoute(
+        .post,
+        [.word("cluster"), .word("finalize-upgrade")],
+        body: .members,
+        names: ["dry_run"]
+    ) { reader throws(FlagsError) in
+        .read(
+            FinalizeUpgradeRequest(isDryRun: try reader.bool("dry_run", default: false)),
+            MethodCall.finalizeUpgrade
         )
     }
 

@@ -25,7 +25,7 @@ struct ClusterPage: PanelPage {
         let health = self.cluster.health
         let names = [
             self.say("Node", "Nodo"), self.say("Region", "Región"), self.say("Role", "Rol"),
-            self.say("Health", "Salud"),
+            self.say("Health", "Salud"), self.say("Version", "Versión"),
         ]
         let figures: [String] =
             [
@@ -43,7 +43,8 @@ struct ClusterPage: PanelPage {
             \(self.cluster.verdict(health.level == .bad ? health.headline : health.census))
             \(each: health.status.findings, self.notice)
             <section aria-labelledby="nodes"><h2 id="nodes">\(self.say("Nodes", "Nodos"))</h2>
-            \(HTML.scrolling(self.say("Nodes", "Nodos"), table))</section>
+            \(HTML.scrolling(self.say("Nodes", "Nodos"), table))
+            <p>\(health.status.formatState.text(in: self.format.language))</p></section>
             <div class="cols">\(PushChart(cluster: self.cluster).html)\(LeadershipSection(cluster: self.cluster).html)</div>
             <div class="cols">\(RegionUptimes(cluster: self.cluster).html)\(RegionsSection(cluster: self.cluster).html)</div>
             \(self.relays.html)
@@ -90,6 +91,7 @@ struct ClusterPage: PanelPage {
             <tr id="node-\(String(node.id))"><th scope="row">\(node.name)</th>\
             <td>\(node.region) <small class="in">\(node.zone)</small></td>\
             <td>\(self.role(node))</td><td>\(self.cluster.state(of: node))</td>\
+            <td>\(node.version.isEmpty ? "–" : node.version)</td>\
             \(each: figures, { "<td class=\"r num\">\($0)</td>" })<td class="r">\
             \(if: canTransfer, self.opener(label, dialog: "transfer", needs: .manageCluster))</td></tr>
             """

@@ -124,6 +124,7 @@ enum EveryMethod {
         case .readBackup: _ = try await client.call(ReadBackupRequest(id: 1, offset: 0))
         case .stateHash: _ = try await client.stateHash(StateHashRequest.hold)
         case .revocations: _ = try await client.call(RevocationsRequest())
+        case .finalizeUpgrade: _ = try await client.call(FinalizeUpgradeRequest(isDryRun: true))
         case .change:
             _ = try await client.call(
                 ChangeRequest(
@@ -298,6 +299,7 @@ enum EveryMethod {
         .retention, .oldRows, .oldUsage, .diskUse, .diagnose, .rankOrganizations,
         .notifications, .testNotification,
         .whoAmI, .topology, .status, .clusterHealth, .administer, .stateHash, .revocations, .inject,
+        .finalizeUpgrade,
         .signInLink,
         .startBackup, .readBackup, .transfer, .localEvents,
     ]

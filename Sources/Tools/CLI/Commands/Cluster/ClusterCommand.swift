@@ -14,8 +14,8 @@ struct ClusterCommand: AsyncParsableCommand {
             ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self, ClusterTopCommand.self,
             ClusterBackupCommand.self, ClusterVerifyBackupCommand.self, ClusterRestoreCommand.self,
             ClusterListBackupsCommand.self, ClusterRelaysCommand.self,
-            ClusterDiagnoseCommand.self,
             ClusterRetentionCommand.self,
+            ClusterDiagnoseCommand.self, ClusterFinalizeUpgradeCommand.self,
         ]
     )
 }

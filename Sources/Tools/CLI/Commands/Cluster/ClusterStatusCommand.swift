@@ -6,16 +6,18 @@ internal import BanderaClient
 struct ClusterStatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show the role, term, commit index, applied index and health of every node.",
+        abstract:
+            "Show the role, term, commit index, applied index, health and version of every node.",
         discussion:
             "JSON fields: cluster, leader, answered_by, time, replicated_time, nodes (id, name, "
             + "region, zone, role, term, commit, applied, health, condition, client_address, "
             + "peer_address, last_heard_ms, heard, clock_ahead_ms, snapshot_bytes, "
-            + "snapshot_received_bytes, timing), links (first, second, state, round_trip_us), "
+            + "snapshot_received_bytes, timing, version, format_level_max), "
+            + "links (first, second, state, round_trip_us), "
             + "backups (configured, interval_ms, newest_at, age_ms, overdue, failing_nodes), drill, "
-            + "findings (check, status, message), certificates (node, "
+            + "findings (check, status, message), format_level, finalizes_at, certificates (node, "
             + "not_after, expires_soon), disks (node, log_bytes, records_bytes, free_bytes).\n\n"
-            + "Below the table are broken links, round trips and the timing of each node. "
+            + "Below the table are broken links, round trips, the timing of each node and the format level. "
             + "Operators see the age of the newest backup, the disk use of each node, and "
             + "a warning for each certificate that expires within 30 days.\n\n"
             + "Health is healthy, lagging, unreachable or unknown. Condition is the cause if it is "

@@ -230,7 +230,7 @@ void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
                                      &bandera__v1__flags__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }
-static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[8] =
+static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[9] =
 {
   { "Status", &bandera__v1__status_request__descriptor, &bandera__v1__status_response__descriptor },
   { "Health", &bandera__v1__cluster_health_request__descriptor, &bandera__v1__cluster_health_response__descriptor },
@@ -240,11 +240,13 @@ static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[
   { "Administer", &bandera__v1__administer_request__descriptor, &bandera__v1__administer_response__descriptor },
   { "StateHash", &bandera__v1__state_hash_request__descriptor, &bandera__v1__state_hash_response__descriptor },
   { "Revocations", &bandera__v1__revocations_request__descriptor, &bandera__v1__revocations_response__descriptor },
+  { "FinalizeUpgrade", &bandera__v1__finalize_upgrade_request__descriptor, &bandera__v1__finalize_upgrade_response__descriptor },
 };
 const unsigned bandera__v1__cluster__method_indices_by_name[] = {
   5,        /* Administer */
   3,        /* Diagnose */
   2,        /* DiskUse */
+  8,        /* FinalizeUpgrade */
   1,        /* Health */
   7,        /* Revocations */
   6,        /* StateHash */
@@ -258,7 +260,7 @@ const ProtobufCServiceDescriptor bandera__v1__cluster__descriptor =
   "Cluster",
   "Bandera__V1__Cluster",
   "bandera.v1",
-  8,
+  9,
   bandera__v1__cluster__method_descriptors,
   bandera__v1__cluster__method_indices_by_name
 };
@@ -325,6 +327,14 @@ void bandera__v1__cluster__revocations(ProtobufCService *service,
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
   service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__cluster__finalize_upgrade(ProtobufCService *service,
+                                            const Bandera__V1__FinalizeUpgradeRequest *input,
+                                            Bandera__V1__FinalizeUpgradeResponse_Closure closure,
+                                            void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__cluster__descriptor);
+  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
                                  Bandera__V1__Cluster_ServiceDestroy destroy)

@@ -817,6 +817,96 @@ void   bandera__v1__administer_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__administer_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__finalize_upgrade_request__init
+                     (Bandera__V1__FinalizeUpgradeRequest         *message)
+{
+  static const Bandera__V1__FinalizeUpgradeRequest init_value = BANDERA__V1__FINALIZE_UPGRADE_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__finalize_upgrade_request__get_packed_size
+                     (const Bandera__V1__FinalizeUpgradeRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__finalize_upgrade_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__finalize_upgrade_request__pack
+                     (const Bandera__V1__FinalizeUpgradeRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__finalize_upgrade_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__finalize_upgrade_request__pack_to_buffer
+                     (const Bandera__V1__FinalizeUpgradeRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__finalize_upgrade_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__FinalizeUpgradeRequest *
+       bandera__v1__finalize_upgrade_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__FinalizeUpgradeRequest *)
+     protobuf_c_message_unpack (&bandera__v1__finalize_upgrade_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__finalize_upgrade_request__free_unpacked
+                     (Bandera__V1__FinalizeUpgradeRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__finalize_upgrade_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__finalize_upgrade_response__init
+                     (Bandera__V1__FinalizeUpgradeResponse         *message)
+{
+  static const Bandera__V1__FinalizeUpgradeResponse init_value = BANDERA__V1__FINALIZE_UPGRADE_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__finalize_upgrade_response__get_packed_size
+                     (const Bandera__V1__FinalizeUpgradeResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__finalize_upgrade_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__finalize_upgrade_response__pack
+                     (const Bandera__V1__FinalizeUpgradeResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__finalize_upgrade_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__finalize_upgrade_response__pack_to_buffer
+                     (const Bandera__V1__FinalizeUpgradeResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__finalize_upgrade_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__FinalizeUpgradeResponse *
+       bandera__v1__finalize_upgrade_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__FinalizeUpgradeResponse *)
+     protobuf_c_message_unpack (&bandera__v1__finalize_upgrade_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__finalize_upgrade_response__free_unpacked
+                     (Bandera__V1__FinalizeUpgradeResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__finalize_upgrade_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__state_hash_request__init
                      (Bandera__V1__StateHashRequest         *message)
 {
@@ -1237,7 +1327,7 @@ const ProtobufCMessageDescriptor bandera__v1__status_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[20] =
+static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[22] =
 {
   {
     "id",
@@ -1479,6 +1569,30 @@ static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "version",
+    134,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeStatus, version),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "format_max",
+    135,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeStatus, format_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   7,   /* field[7] = applied */
@@ -1488,6 +1602,7 @@ static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   6,   /* field[6] = commit */
   12,   /* field[12] = condition */
   19,   /* field[19] = events */
+  21,   /* field[21] = format_max */
   8,   /* field[8] = health */
   0,   /* field[0] = id */
   11,   /* field[11] = last_heard_ms */
@@ -1500,13 +1615,14 @@ static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   15,   /* field[15] = snapshot_received_bytes */
   5,   /* field[5] = term */
   16,   /* field[16] = timing */
+  20,   /* field[20] = version */
   3,   /* field[3] = zone */
 };
 static const ProtobufCIntRange bandera__v1__node_status__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 130, 16 },
-  { 0, 20 }
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
 {
@@ -1516,7 +1632,7 @@ const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
   "Bandera__V1__NodeStatus",
   "bandera.v1",
   sizeof(Bandera__V1__NodeStatus),
-  20,
+  22,
   bandera__v1__node_status__field_descriptors,
   bandera__v1__node_status__field_indices_by_name,
   2,  bandera__v1__node_status__number_ranges,
@@ -1818,7 +1934,7 @@ const ProtobufCMessageDescriptor bandera__v1__node_backups__descriptor =
   (ProtobufCMessageInit) bandera__v1__node_backups__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descriptors[13] =
+static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descriptors[14] =
 {
   {
     "nodes",
@@ -1976,6 +2092,18 @@ static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "finalizes_at_ms",
+    134,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__V1__StatusResponse, finalizes_case),
+    offsetof(Bandera__V1__StatusResponse, finalizes_at_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__status_response__field_indices_by_name[] = {
   11,   /* field[11] = absent_nodes */
@@ -1983,6 +2111,7 @@ static const unsigned bandera__v1__status_response__field_indices_by_name[] = {
   2,   /* field[2] = cluster */
   12,   /* field[12] = cluster_id */
   10,   /* field[10] = drill */
+  13,   /* field[13] = finalizes_at_ms */
   6,   /* field[6] = format */
   1,   /* field[1] = leader */
   9,   /* field[9] = links */
@@ -1996,7 +2125,7 @@ static const ProtobufCIntRange bandera__v1__status_response__number_ranges[2 + 1
 {
   { 1, 0 },
   { 130, 9 },
-  { 0, 13 }
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor =
 {
@@ -2006,7 +2135,7 @@ const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor =
   "Bandera__V1__StatusResponse",
   "bandera.v1",
   sizeof(Bandera__V1__StatusResponse),
-  13,
+  14,
   bandera__v1__status_response__field_descriptors,
   bandera__v1__status_response__field_indices_by_name,
   2,  bandera__v1__status_response__number_ranges,
@@ -2459,6 +2588,121 @@ const ProtobufCMessageDescriptor bandera__v1__administer_response__descriptor =
   bandera__v1__administer_response__field_indices_by_name,
   1,  bandera__v1__administer_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__administer_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__finalize_upgrade_request__field_descriptors[1] =
+{
+  {
+    "dry_run",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FinalizeUpgradeRequest, dry_run),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__finalize_upgrade_request__field_indices_by_name[] = {
+  0,   /* field[0] = dry_run */
+};
+static const ProtobufCIntRange bandera__v1__finalize_upgrade_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor bandera__v1__finalize_upgrade_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.FinalizeUpgradeRequest",
+  "FinalizeUpgradeRequest",
+  "Bandera__V1__FinalizeUpgradeRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__FinalizeUpgradeRequest),
+  1,
+  bandera__v1__finalize_upgrade_request__field_descriptors,
+  bandera__v1__finalize_upgrade_request__field_indices_by_name,
+  1,  bandera__v1__finalize_upgrade_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__finalize_upgrade_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__finalize_upgrade_response__field_descriptors[4] =
+{
+  {
+    "revision",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FinalizeUpgradeResponse, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "previous_format_level",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FinalizeUpgradeResponse, previous_format_level),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "format_level",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FinalizeUpgradeResponse, format_level),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "dry_run",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FinalizeUpgradeResponse, dry_run),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__finalize_upgrade_response__field_indices_by_name[] = {
+  3,   /* field[3] = dry_run */
+  2,   /* field[2] = format_level */
+  1,   /* field[1] = previous_format_level */
+  0,   /* field[0] = revision */
+};
+static const ProtobufCIntRange bandera__v1__finalize_upgrade_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__finalize_upgrade_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.FinalizeUpgradeResponse",
+  "FinalizeUpgradeResponse",
+  "Bandera__V1__FinalizeUpgradeResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__FinalizeUpgradeResponse),
+  4,
+  bandera__v1__finalize_upgrade_response__field_descriptors,
+  bandera__v1__finalize_upgrade_response__field_indices_by_name,
+  1,  bandera__v1__finalize_upgrade_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__finalize_upgrade_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__state_hash_request__field_descriptors[2] =

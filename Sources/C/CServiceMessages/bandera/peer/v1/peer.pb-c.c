@@ -2975,7 +2975,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[28] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[29] =
 {
   {
     "role",
@@ -3313,6 +3313,18 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "version",
+    178,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
@@ -3341,6 +3353,7 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   9,   /* field[9] = snapshot_received_bytes */
   1,   /* field[1] = term */
   5,   /* field[5] = time_ms */
+  28,   /* field[28] = version */
   21,   /* field[21] = watches */
   14,   /* field[14] = web_url */
 };
@@ -3351,7 +3364,7 @@ static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[5 + 1] =
   { 130, 15 },
   { 160, 18 },
   { 170, 20 },
-  { 0, 28 }
+  { 0, 29 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3361,7 +3374,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  28,
+  29,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
   5,  bandera__peer__v1__vitals__number_ranges,

@@ -265,6 +265,10 @@ struct Bandera__V1__Cluster_Service
                       const Bandera__V1__RevocationsRequest *input,
                       Bandera__V1__RevocationsResponse_Closure closure,
                       void *closure_data);
+  void (*finalize_upgrade)(Bandera__V1__Cluster_Service *service,
+                           const Bandera__V1__FinalizeUpgradeRequest *input,
+                           Bandera__V1__FinalizeUpgradeResponse_Closure closure,
+                           void *closure_data);
 };
 typedef void (*Bandera__V1__Cluster_ServiceDestroy)(Bandera__V1__Cluster_Service *);
 void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
@@ -280,7 +284,8 @@ void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
       function_prefix__ ## topology,\
       function_prefix__ ## administer,\
       function_prefix__ ## state_hash,\
-      function_prefix__ ## revocations  }
+      function_prefix__ ## revocations,\
+      function_prefix__ ## finalize_upgrade  }
 void bandera__v1__cluster__status(ProtobufCService *service,
                                   const Bandera__V1__StatusRequest *input,
                                   Bandera__V1__StatusResponse_Closure closure,
@@ -313,6 +318,10 @@ void bandera__v1__cluster__revocations(ProtobufCService *service,
                                        const Bandera__V1__RevocationsRequest *input,
                                        Bandera__V1__RevocationsResponse_Closure closure,
                                        void *closure_data);
+void bandera__v1__cluster__finalize_upgrade(ProtobufCService *service,
+                                            const Bandera__V1__FinalizeUpgradeRequest *input,
+                                            Bandera__V1__FinalizeUpgradeResponse_Closure closure,
+                                            void *closure_data);
 typedef struct Bandera__V1__Drills_Service Bandera__V1__Drills_Service;
 struct Bandera__V1__Drills_Service
 {

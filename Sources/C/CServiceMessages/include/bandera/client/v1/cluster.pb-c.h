@@ -35,6 +35,8 @@ typedef struct Bandera__V1__NodeReference Bandera__V1__NodeReference;
 typedef struct Bandera__V1__ReplaceNode Bandera__V1__ReplaceNode;
 typedef struct Bandera__V1__TransferLeadership Bandera__V1__TransferLeadership;
 typedef struct Bandera__V1__AdministerResponse Bandera__V1__AdministerResponse;
+typedef struct Bandera__V1__FinalizeUpgradeRequest Bandera__V1__FinalizeUpgradeRequest;
+typedef struct Bandera__V1__FinalizeUpgradeResponse Bandera__V1__FinalizeUpgradeResponse;
 typedef struct Bandera__V1__StateHashRequest Bandera__V1__StateHashRequest;
 typedef struct Bandera__V1__StateHashResponse Bandera__V1__StateHashResponse;
 typedef struct Bandera__V1__RevocationsRequest Bandera__V1__RevocationsRequest;
@@ -253,10 +255,18 @@ struct  Bandera__V1__NodeStatus
    * The raw events. Only for operators, and absent if the node is unreachable or runs an earlier release.
    */
   Bandera__V1__NodeEvents *events;
+  /*
+   * The version of its program; without the patch number before 0.4. Empty = unknown.
+   */
+  ProtobufCBinaryData version;
+  /*
+   * The newest format level that its program supports. 0 = unknown.
+   */
+  uint32_t format_max;
 };
 #define BANDERA__V1__NODE_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_status__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0, 0, 0, NULL, NULL, NULL, NULL }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0, 0, 0, NULL, NULL, NULL, NULL, {0,NULL}, 0 }
 
 
 /*
@@ -371,6 +381,12 @@ struct  Bandera__V1__NodeBackups
     , 0, 0, BANDERA__V1__NODE_BACKUPS__NEWEST__NOT_SET, {0} }
 
 
+typedef enum {
+  BANDERA__V1__STATUS_RESPONSE__FINALIZES__NOT_SET = 0,
+  BANDERA__V1__STATUS_RESPONSE__FINALIZES_FINALIZES_AT_MS = 134
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__STATUS_RESPONSE__FINALIZES__CASE)
+} Bandera__V1__StatusResponse__FinalizesCase;
+
 /*
  * The status of the cluster.
  */
@@ -432,10 +448,18 @@ struct  Bandera__V1__StatusResponse
    * Differs between clusters of the same name, and after a recovery or a restore; only for operators. 0 = unknown.
    */
   uint64_t cluster_id;
+  Bandera__V1__StatusResponse__FinalizesCase finalizes_case;
+  union {
+    /*
+     * The time at which the leader finalizes an upgrade, if all nodes support it then.
+     * Unit: milliseconds since 1970 (UTC).
+     */
+    int64_t finalizes_at_ms;
+  };
 };
 #define BANDERA__V1__STATUS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__status_response__descriptor) \
-    , 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0,NULL, {0,NULL}, 0,NULL, 0 }
+    , 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0,NULL, {0,NULL}, 0,NULL, 0, BANDERA__V1__STATUS_RESPONSE__FINALIZES__NOT_SET, {0} }
 
 
 /*
@@ -608,6 +632,50 @@ struct  Bandera__V1__AdministerResponse
 #define BANDERA__V1__ADMINISTER_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__administer_response__descriptor) \
     , 0, 0 }
+
+
+/*
+ * Requests the end of an upgrade.
+ */
+struct  Bandera__V1__FinalizeUpgradeRequest
+{
+  ProtobufCMessage base;
+  /*
+   * Only check that all nodes support the newest format level.
+   */
+  protobuf_c_boolean dry_run;
+};
+#define BANDERA__V1__FINALIZE_UPGRADE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__finalize_upgrade_request__descriptor) \
+    , 0 }
+
+
+/*
+ * The result of finalizing an upgrade.
+ */
+struct  Bandera__V1__FinalizeUpgradeResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The revision from which the format level is in effect; after a dry run, the node's current revision.
+   */
+  uint64_t revision;
+  /*
+   * The format level before the call.
+   */
+  uint32_t previous_format_level;
+  /*
+   * The new format level. It equals the previous one if there was nothing to finalize.
+   */
+  uint32_t format_level;
+  /*
+   * Whether the call was a dry run.
+   */
+  protobuf_c_boolean dry_run;
+};
+#define BANDERA__V1__FINALIZE_UPGRADE_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__finalize_upgrade_response__descriptor) \
+    , 0, 0, 0, 0 }
 
 
 /*
@@ -1073,6 +1141,44 @@ Bandera__V1__AdministerResponse *
 void   bandera__v1__administer_response__free_unpacked
                      (Bandera__V1__AdministerResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__FinalizeUpgradeRequest methods */
+void   bandera__v1__finalize_upgrade_request__init
+                     (Bandera__V1__FinalizeUpgradeRequest         *message);
+size_t bandera__v1__finalize_upgrade_request__get_packed_size
+                     (const Bandera__V1__FinalizeUpgradeRequest   *message);
+size_t bandera__v1__finalize_upgrade_request__pack
+                     (const Bandera__V1__FinalizeUpgradeRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__finalize_upgrade_request__pack_to_buffer
+                     (const Bandera__V1__FinalizeUpgradeRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__FinalizeUpgradeRequest *
+       bandera__v1__finalize_upgrade_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__finalize_upgrade_request__free_unpacked
+                     (Bandera__V1__FinalizeUpgradeRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__FinalizeUpgradeResponse methods */
+void   bandera__v1__finalize_upgrade_response__init
+                     (Bandera__V1__FinalizeUpgradeResponse         *message);
+size_t bandera__v1__finalize_upgrade_response__get_packed_size
+                     (const Bandera__V1__FinalizeUpgradeResponse   *message);
+size_t bandera__v1__finalize_upgrade_response__pack
+                     (const Bandera__V1__FinalizeUpgradeResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__finalize_upgrade_response__pack_to_buffer
+                     (const Bandera__V1__FinalizeUpgradeResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__FinalizeUpgradeResponse *
+       bandera__v1__finalize_upgrade_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__finalize_upgrade_response__free_unpacked
+                     (Bandera__V1__FinalizeUpgradeResponse *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__StateHashRequest methods */
 void   bandera__v1__state_hash_request__init
                      (Bandera__V1__StateHashRequest         *message);
@@ -1224,6 +1330,12 @@ typedef void (*Bandera__V1__TransferLeadership_Closure)
 typedef void (*Bandera__V1__AdministerResponse_Closure)
                  (const Bandera__V1__AdministerResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__FinalizeUpgradeRequest_Closure)
+                 (const Bandera__V1__FinalizeUpgradeRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__FinalizeUpgradeResponse_Closure)
+                 (const Bandera__V1__FinalizeUpgradeResponse *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__StateHashRequest_Closure)
                  (const Bandera__V1__StateHashRequest *message,
                   void *closure_data);
@@ -1265,6 +1377,8 @@ extern const ProtobufCMessageDescriptor bandera__v1__node_reference__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__replace_node__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__transfer_leadership__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__administer_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__finalize_upgrade_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__finalize_upgrade_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__state_hash_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__state_hash_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__revocations_request__descriptor;

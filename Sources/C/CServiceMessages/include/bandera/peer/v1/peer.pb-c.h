@@ -613,10 +613,14 @@ struct  Bandera__Peer__V1__Vitals
    */
   protobuf_c_boolean is_event_file_failing;
   protobuf_c_boolean is_event_engine_failing;
+  /*
+   * The version of its program. Empty = not said.
+   */
+  ProtobufCBinaryData version;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL} }
 
 
 /*
