@@ -25,11 +25,11 @@ def commands(page="Operations/Operating.md"):
 class Program:
     """A command that keeps running."""
 
-    def __init__(self, folder, arguments, token=""):
+    def __init__(self, folder, arguments, token="", program="bandera", settings=None):
         self.output, self.log = folder.with_suffix(".out"), folder.with_suffix(".log")
         with open(self.output, "w") as output, open(self.log, "w") as log:
-            variables = VARIABLES | {"BANDERA_JOIN_TOKEN": token}
-            self.process = subprocess.Popen(["bandera", *arguments], env=variables, stdin=subprocess.DEVNULL, stdout=output, stderr=log)
+            variables = VARIABLES | (settings or {}) | {"BANDERA_JOIN_TOKEN": token}
+            self.process = subprocess.Popen([program, *arguments], env=variables, stdin=subprocess.DEVNULL, stdout=output, stderr=log)
 
     def printed(self, pattern):
         def matches():
@@ -55,9 +55,10 @@ class Machines:
     def __init__(self, folder):
         self.folder = folder
         self.programs = []
+        self.program, self.settings = "bandera", {}
 
     def run(self, name, arguments, token=""):
-        self.programs.append(Program(self.folder / f"{name}-{len(self.programs)}", arguments, token))
+        self.programs.append(Program(self.folder / f"{name}-{len(self.programs)}", arguments, token, self.program, self.settings))
         return self.programs[-1]
 
     def start(self, number, *options, token="", name=None):

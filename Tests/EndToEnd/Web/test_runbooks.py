@@ -1,17 +1,24 @@
 """The runbooks of the manual, one after the other on a cluster from `cluster create` and `join`."""
 
+import functools
 import json
+import lzma
+import os
 import re
 import shutil
 import signal
 import subprocess
+from datetime import date, timedelta
+from pathlib import Path
 
 import pytest
 
 from cluster import HOST, PORT_BASE, wait_until
+from rpc import MODULES, channel, signed, stubs
 from test_joining import PAGES, PATIENCE, VARIABLES, Machines
 
 PLACE = "--environment acme/production"
+RELEASED = os.environ.get("BANDERA_RELEASED")
 
 
 def documented(page, heading):
@@ -33,6 +40,7 @@ class Site(Machines):
     def __init__(self, folder):
         super().__init__(folder)
         self.nodes = {}
+        self.settings = {"BANDERA__DRILLS": "true"}
         self.home = folder / "1"
         self.variables = VARIABLES | {"BANDERA_PROFILE": str(self.home / "profile.json"), "BANDERA_TIMEOUT": "30s"}
 
@@ -80,6 +88,35 @@ class Site(Machines):
         output = self.attempt(f"bandera cluster health --endpoints {HOST}:{PORT_BASE + 60 + number}").stdout
         return {check["name"]: check["status"] for check in json.loads(output)["checks"]}
 
+    def status(self):
+        return json.loads(self.do("bandera cluster status"))
+
+    def roles(self):
+        """The leader and the two followers, of the first three nodes."""
+        leader = wait_until(lambda: self.status()["leader"], PATIENCE)
+        return leader, *({1, 2, 3} - {leader})
+
+    @functools.cached_property
+    def token(self):
+        secret = json.loads(self.do("bandera token create faults --role super_admin"))["secret"]
+        self.do("bandera cluster verify")
+        return secret
+
+    def inject(self, number, **fault):
+        """Begins a fault of a node; `end={}` ends its faults."""
+        request = MODULES["drills"].InjectRequest(milliseconds=PATIENCE * 1000, **fault)
+        with channel(f"{HOST}:{PORT_BASE + 260 + number}") as connection:
+            stubs.DrillsStub(connection).Inject(request, **signed(self.token))
+
+    def await_health(self, number, check, status):
+        wait_until(lambda: self.health(number).get(check) == status, PATIENCE)
+
+    def restart(self, program, *numbers):
+        self.stop(*numbers)
+        self.program = program
+        self.boot(*numbers)
+        self.await_voters(1, 2, 3)
+
     def install(self, pki, number):
         for suffix in (".pem", "-key.pem"):
             shutil.copy(self.home / pki / f"node-{self.id(number)}{suffix}", self.folder / f"{number}/node{suffix}")
@@ -110,7 +147,47 @@ def create(site):
 def look_around(site):
     site.do(*(command for command in documented("Runbooks.md", "First steps") if command.startswith("bandera")))
     site.do(*documented("Operating.md", "Leadership"), *documented("Operating.md", "Compare nodes"))
-    site.do(*re.findall(r"`(bandera cluster correct-time.*?)`", (PAGES / "Operations/Runbooks.md").read_text()))
+
+
+def repair_a_link(site):
+    leader, one, other = site.roles()
+    site.inject(one, cut={"peer": other})
+    site.inject(other, cut={"peer": one})
+    site.await_health(leader, "links", "warning")
+    site.do(f"bandera flag update pay {PLACE} --description link")
+    site.refused(f"bandera cluster transfer --to {one}", "repair that link first")
+    for number in (one, other):
+        site.inject(number, end={})
+    site.await_health(leader, "links", "ok")
+
+
+def enlarge_a_disk(site):
+    leader, full, _ = site.roles()
+    site.inject(full, full_disk={})
+    site.do(f"bandera flag update pay {PLACE} --description disk --endpoints {HOST}:{PORT_BASE + 60 + leader}")
+    site.await_health(leader, "disks", "critical")
+    site.inject(full, end={})
+    site.await_voters(1, 2, 3)
+    site.do("bandera cluster verify")
+
+
+def correct_the_clocks(site):
+    dry_run, correct = re.findall(r"`(bandera cluster correct-time.*?)`", (PAGES / "Operations/Runbooks.md").read_text())
+    ahead = {"milliseconds_ahead": 3_600_000}
+    site.inject(2, clock=ahead)
+    site.await_health(1, "clocks", "warning")
+    assert json.loads(site.do(dry_run))["ahead_ms"] < 60_000
+    for number in (1, 3):
+        site.inject(number, clock=ahead)
+    for number in (1, 2, 3):
+        site.await_health(number, "clocks", "ok")
+    site.do(f"bandera flag update pay {PLACE} --description clock")
+    for number in (1, 2, 3):
+        site.inject(number, end={})
+    for number in (1, 2, 3):
+        wait_until(lambda: json.loads(site.do(f"{dry_run} --endpoints {HOST}:{PORT_BASE + 60 + number}"))["ahead_ms"] > 60_000, PATIENCE)
+    site.do(correct)
+    site.await_health(1, "clocks", "ok")
 
 
 def back_up(site):
@@ -126,7 +203,7 @@ def roll_back_without_the_first_machine(site):
 
 def outlive_a_stopped_majority(site):
     site.stop(2, 3)
-    wait_until(lambda: site.health(1)["leader"] == "critical", PATIENCE)
+    site.await_health(1, "leader", "critical")
     site.boot(2, 3)
     site.await_voters(1, 2, 3)
 
@@ -215,6 +292,9 @@ def keep_the_restored_cluster(site):
 STEPS = [
     create,
     look_around,
+    repair_a_link,
+    enlarge_a_disk,
+    correct_the_clocks,
     back_up,
     roll_back_without_the_first_machine,
     outlive_a_stopped_majority,
@@ -238,3 +318,45 @@ def site(tmp_path):
 def test_the_runbooks_fit_a_cluster_from_create_and_join(site):
     for step in STEPS:
         step(site)
+
+
+@pytest.mark.skipif(not RELEASED, reason="BANDERA_RELEASED does not name the folder of the released programs")
+def test_an_upgrade_can_be_taken_back_until_it_is_finalized(site):
+    old = site.program = site.folder / "old"
+    old.write_bytes(lzma.decompress((Path(RELEASED) / "aa2d5af/bandera.xz").read_bytes()))
+    old.chmod(0o755)
+    create(site)
+    site.do(*documented("Upgrades.md", "Upgrade a cluster"))
+    for number in (3, 2, 1):
+        site.restart("bandera", number)
+    first_end = wait_until(lambda: site.status()["finalizes_at"], PATIENCE)
+    assert site.health(1)["upgrade"] == "ok"
+    site.do(
+        f"bandera flag create new {PLACE} --enabled --status active --rollout 10",
+        f"bandera flag update pay {PLACE} --description later --at {date.today() + timedelta(days=30)}T00:00:00Z",
+        f"bandera release start new {PLACE} --plan careful",
+        f"bandera segment put beta {PLACE} --include ana",
+        f"bandera member invite ana@acme.example {PLACE} --role viewer",
+    )
+    site.refused(f"bandera member sign-out ana@acme.example {PLACE}", "bandera cluster finalize-upgrade")
+
+    site.restart(old, 1)
+    site.await_health(2, "nodes", "ok")
+    site.refused(f"bandera cluster finalize-upgrade --endpoints {HOST}:{PORT_BASE + 62}", "node 1 runs an earlier version")
+    site.do("bandera cluster verify")
+    site.restart(old, 2, 3)
+    site.do(f"{old} flag update new {PLACE} --description back", f"{old} history verify", f"{old} cluster verify")
+
+    site.restart("bandera", 1, 2, 3)
+    wait_until(lambda: (site.status()["finalizes_at"] or "") > first_end, PATIENCE)
+    for number in (1, 2, 3):
+        site.await_health(number, "nodes", "ok")
+    site.do(*documented("Upgrades.md", "Finalize the upgrade"), "bandera cluster verify")
+    site.do(f"bandera member sign-out ana@acme.example {PLACE}")
+    wait_until(lambda: all("format level raised" in node.log.read_text() for node in site.nodes.values()), PATIENCE)
+
+    site.lose(1, 2, 3)
+    site.do(*(command.replace("bandera", str(old), 1) for command in documented("Upgrades.md", "Go back")))
+    site.program = old
+    site.boot(1)
+    wait_until(lambda: site.attempt(f"{old} flag get pay {PLACE}").returncode == 0, PATIENCE)
