@@ -85,30 +85,21 @@ extension FlagStore {
         return self.apply(write, at: revision)
     }
 
-    /// Passes over the next entry of a stopped node's log.
-    ///
-    /// A leader would propose a due schedule or step again, so the schedule is cancelled, or the release paused.
-    package mutating func setAside(_ entry: EntryName, actor: String) -> Applied? {
-        var hold: Command?
-        if case .tenancy(let command) = entry.command,
-            case .runChangeSet(let organization, let id) = command.kind
-        {
-            hold = .tenancy(TenancyCommand(kind: .cancelChangeSet(organization, id)))
-        } else if case .advanceRelease(let place, let key, _, let step) = entry.command {
-            hold = .controlRelease(place, key, .pause, step: step)
-        }
-        guard let hold else {
-            self.skip(to: entry.revision)
+    /// Passes over the next entry of a stopped node's log, and keeps the leader from proposing it again.
+    package mutating func setAside(_ entry: Entry, actor: String) -> Applied? {
+        let revision = Revision(entry.index.rawValue)
+        guard let write = LoggedWrite(entry.payload, format: self.cluster.format, using: Arena())
+        else {
+            self.skip(to: revision)
             return nil
         }
-        let reason = "an operator set it aside, because it stopped the nodes"
-        return self.apply(
-            hold,
+        return self.setAside(
+            write.request.command,
             stamp: CommandStamp(
-                revision: entry.revision,
-                time: self.time,
+                revision: revision,
+                time: Timestamp(milliseconds: write.command.time),
                 actor: actor,
-                reason: reason
+                reason: "an operator set it aside, because it stopped the nodes"
             )
         )
     }

@@ -150,9 +150,9 @@ package indirect enum Effect: Hashable, Sendable {
     case personErased(ErasedPerson, at: Revision)
     /// The record store deletes old rows.
     case pruning(Pruning)
-    /// A flag without the name of somebody who was erased; it is otherwise as it was.
+    /// A flag that changed without a history row: a name was erased, or a date was set aside.
     case flagErased(EnvironmentID, Flag)
-    /// The same of a segment.
+    /// A segment without the name of somebody who was erased.
     case segmentErased(EnvironmentID, Segment)
     case proposal(Proposal)
     /// A proposal that had ended, and is no longer among the last ones that the store keeps.

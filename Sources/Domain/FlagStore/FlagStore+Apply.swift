@@ -5,8 +5,8 @@ extension FlagStore {
     ///
     /// `stamp.revision` MUST be greater than `applied`; the revisions between them are reserved for the parts of a
     /// change set. In this order: the caller's right, the
-    /// quota of writes, what the command is based on, the command itself. A refused command changes
-    /// nothing but its session and its organization's count of writes. A patch that leaves a flag
+    /// quota of writes, what the command is based on, the command itself, the size of its effects. A refused
+    /// command changes nothing but its session and its organization's count of writes. A patch that leaves a flag
     /// as it was is done without an effect: the flag keeps its revision, and there is no history
     /// row and nothing to push.
     package mutating func apply(_ command: Command, stamp: CommandStamp) -> Applied {
@@ -77,7 +77,7 @@ extension FlagStore {
     mutating func perform(_ command: Command, _ stamp: CommandStamp) -> Judgement {
         // Counted even when the command is refused: a client that is always wrong uses it up too.
         var window: Effect?
-        do {
+        do throws(Refusal) {
             var authority = try self.authority(of: stamp, for: command)
             if stamp.isProposal || stamp.isApproved, ChangePart(command).isAllowed {
                 authority = self.proposing(as: authority)
@@ -92,18 +92,36 @@ extension FlagStore {
             try self.rejectLostBase(stamp)
             var answer = stamp.revision
             let current = self.current(stamp, authority)
+            let before = command.isAlwaysRecordable && !stamp.isProposal ? nil : self
             var effects = try self.approvedEffects(of: command, current, answer: &answer)
-            // The parts of a change set are followed one by one.
-            if !self.openExperimentHomes.isEmpty, effects.appliedChangeSet == nil {
-                effects += self.followPhase(after: effects, current)
-                effects += self.noteDisruptions(after: effects, stamp)
+            self.addConsequences(to: &effects, of: command, stamp, current: current)
+            if let before, let problem = self.limits.problem(recording: effects) {
+                self = before
+                guard let held = self.hold(command, because: problem.english, current) else {
+                    throw Refusal(code: .limitExceeded, message: problem)
+                }
+                effects = held
             }
-            effects += self.followWaitingChanges(of: command.organization, after: effects, stamp)
             if let window { effects.append(window) }
             return Judgement(outcome: .done(answer), effects: effects)
         } catch {
             return Judgement(outcome: .refused(error), effects: window.map { [$0] } ?? [])
         }
+    }
+
+    /// Carries the effects of a command into experiments and waiting changes.
+    mutating func addConsequences(
+        to effects: inout [Effect],
+        of command: Command,
+        _ stamp: CommandStamp,
+        current: CommandStamp
+    ) {
+        // The parts of a change set are followed one by one.
+        if !self.openExperimentHomes.isEmpty, effects.appliedChangeSet == nil {
+            effects += self.followPhase(after: effects, current)
+            effects += self.noteDisruptions(after: effects, stamp)
+        }
+        effects += self.followWaitingChanges(of: command.organization, after: effects, stamp)
     }
 
     /// The stamp as every further check sees it: with what who asked may do now.

@@ -51,34 +51,45 @@ extension FlagStore {
         let time = self.time
         let row = try self.change(key, in: environment, stamp, reason: stamp.reason) {
             (previous) throws(Refusal) in
-            if let flag = previous.withoutEarlyRecord(of: edge, date, at: time) {
-                return (flag, .update)
-            }
-            let expected = edge == .start ? previous.startToRecord : previous.endToRecord
-            guard expected == date else {
-                throw Refusal(
-                    code: .stale,
-                    message: "the \(edge.rawValue) \(date.rfc3339) of flag \(key) has been "
-                        + "recorded or changed"
-                )
-            }
-            guard date <= time else {
-                throw Refusal(
-                    code: .illegalTransition,
-                    message: "the \(edge.rawValue) \(date.rfc3339) of flag \(key) has not come"
-                )
-            }
-            var flag = previous
-            switch edge {
-            case .start: flag.recordedStart = date
-            case .end: flag.recordedEnd = date
-            }
-            return (flag, edge == .start ? .scheduleStart : .scheduleEnd)
+            try previous.recording(edge, date, at: time)
         }
         guard let row else { return [] }
         guard row.action == .scheduleEnd, self.rules.releasesFollowDates else {
             return [.flag(row)]
         }
         return [.flag(row)] + self.followRelease(of: row, ending: .paused, stamp)
+    }
+}
+
+extension Flag {
+    /// The flag after the record of one of its dates.
+    func recording(
+        _ edge: ScheduleEdge,
+        _ date: Timestamp,
+        at time: Timestamp
+    ) throws(Refusal) -> (flag: Flag, action: HistoryAction) {
+        if let flag = self.withoutEarlyRecord(of: edge, date, at: time) {
+            return (flag, .update)
+        }
+        let expected = edge == .start ? self.startToRecord : self.endToRecord
+        guard expected == date else {
+            throw Refusal(
+                code: .stale,
+                message: "the \(edge.rawValue) \(date.rfc3339) of flag \(self.key) has been "
+                    + "recorded or changed"
+            )
+        }
+        guard date <= time else {
+            throw Refusal(
+                code: .illegalTransition,
+                message: "the \(edge.rawValue) \(date.rfc3339) of flag \(self.key) has not come"
+            )
+        }
+        var flag = self
+        switch edge {
+        case .start: flag.recordedStart = date
+        case .end: flag.recordedEnd = date
+        }
+        return (flag, edge == .start ? .scheduleStart : .scheduleEnd)
     }
 }

@@ -14,6 +14,10 @@ package struct FlagStoreLimits: Hashable, Sendable {
     package static let receiptMilliseconds: Int64 = 86_400_000
     /// Old receipts that one command may end, so that no command takes long.
     static let receiptsEndedPerCommandMax = 256
+    /// The size of a stored object as JSON.
+    ///
+    /// Every earlier release stops on a larger one, so its refusal needs no format level. A lower limit would.
+    package var objectBytesMax = 8 << 20
     /// Receipts of one organization; its oldest one ends when there are more.
     package var receiptsPerOrganizationMax = 10_000
     /// The same for the size of their notes.

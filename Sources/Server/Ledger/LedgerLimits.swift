@@ -1,3 +1,5 @@
+internal import FlagStore
+
 /// The bounds that a ledger keeps to.
 package struct LedgerLimits: Hashable, Sendable {
     /// Connections that read at the same time.
@@ -36,8 +38,8 @@ package struct LedgerLimits: Hashable, Sendable {
     package var snapshotBytesMax: UInt64 = 1 << 40
     /// Rows of current state, which a node holds in memory, in a copy that is received.
     package var stateRowsMax = 10_000_000
-    /// Bytes of one row: a flag has 262,144 at most, a history row two of them, written as JSON.
-    package var rowBytesMax = 8_388_608
+    /// Bytes of one row: a history row has two objects, and the rest is room for unchecked commands.
+    package var rowBytesMax = 3 * FlagStoreLimits().objectBytesMax
     /// Rows of usage that one call gives.
     package var usageRowsMax = 10_000
     /// Rows of usage of one resolution that are over and that a batch removes, beside twice as many

@@ -47,7 +47,7 @@ import Testing
             "UPDATE feature_flags SET rollout_percentage = 9e999",
             "UPDATE feature_flags SET target_plans = '[1'",
             "UPDATE feature_flags SET variations = replace(hex(zeroblob(100000)), '00', '[')",
-            "UPDATE feature_flags SET description = hex(zeroblob(5000000))",
+            "UPDATE feature_flags SET description = hex(zeroblob(13000000)) WHERE revision = (SELECT max(revision) FROM feature_flags)",
             "UPDATE client_sessions SET last_used = -1",
             "UPDATE client_sessions SET refusal_code = 'no', outcome_revision = NULL",
             "DELETE FROM organizations",

@@ -16,6 +16,14 @@ extension Phrase {
         en: "another request with this idempotency key has made its change: use a new key",
         es: "otra solicitud con esta clave de idempotencia ya hizo su cambio: usa una clave nueva"
     )
+    static let objectTooLarge = Phrase(
+        en: "the change would make a stored object larger than {0} MiB: make the object smaller",
+        es: "el cambio haría que un objeto guardado supere {0} MiB: reduce el objeto"
+    )
+    static let tooManyHistoryRows = Phrase(
+        en: "the change would need more than {0} history entries: split it",
+        es: "el cambio necesitaría más de {0} entradas del historial: divídelo"
+    )
     static let companiesOf = Phrase(en: "companies of {0}", es: "empresas en {0}")
     static let unarchivedFlags = Phrase(en: "flags that are not archived", es: "flags sin archivar")
     static let quotaExceeded = Phrase(

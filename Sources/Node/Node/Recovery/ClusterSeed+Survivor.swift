@@ -167,7 +167,7 @@ extension ClusterSeed {
                 defer { CrashNote.note(nil) }
                 let applied =
                     if let setAside, setAside.revision == name?.revision {
-                        store.setAside(setAside, actor: self.actor)
+                        store.setAside(entry, actor: self.actor)
                     } else {
                         try store.replay(entry, using: arena)
                     }
