@@ -46,6 +46,14 @@ package enum DrillRunLimits {
     /// How long a node keeps a distance, and how often it is told again: it forgets it at a restart.
     static let distanceMilliseconds: Int64 = 10_000
     static let distanceInterval = Duration.milliseconds(500)
+    /// Between two emergency rollbacks: shorter than a stall that they must notice.
+    static let rollbackInterval = Duration.milliseconds(25)
+    /// One request of a greedy tenant, and a rollback beside it.
+    static let greedyTimeout = Duration.seconds(120)
+    /// The flags that a greedy tenant evaluates in one request.
+    static let slowFlags = 5
+    /// The flags in each environment of its change sets.
+    static let flagsPerEnvironment = 10_000
     /// Large writes in flight at once, and the bytes of each value in them.
     static let bulkWritersMax = 8
     static let bulkValueBytes = 60_000

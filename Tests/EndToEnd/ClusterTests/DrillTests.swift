@@ -25,6 +25,13 @@ extension ClusterTests {
                 var maxLatency: Double?
             }
 
+            struct RollbackWait: Decodable {
+                var load: String
+                var idleMedian: Double
+                var max: Double
+            }
+
+            var rollbacks: [RollbackWait]?
             var series: [Interval]
             var verdict: String
             var reason: String
@@ -43,13 +50,14 @@ extension ClusterTests {
         private static func file(
             _ faults: String,
             load: String = "{clients: 0}",
+            quiet: String = "200ms",
             in cluster: LocalCluster
         ) throws -> String {
             let folder = try #require(cluster.certificates?.folder)
             let path = "\(folder)/drill.yaml"
             let text = """
                 drill: short
-                quiet: 200ms
+                quiet: \(quiet)
                 settle: 100ms
                 faults:
                   - \(faults)
@@ -120,6 +128,27 @@ extension ClusterTests {
                     try await client.call(RelaysRequest(organization: "", environment: "")).relays
                         .isEmpty
                 )
+            }
+        }
+
+        @Test func rollbacksAreMeasuredBesideEachGreedyLoad() async throws {
+            try await ClusterTests.withCluster(Self.configuration) { cluster, client in
+                let loads = ["evaluations", "patterns", "change_sets"]
+                let faults = loads.map { "{greedy: leader, with: \($0), for: 500ms}" }
+                let file = try Self.file(
+                    faults.joined(separator: "\n  - "),
+                    load: "{clients: 0, writes_per_second: 10, changes: 600}",
+                    quiet: "2s",
+                    in: cluster
+                )
+                let outcome = try await Program(cluster).outcome(["drill", "run", file])
+                let report = try Self.report(outcome)
+                #expect(
+                    report.rollbacks?.map(\.load).sorted() == loads.sorted(),
+                    "\(report.reason)"
+                )
+                #expect(report.rollbacks?.allSatisfy { $0.idleMedian > 0 && $0.max > 0 } == true)
+                #expect(try await client.tenancy().organizations.map(\.id) == ["acme"])
             }
         }
 

@@ -28,6 +28,22 @@ extension DrillPage {
         )
     }
 
+    /// The waits of rollbacks beside a greedy tenant.
+    var rollbacks: HTML {
+        let rows = (self.report.rollbacks ?? []).map { wait -> HTML in
+            let cells = self.words.cells(of: wait)
+            let numbers = cells.dropFirst().map { cell -> HTML in "<td class=\"r num\">\(cell)</td>"
+            }
+            return "<tr><th scope=\"row\">\(cells[0])</th>\(numbers)</tr>\n"
+        }
+        let columns = DrillWords.rollbackColumns.map { (label: $0, isNumber: $0 != .load) }
+        return self.section(
+            .rollbacks,
+            self.table(.rollbacks, columns, rows),
+            isEmpty: rows.isEmpty
+        )
+    }
+
     /// What was expected.
     var hypothesis: HTML {
         let text = DrillWords.line(self.report.hypothesis[self.words.language])

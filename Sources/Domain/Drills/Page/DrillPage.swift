@@ -50,7 +50,7 @@ package struct DrillPage: Sendable {
         </div>
         \(self.timeline)
         </div>
-        \(self.charts)
+        \(self.rollbacks)\(self.charts)
         <div class="cols">
         <div>
         \(self.moves)

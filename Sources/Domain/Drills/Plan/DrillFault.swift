@@ -28,10 +28,12 @@ package enum DrillFault: String, CaseIterable, Codable, Sendable {
     case expireCertificate = "expire_certificate"
     /// One of the drill's relays in the region of each node ends at once.
     case killRelay = "kill_relay"
+    /// Another organization sends costly requests to the node.
+    case greedy
     /// Nothing but what the load does.
     case nothing
 
-    /// Whether the node must allow drills: it is asked to fail.
+    /// Whether the node must allow drills: it is asked to fail, or its users can notice the load.
     package var needsPermission: Bool { ![.transfer, .killRelay, .nothing].contains(self) }
 
     /// Whether it affects links, which have a node at the other end.
@@ -41,7 +43,8 @@ package enum DrillFault: String, CaseIterable, Codable, Sendable {
     package var removesNode: Bool {
         switch self {
         case .kill, .pause, .restart, .isolate, .fullDisk, .corruptLog, .expireCertificate: true
-        case .transfer, .cutLink, .delay, .loss, .slowDisk, .clock, .killRelay, .nothing: false
+        case .transfer, .cutLink, .delay, .loss, .slowDisk, .clock, .killRelay, .greedy, .nothing:
+            false
         }
     }
 }

@@ -18,12 +18,14 @@ package struct DrillLoad: Hashable, Sendable {
     package var slowWatchers = 0
     /// What is written in large pieces while nodes fail, in MiB.
     package var megabytes = 0
+    /// The changes in each change set of a greedy tenant.
+    package var changes = 25_000
 
     package init() {}
 
     private static let names = [
         "writers", "writes_per_second", "clients", "evaluators", "evaluations_per_second",
-        "watchers", "slow_watchers", "megabytes", "relays",
+        "watchers", "slow_watchers", "megabytes", "relays", "changes",
     ]
 
     init(_ name: String, of reader: DocumentReader) throws(FlagsError) {
@@ -59,5 +61,6 @@ package struct DrillLoad: Hashable, Sendable {
         self.watchers = try number("watchers", self.watchers, 0...40_000)
         self.slowWatchers = try number("slow_watchers", self.slowWatchers, 0...1_000)
         self.megabytes = try number("megabytes", self.megabytes, 0...4_096)
+        self.changes = try number("changes", self.changes, 1...100_000)
     }
 }

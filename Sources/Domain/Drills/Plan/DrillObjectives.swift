@@ -32,6 +32,8 @@ package enum DrillMeasure: String, CaseIterable, Codable, Sendable {
     case damageUnnoticed = "damage_unnoticed"
     /// Nodes that should have received a snapshot and did not.
     case snapshotsMissing = "snapshots_missing"
+    /// The slowest emergency rollback beside a greedy tenant, minus the slowest one before.
+    case rollbackDelay = "rollback_delay"
 
     /// Those that are known while a drill runs, and can stop it.
     static let live: [DrillMeasure] = [.withoutWrites, .writesFailed, .evaluationsFailed]
@@ -39,7 +41,8 @@ package enum DrillMeasure: String, CaseIterable, Codable, Sendable {
     /// Whether it is a time, in milliseconds; otherwise a number.
     package var isDuration: Bool {
         switch self {
-        case .withoutWrites, .withoutLeader, .pushDelay, .clientsBack, .converged: true
+        case .withoutWrites, .withoutLeader, .pushDelay, .clientsBack, .converged, .rollbackDelay:
+            true
         default: false
         }
     }

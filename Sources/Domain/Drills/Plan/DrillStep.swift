@@ -16,6 +16,8 @@ package struct DrillStep: Hashable, Sendable {
     package var peers: DrillTarget?
     /// How many packets are lost.
     package var percent = 0
+    /// The requests of a greedy tenant; `nil` for other faults.
+    package var load: GreedyLoad?
 
     package init(_ fault: DrillFault, _ target: DrillTarget) {
         self.fault = fault
@@ -33,7 +35,9 @@ package struct DrillStep: Hashable, Sendable {
 
 extension DrillStep: Documented {
     private static let names =
-        DrillFault.allCases.map(\.rawValue) + ["after", "for", "direction", "by", "to", "percent"]
+        DrillFault.allCases.map(\.rawValue) + [
+            "after", "for", "direction", "by", "to", "percent", "with",
+        ]
 
     package init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "a fault", Self.names)
@@ -52,6 +56,13 @@ extension DrillStep: Documented {
         self.duration = try reader.durationIfAny("for") ?? 0
         self.direction = try reader.choiceIfAny("direction") ?? .both
         self.amount = try reader.durationIfAny("by") ?? 0
+        self.load = try reader.choiceIfAny("with")
+        if self.load == nil, fault == .greedy {
+            throw FlagsError(
+                .invalidDocument,
+                "greedy must name its load, such as 'with: patterns'"
+            )
+        }
         if self.duration == 0, fault != .transfer {
             throw FlagsError(
                 .invalidDocument,
@@ -61,7 +72,7 @@ extension DrillStep: Documented {
         let hasAmount = fault == .slowDisk || fault == .clock || fault == .delay
         for (name, isPossible) in [
             ("by", hasAmount), ("direction", fault == .isolate), ("for", fault != .transfer),
-            ("to", fault.concernsLinks), ("percent", fault == .loss),
+            ("to", fault.concernsLinks), ("percent", fault == .loss), ("with", fault == .greedy),
         ]
         where reader.has(name) && !isPossible {
             throw FlagsError(
@@ -116,6 +127,7 @@ extension DrillStep: Documented {
         add("for", self.duration)
         add("by", self.amount)
         if let peers { fields.append(Value.Field(name: "to", value: .string(peers.text))) }
+        if let load { fields.append(Value.Field(name: "with", value: .string(load.rawValue))) }
         if self.percent > 0 {
             fields.append(Value.Field(name: "percent", value: .number(Double(self.percent))))
         }

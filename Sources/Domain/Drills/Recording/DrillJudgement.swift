@@ -38,6 +38,7 @@ extension DrillObjectives {
                 case .recordsDiffer: findings.recordsDiffer.map { Double($0) }
                 case .damageUnnoticed: Double(findings.damageUnnoticed)
                 case .snapshotsMissing: Double(findings.snapshotsMissing)
+                case .rollbackDelay: recording.rollbackDelay
                 }
             return DrillReport.Objective(measure, limit: limit, value: value)
         }

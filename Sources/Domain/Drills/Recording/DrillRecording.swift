@@ -29,6 +29,9 @@ package struct DrillRecording: Sendable {
     package private(set) var acceptedDuringFaults = 0
     /// The longest time that a node answered and had no leader.
     package private(set) var longestWithoutLeader: UInt64 = 0
+    /// Each emergency rollback, from its request until a subscriber had it.
+    package var rollbacks: [ClosedRange<UInt64>] = []
+    package var greedyRuns: [GreedyRun] = []
     private var leaderlessSince: [UInt64: UInt64] = [:]
     private(set) var slots: [Slot] = []
     private var events: [(at: UInt64, event: DrillReport.Event)] = []

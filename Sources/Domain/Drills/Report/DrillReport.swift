@@ -33,6 +33,8 @@ package struct DrillReport: Codable, Hashable, Sendable {
     package var faults: [Fault]
     /// The round trips that the drill added between regions; `nil` for none.
     package var roundTrips: [RegionDistances.Pair]?
+    /// `nil` without a greedy tenant.
+    package var rollbacks: [RollbackWait]?
     package var objectives: [Objective]
     package var timeline: [Event]
     package var writes: Writes
@@ -135,6 +137,21 @@ extension DrillReport {
             self.limit = limit
             self.value = value
         }
+    }
+
+    /// The milliseconds until a subscriber had an emergency rollback, beside one greedy load and before it.
+    package struct RollbackWait: Codable, Hashable, Sendable {
+        package var load: GreedyLoad
+        /// The greedy tenant's successful requests.
+        package var requests: Int
+        /// The rollbacks beside them.
+        package var rollbacks: Int
+        package var idleMedian: Double
+        package var idleMax: Double
+        package var median: Double
+        package var max: Double
+        package var medianRatio: Double
+        package var maxRatio: Double
     }
 
     /// Something that happened.

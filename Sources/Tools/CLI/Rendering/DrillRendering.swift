@@ -33,9 +33,10 @@ enum DrillRendering {
             let time = HoldText.text(milliseconds: step.duration).map { " for \($0)" } ?? ""
             let direction = step.direction == .both ? "" : ", \(step.direction.rawValue)"
             let peers = step.peers.map { " to \($0.text)" } ?? ""
+            let load = step.load.map { " with \($0.rawValue)" } ?? ""
             return step.fault == .nothing
                 ? "none\(time)"
-                : "\(step.fault.rawValue): \(step.target.text)\(peers)\(time)\(direction)"
+                : "\(step.fault.rawValue): \(step.target.text)\(peers)\(load)\(time)\(direction)"
         }.joined(separator: ", ")
     }
 
@@ -91,6 +92,7 @@ enum DrillRendering {
             self.objectives(report).text,
             self.timeline(report).text,
         ]
+        if let waits = report.rollbacks { parts.append(self.rollbacks(waits).text) }
         if !report.moves.isEmpty { parts.append(self.moves(report).text) }
         parts.append(self.nodes(report).text)
         parts.append(self.words.network(of: report))
@@ -108,6 +110,16 @@ enum DrillRendering {
                     objective.isMet ? "met" : "NOT MET",
                 ]
             }
+        )
+    }
+
+    private static func rollbacks(_ waits: [DrillReport.RollbackWait]) -> Table {
+        Table(
+            [.words("ROLLBACK BESIDE")]
+                + DrillWords.rollbackColumns.dropFirst().map {
+                    .numbers(self.words[$0].uppercased())
+                },
+            rows: waits.map(self.words.cells)
         )
     }
 

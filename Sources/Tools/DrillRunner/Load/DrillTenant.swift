@@ -67,9 +67,10 @@ struct DrillTenant: Sendable {
         _ = try await client.write(Self.removal(of: self.organization))
     }
 
-    private static let name = "Failover drill"
+    /// Marks the organizations that the next drill may remove.
+    static let name = "Failover drill"
 
-    private static func removal(of organization: String) -> Command {
+    static func removal(of organization: String) -> Command {
         .tenancy(TenancyCommand(kind: .removeOrganization(organization)))
     }
 

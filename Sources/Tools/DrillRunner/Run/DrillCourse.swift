@@ -13,6 +13,7 @@ struct DrillCourse: Sendable {
     let recorder: DrillRecorder
     let client: AdministrationClient
     let tenant: DrillTenant
+    let greedy: GreedyTenant?
 
     var plan: DrillPlan { self.run.plan }
 
@@ -27,7 +28,9 @@ struct DrillCourse: Sendable {
                 outcome = .failure(error)
                 await self.faults.end()
             }
+            await self.greedy?.stop()
             await self.clients.shutdown()
+            try? await self.greedy?.remove(self.client)
             try await group.waitForAll()
             return try outcome.get()
         }
@@ -44,6 +47,7 @@ struct DrillCourse: Sendable {
             self.recorder.record { $0.note(.stopped, text: reason, at: $1) }
             await self.faults.end()
         }
+        await self.greedy?.stop()
         self.run.progress(.healing)
         let healedAt = DrillRecorder.now
         let convergedAt = try await self.recover()
@@ -69,6 +73,7 @@ struct DrillCourse: Sendable {
         }
         let first = self.plan.steps.first?.target.nodes(among: self.run.site.nodes).first
         try await self.clients.start(sessions: sessions, watchersAt: first?.id)
+        try await self.greedy?.prepare()
     }
 
     /// Waits; says why the drill must stop, if it must.
@@ -193,6 +198,9 @@ struct DrillCourse: Sendable {
         do {
             moment = try await self.faults.begin(step, on: nodes, to: peers)
             for relay in self.relays(of: step, beside: nodes) { await relay.kill() }
+            if let load = step.load, let node = nodes.first {
+                try self.greedy?.begin(load, at: node.id, milliseconds: step.duration)
+            }
         } catch {
             return "cannot begin '\(step.fault.rawValue)': \(error)"
         }
@@ -217,6 +225,9 @@ struct DrillCourse: Sendable {
         _ schedule: inout FaultSchedule
     ) async throws -> String? {
         for relay in self.relays(of: fault.step, beside: fault.nodes) { try relay.start() }
+        if let load = fault.step.load, let reason = try await self.awaitEnd(of: load) {
+            return reason
+        }
         let isFailing = schedule.isFailing
         self.recorder.record { recording, now in
             for node in fault.nodes where fault.step.fault != .transfer {
@@ -237,6 +248,16 @@ struct DrillCourse: Sendable {
             then: Array(fault.next.dropFirst()),
             &schedule
         )
+    }
+
+    /// Waits for the last request of a greedy load; says why the drill must stop, if it must.
+    private func awaitEnd(of load: GreedyLoad) async throws -> String? {
+        while self.greedy?.isRunning(load) == true {
+            if let reason = try await self.wait(milliseconds: 1) { return reason }
+        }
+        return self.greedy?.failure(of: load).map {
+            "no request of '\(load.rawValue)' succeeded: \($0)"
+        }
     }
 
     /// The relays that a step lets fail.

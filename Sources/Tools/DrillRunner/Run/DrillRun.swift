@@ -52,7 +52,8 @@ package struct DrillRun: Sendable {
                 clients: try await DrillClients(site, load, tenant, relays, recorder),
                 recorder: recorder,
                 client: client,
-                tenant: tenant
+                tenant: tenant,
+                greedy: GreedyTenant(self.plan, on: site, beside: tenant, recorder)
             )
             let report = try await faults.keeping(self.plan.distances) {
                 try await course.run(actor: actor)

@@ -108,6 +108,7 @@ struct DrillVerification {
             series: recording.series(until: result.endedAt)
         )
         report.roundTrips = plan.distances?.pairs(among: self.course.run.site.nodes.map(\.region))
+        report.rollbacks = self.course.greedy == nil ? nil : recording.rollbackWaits
         return report
     }
 

@@ -74,7 +74,7 @@ final class FaultInjector: Sendable {
             case .loss:
                 let percent = UInt32(clamping: step.percent)
                 requests += Self.links(node, peers) { .loss(peer: $0, percent: percent) }
-            case .isolate, .transfer, .killRelay, .nothing: break
+            case .isolate, .transfer, .killRelay, .greedy, .nothing: break
             }
         }
         if step.fault == .isolate { requests = self.cuts(nodes.map(\.id), step.direction) }

@@ -90,6 +90,11 @@ extension DrillWords {
                 "Relay in the region of \(node) killed",
                 "Relay de la región de \(node) detenido"
             )
+        case .greedy:
+            self.either(
+                "Costly requests to \(node) began",
+                "Empezaron las solicitudes costosas a \(node)"
+            )
         case .nothing: self.either("No fault, only load", "Sin falla, solo carga")
         case nil: self.either("Fault on \(node): ", "Falla en \(node): ") + Self.line(event.text)
         }
@@ -119,6 +124,11 @@ extension DrillWords {
             self.either(
                 "Relay in the region of \(node) restarted",
                 "Relay de la región de \(node) reiniciado"
+            )
+        case .greedy:
+            self.either(
+                "Costly requests to \(node) ended",
+                "Terminaron las solicitudes costosas a \(node)"
             )
         case .transfer, .nothing, nil:
             self.either("Fault on \(node) ended", "Terminó la falla de \(node)")

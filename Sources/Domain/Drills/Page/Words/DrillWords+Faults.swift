@@ -81,6 +81,8 @@ extension DrillWords {
                 "killed a relay in the region of \(of)",
                 "detuvo un relay de la región \(of)"
             )
+        case (.greedy, _):
+            self.either("sent costly requests to \(object)", "envió solicitudes costosas \(object)")
         case (.nothing, _):
             self.either("ran its load without a fault", "ejecutó su carga sin fallas")
         }

@@ -8,6 +8,7 @@ extension DrillWords {
         case latency, median, slowest
         case evaluations, answered
         case timeline
+        case rollbacks, load, requests, idleMedian, loadedMedian, idleMax, loadedMax, ratio
         case clients, region, from, to, moved, downtime, returned, notReturned
         case writesByNode, node, leader, acknowledged, found, checksum, differs, noChecksum
     }
@@ -45,6 +46,14 @@ extension DrillWords {
         case .evaluations: ("Evaluations", "Evaluaciones")
         case .answered: ("answered", "respondidas")
         case .timeline: ("Timeline", "Cronología")
+        case .rollbacks: ("Wait of an emergency rollback", "Espera de un rollback de emergencia")
+        case .load: ("Load", "Carga")
+        case .requests: ("Requests", "Solicitudes")
+        case .idleMedian: ("Idle median", "Mediana sin carga")
+        case .loadedMedian: ("Median", "Mediana")
+        case .idleMax: ("Idle maximum", "Máximo sin carga")
+        case .loadedMax: ("Maximum", "Máximo")
+        case .ratio: ("Ratio", "Razón")
         case .clients: ("Client failover", "Failover de clientes")
         case .region: ("Region", "Región")
         case .from: ("From", "De")

@@ -34,6 +34,8 @@ extension DrillWords {
             self.either("Nodes with undetected damage", "Nodos con daños no detectados")
         case .snapshotsMissing:
             self.either("Nodes without their snapshot", "Nodos sin su snapshot")
+        case .rollbackDelay:
+            self.either("Added wait of a rollback", "Espera adicional de un rollback")
         }
     }
 
@@ -58,6 +60,7 @@ extension DrillWords {
         case (.corruptLog, _): self.either("Damaged log", "Log dañado")
         case (.expireCertificate, _): self.either("Expired certificate", "Certificado vencido")
         case (.killRelay, _): self.either("Relay killed", "Relay terminado")
+        case (.greedy, _): self.either("Greedy organization", "Organización acaparadora")
         case (.nothing, _): self.either("No fault", "Sin falla")
         }
     }

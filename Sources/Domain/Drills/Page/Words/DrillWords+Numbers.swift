@@ -36,7 +36,7 @@ extension DrillWords {
     /// What was measured, or a limit, with its unit.
     package func value(_ value: Double?, of measure: DrillMeasure) -> String {
         guard let value else {
-            return measure.isDuration
+            return measure.isDuration && measure != .rollbackDelay
                 ? self.either("never", "nunca") : self.either("not measured", "sin medir")
         }
         return measure.isDuration

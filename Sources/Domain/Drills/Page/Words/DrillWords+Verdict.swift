@@ -98,7 +98,7 @@ extension DrillWords {
             self.counted(value, self.either(one.0, one.1), self.either(many.0, many.1))
         }
         return switch objective.measure {
-        case .withoutWrites, .withoutLeader, .pushDelay, .clientsBack, .converged:
+        case .withoutWrites, .withoutLeader, .pushDelay, .clientsBack, .converged, .rollbackDelay:
             self.lateness(objective.measure, self.duration(milliseconds: value))
         case .writesLost:
             counted(
@@ -175,6 +175,8 @@ extension DrillWords {
             )
         case .converged:
             self.either("nodes converged after \(time)", "los nodos convergieron tras \(time)")
+        case .rollbackDelay:
+            self.either("a rollback waited \(time) longer", "un rollback esperó \(time) más")
         default: time
         }
     }

@@ -27,6 +27,7 @@ enum DrillFiles {
         PackageResources.reconnect_storm_yaml,
         PackageResources.relay_kill_yaml,
         PackageResources.slow_watchers_yaml,
+        PackageResources.noisy_tenant_yaml,
         PackageResources.snapshot_rejoin_yaml,
         PackageResources.corrupt_log_yaml,
     ]
