@@ -274,11 +274,11 @@ let layers: KeyValuePairs<String, [Target]> = [
             "VirtualCluster",
             """
             BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport BanderaWire Doors
-            FlagStore Flags Gateway LocalCluster Logging NIOCore NIOEmbedded NIOHTTP1 Node
+            FlagStore Flags Gateway Ledger LocalCluster Logging NIOCore NIOEmbedded NIOHTTP1 Node
             PeerProtocol Raft RaftStorage Relay Service WebClient
             """
         ),
-        library("TeamSimulation", "BanderaReleases FlagStore Flags Raft VirtualCluster"),
+        library("TeamSimulation", "BanderaReleases Drills FlagStore Flags Raft VirtualCluster"),
         library("Linearizability"),
         library(
             "Simulation",

@@ -116,8 +116,9 @@ simulate() {
 }
 
 simulate_teams() {
-    echo "TESTS: $1"
+    echo "TESTS: $(($1 + 1))"
     .build/release/bandera-sim teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1"
+    .build/release/bandera-sim greedy --first-seed "${BANDERA_SIM_FIRST_SEED:-1}"
 }
 
 # Sets BANDERA_PORT_BASE to ports that no other suite takes until the calling subshell ends.

@@ -106,14 +106,28 @@ final class World {
     ) throws -> Answer {
         let connection = try self.cluster.open(
             method,
-            "/api/v1\(path)",
-            headers: [
-                "authorization": "Bearer \(self.roster.tokens[token]?.secret ?? "")",
-                "content-type": "application/json",
-            ],
-            body: body == .null ? [] : Array(body.json.utf8)
+            path,
+            body,
+            as: self.roster.tokens[token]?.secret ?? ""
         )
         let response = try self.cluster.response(of: connection)
         return Answer(status: response.status, body: try JSONReader.value(response.text))
+    }
+}
+
+extension VirtualCluster {
+    /// Sends a request to the HTTP API without waiting.
+    func open(
+        _ method: String,
+        _ path: String,
+        _ body: Value,
+        as secret: String
+    ) throws -> VirtualConnection {
+        try self.open(
+            method,
+            "/api/v1\(path)",
+            headers: ["authorization": "Bearer \(secret)", "content-type": "application/json"],
+            body: body == .null ? [] : Array(body.json.utf8)
+        )
     }
 }

@@ -7,6 +7,7 @@ package import FlagStore
 package import Flags
 internal import FoundationEssentials
 internal import Gateway
+internal import Ledger
 package import LocalCluster
 internal import Logging
 internal import NIOCore
@@ -171,6 +172,13 @@ extension VirtualCluster {
         }
     }
 
+    /// Runs `body` while the jobs that the requests so far give to worker threads do not end.
+    package func holdingJobs<Found>(during body: () throws -> Found) rethrows -> Found {
+        self.runtime.hold(for: .milliseconds(20))
+        defer { self.runtime.release() }
+        return try body()
+    }
+
     /// Runs `work` as a task of the cluster, and lets time pass until it ends.
     package func run<Found: Sendable>(
         _ work: @escaping @Sendable () async throws -> Found
@@ -197,10 +205,7 @@ extension VirtualCluster {
 
     /// Starts a node from its data folder.
     package func start(_ id: UInt64) throws {
-        let configuration = try NodeConfiguration.load(
-            path: "\(self.folder.path)/node-\(id).json",
-            variables: self.settings
-        )
+        let configuration = try self.loadConfiguration(of: id)
         var environment = self.environment
         environment.formatMax = self.formatMax
         self.network.formats[id] = self.formatMax
@@ -214,6 +219,25 @@ extension VirtualCluster {
             return node
         }
         self.ports.listeners[Self.host(of: id)] = try self.node(id).acceptor(on: self.runtime.loop)
+    }
+
+    private func loadConfiguration(of id: UInt64) throws -> NodeConfiguration {
+        try NodeConfiguration.load(
+            path: "\(self.folder.path)/node-\(id).json",
+            variables: self.settings
+        )
+    }
+
+    /// The state of a stopped node after the copy that a backup makes, and the checks of a restore.
+    package func restoredContents(of id: UInt64) throws -> FlagStoreContents {
+        let folder = try self.loadConfiguration(of: id).ledgerFolder
+        let ledger = try folder.open()
+        defer { try? ledger.close() }
+        let copy = try ledger.copy(to: folder.outgoingPath(0))
+        defer { try? folder.discardOutgoing(0) }
+        let restored = try folder.adopt(copy: folder.outgoingPath(0), at: copy.revision)
+        defer { try? restored.close() }
+        return try restored.load()
     }
 
     /// Stops a node after it has handed over its leadership and committed its counts.

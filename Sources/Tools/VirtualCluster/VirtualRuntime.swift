@@ -18,6 +18,11 @@ final class VirtualRuntime: NodeRuntime, TaskExecutor {
     /// The loop's time in nanoseconds, for other threads.
     private let lastUptime = Atomic<UInt64>(0)
 
+    /// Whether new jobs of worker pools are held, and the jobs that are held or wait behind those.
+    private let held = Mutex(
+        (isHolding: false, jobs: [(pool: ObjectIdentifier, run: @Sendable () -> Void)]())
+    )
+
     init() {
         // Zero stands for "never" in several places.
         self.loop.advanceTime(by: .hours(1))
@@ -46,7 +51,7 @@ final class VirtualRuntime: NodeRuntime, TaskExecutor {
         }
     }
 
-    func makePool(threads: Int) -> any ThreadPool { VirtualPool(self) }
+    func makePool(threads: Int) -> any ThreadPool { VirtualPool(self, threads: threads) }
     func makeEventLoops(count: Int) -> any EventLoopGroup { self.loop }
     func stop(_ loops: any EventLoopGroup) {}
 
@@ -62,6 +67,31 @@ final class VirtualRuntime: NodeRuntime, TaskExecutor {
         } else {
             self.mailbox.withLock { $0.append(job) }
         }
+    }
+
+    /// Lets time pass, and holds the jobs that worker pools get meanwhile: each takes a thread until `release`.
+    func hold(for duration: Duration) {
+        self.held.withLock { $0.isHolding = true }
+        self.advance(by: duration)
+        self.held.withLock { $0.isHolding = false }
+    }
+
+    func release() {
+        for job in self.held.withLock({ exchange(&$0.jobs, with: []) }) { self.execute(job.run) }
+    }
+
+    /// Runs a job of a pool, unless it is held or all threads of the pool are taken.
+    fileprivate func run(_ job: @escaping @Sendable () -> Void, on pool: VirtualPool) {
+        let id = ObjectIdentifier(pool)
+        let waits = self.held.withLock { held in
+            // A pool of one thread is the log or the record store, which every write needs.
+            guard pool.threads > 1,
+                held.isHolding || held.jobs.count(where: { $0.pool == id }) >= pool.threads
+            else { return false }
+            held.jobs.append((id, job))
+            return true
+        }
+        if !waits { job() }
     }
 
     /// Runs everything that becomes due in the next `duration`.
@@ -114,13 +144,18 @@ final class VirtualRuntime: NodeRuntime, TaskExecutor {
 
 /// Runs each job as a step of the loop.
 private final class VirtualPool: ThreadPool {
+    let threads: Int
     private let runtime: VirtualRuntime
     private let isActive = Atomic(true)
 
-    init(_ runtime: VirtualRuntime) { self.runtime = runtime }
+    init(_ runtime: VirtualRuntime, threads: Int) {
+        (self.runtime, self.threads) = (runtime, threads)
+    }
 
     func submit(_ job: @escaping @Sendable (Bool) -> Void) {
-        self.runtime.execute { job(self.isActive.load(ordering: .relaxed)) }
+        self.runtime.execute {
+            self.runtime.run({ job(self.isActive.load(ordering: .relaxed)) }, on: self)
+        }
     }
 
     func stop(then done: @escaping @Sendable () -> Void) {

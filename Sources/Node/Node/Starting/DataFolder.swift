@@ -1,5 +1,5 @@
 internal import Flags
-internal import Ledger
+package import Ledger
 internal import Raft
 internal import RaftStorage
 
@@ -32,7 +32,7 @@ extension NodeConfiguration {
     var logIdentity: LogIdentity { LogIdentity(cluster: self.cluster, node: self.node) }
 
     /// The files of the record store in the data folder.
-    var ledgerFolder: LedgerFolder {
+    package var ledgerFolder: LedgerFolder {
         LedgerFolder(
             self.data,
             identity: LedgerIdentity(cluster: self.cluster, node: self.node.rawValue),

@@ -32,6 +32,10 @@ package enum Check: String, CaseIterable, Sendable {
     case leaver
     case erasure
     case audit
+    case sharedWork = "shared-work"
+    case otherRollback = "other-rollback"
+    case survival
+    case backup
 
     /// The number of its promise.
     package var promise: Int {
@@ -46,6 +50,8 @@ package enum Check: String, CaseIterable, Sendable {
             4
         case .schedule, .inbox, .blocked: 5
         case .leaver, .erasure, .audit: 6
+        case .sharedWork, .otherRollback: 7
+        case .survival, .backup: 8
         }
     }
 }

@@ -132,6 +132,11 @@ struct Answer {
 extension Value {
     var items: [Value] { self.arrayItems ?? [] }
 
+    var members: [(name: String, value: Value)] {
+        guard case .object(let fields) = self else { return [] }
+        return fields.map { ($0.name, $0.value) }
+    }
+
     /// A string without quotes, or else JSON; empty for null.
     var text: String {
         if case .string(let text) = self { text } else { self == .null ? "" : self.json }
