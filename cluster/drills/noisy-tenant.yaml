@@ -21,7 +21,7 @@ faults:
   - greedy: leader
     with: change_sets
     after: 14s
-    for: 5s
+    for: 30s
 load:
   writers: 1
   writes_per_second: 10

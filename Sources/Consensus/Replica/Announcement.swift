@@ -42,3 +42,8 @@ struct Announcement: Sendable {
             + self.write
     }
 }
+
+extension Entry {
+    /// The packed command that it has or announces: a node can stop on either.
+    var namedWrite: [UInt8] { Announcement(self)?.write ?? self.payload }
+}

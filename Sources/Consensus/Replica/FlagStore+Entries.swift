@@ -88,7 +88,7 @@ extension FlagStore {
     /// Passes over the next entry of a stopped node's log, and keeps the leader from proposing it again.
     package mutating func setAside(_ entry: Entry, actor: String) -> Applied? {
         let revision = Revision(entry.index.rawValue)
-        guard let write = LoggedWrite(entry.payload, format: self.cluster.format, using: Arena())
+        guard let write = LoggedWrite(entry.namedWrite, format: self.cluster.format, using: Arena())
         else {
             self.skip(to: revision)
             return nil
@@ -120,7 +120,7 @@ extension EntryName {
     package init?(_ entry: Entry) {
         guard entry.kind == .command, !entry.isReservation,
             let write = LoggedWrite(
-                Announcement(entry)?.write ?? entry.payload,
+                entry.namedWrite,
                 format: FormatLevel.newest,
                 using: Arena()
             )

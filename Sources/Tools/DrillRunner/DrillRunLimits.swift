@@ -48,6 +48,9 @@ package enum DrillRunLimits {
     static let distanceInterval = Duration.milliseconds(500)
     /// Between two emergency rollbacks: shorter than a stall that they must notice.
     static let rollbackInterval = Duration.milliseconds(25)
+    /// Beside change sets: the rollbacks in a row, and the longest pause after them.
+    static let rollbacksPerBurst = 10
+    static let burstPauseMax = Duration.seconds(3)
     /// One request of a greedy tenant, and a rollback beside it.
     static let greedyTimeout = Duration.seconds(120)
     /// The flags that a greedy tenant evaluates in one request.

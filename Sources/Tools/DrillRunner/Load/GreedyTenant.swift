@@ -63,7 +63,8 @@ final class GreedyTenant: Sendable {
                 organization: self.tenant.organization,
                 environment: "rollback"
             ),
-            recorder: self.recorder
+            recorder: self.recorder,
+            isBesideSets: { [weak self] in self?.isRunning(.changeSets) == true }
         )
         try await probe.prepare()
         self.state.withLock { $0.tasks.append(Task { await probe.run() }) }

@@ -10,6 +10,8 @@ struct RollbackProbe: Sendable {
     let client: AdministrationClient
     let environment: EnvironmentID
     let recorder: DrillRecorder
+    /// Whether the greedy tenant sends change sets at the moment.
+    let isBesideSets: @Sendable () -> Bool
 
     /// Creates the environment and the flag.
     func prepare() async throws {
@@ -34,6 +36,7 @@ struct RollbackProbe: Sendable {
     private func rollBack(_ begunAt: inout UInt64?) async throws {
         var messages = try await self.client.watch(WatchRequest(environment: self.environment))
             .makeAsyncIterator()
+        var besideSets = 0
         while true {
             begunAt = begunAt ?? DrillRecorder.now
             let revision = try await self.client.write(
@@ -45,8 +48,17 @@ struct RollbackProbe: Sendable {
                 reached = message.event.reached ?? reached
             }
             self.record(&begunAt)
-            try await Task.sleep(for: DrillRunLimits.rollbackInterval)
+            besideSets = self.isBesideSets() ? besideSets + 1 : 0
+            try await Task.sleep(for: Self.pause(after: besideSets))
         }
+    }
+
+    /// A rollback interrupts a set, so they come in bursts; pauses of different lengths meet each phase of a set.
+    private static func pause(after count: Int) -> Duration {
+        guard count > 0, count.isMultiple(of: DrillRunLimits.rollbacksPerBurst) else {
+            return DrillRunLimits.rollbackInterval
+        }
+        return DrillRunLimits.burstPauseMax * Double.random(in: 0.2...1)
     }
 
     private func record(_ begunAt: inout UInt64?) {
