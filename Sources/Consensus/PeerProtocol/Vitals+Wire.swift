@@ -27,6 +27,7 @@ extension Vitals {
                 message.slowest_push_us = activity.slowestPushMicroseconds
                 message.certificate_end_ms = activity.certificateEnd
                 message.version = arena.bytes(activity.version)
+                message.is_memory_low = activity.isMemoryLow ? 1 : 0
                 message.event_storage = arena.bytes(activity.events?.storage ?? "")
                 message.is_event_file_failing = activity.events?.isFileFailing == true ? 1 : 0
                 message.is_event_engine_failing = activity.events?.isEngineFailing == true ? 1 : 0
@@ -94,6 +95,7 @@ extension Vitals {
                 slowestPushMicroseconds: message.slowest_push_us
             )
             self.activity?.certificateEnd = message.certificate_end_ms
+            self.activity?.isMemoryLow = message.is_memory_low != 0
             self.activity?.events = try Events(message)
             self.activity?.version = try message.version.string(
                 byteCountMax: PeerProtocolLimits.nameBytesMax,

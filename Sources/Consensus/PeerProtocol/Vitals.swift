@@ -109,6 +109,8 @@ package struct Vitals: Hashable, Sendable {
         package var events: Events?
         /// The version of its program; empty before 0.4.
         package var version = ""
+        /// Whether it is near its limit of memory.
+        package var isMemoryLow = false
 
         package init(outageStart: Int64, watches: UInt64, slowestPushMicroseconds: UInt64) {
             self.outageStart = outageStart

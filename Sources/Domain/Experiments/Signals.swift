@@ -29,6 +29,8 @@ package struct Signals: Sendable {
     package var failingQueries: Set<String> = []
     /// Whether every evaluation of the flag is an exposure, so that all units are eligible for an arm.
     package var measuresEverybody = false
+    /// Whether the organization has used up its share of the cluster's units.
+    package var lacksRoomForUnits = false
     /// The usage of the flag when the node first saw the phase.
     package var usageAtStart: ErrorUsage?
     /// The usage since then; `nil` if it may not affect the phase.

@@ -184,6 +184,7 @@ package struct Steering: Sendable {
                 default: true
                 }
             return self.data.unitCount >= ExperimentLimits.unitsMax
+                || self.signals.lacksRoomForUnits && self.data.droppedEvents > 0
                 || result.lacksUnits && isStalled
                 || result.lacksData && isOverdue || isDoubted && (isOverdue || isStepDue)
         case .passed, .predicted, .breached: return false

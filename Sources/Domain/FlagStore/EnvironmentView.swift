@@ -5,10 +5,10 @@ package import Flags
 /// A copy costs nothing, and it holds nothing of other environments: whoever sends a slow client
 /// the flags of an earlier revision keeps only those.
 package struct EnvironmentView: Sendable, EvaluationScope {
-    private let stored: PersistentDictionary<FlagKey, FlagStore.StoredFlag>
+    private let stored: WeighedDictionary<FlagKey, FlagStore.StoredFlag>
     private let keys: SortedChunks<FlagKey>
     private let segmentKeys: SortedChunks<String>
-    private let storedSegments: PersistentDictionary<String, FlagStore.StoredSegment>
+    private let storedSegments: WeighedDictionary<String, FlagStore.StoredSegment>
 
     init(_ state: FlagStore.EnvironmentState) {
         self.stored = state.flags

@@ -63,7 +63,9 @@ extension FlagStore {
         for environment in contents.environments {
             self.states[environment.id] = EnvironmentState(environment: environment)
             self.noteApprovals(nil, environment)
-            self.tenants[environment.id.organization]?.environmentCount += 1
+            self.tenants[environment.id.organization]?.environments.append(
+                environment.id.environment
+            )
         }
         for placed in contents.segments {
             let segment = placed.segment

@@ -113,7 +113,7 @@ extension FlagStore {
     package func size(of organization: String) -> (environments: Int, companies: Int, members: Int)
     {
         guard let tenant = self.tenants[organization] else { return (0, 0, 0) }
-        return (tenant.environmentCount, tenant.companies.count, tenant.members.count)
+        return (tenant.environments.count, tenant.companies.count, tenant.members.count)
     }
 
     /// A company of an organization; `nil` when there is none.
@@ -265,7 +265,11 @@ extension FlagStore {
     /// Looks up and samples an organization's objects without sorting them.
     package func directory(of organization: String) -> TenantDirectory? {
         self.tenants[organization].map {
-            TenantDirectory(plans: $0.plans, companies: $0.companies, members: $0.members)
+            TenantDirectory(
+                plans: $0.plans.base,
+                companies: $0.companies.base,
+                members: $0.members.base
+            )
         }
     }
 

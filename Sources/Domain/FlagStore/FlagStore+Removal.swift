@@ -146,7 +146,7 @@ extension FlagStore {
         self.noteApprovals(self.states[id]?.environment, nil)
         for scan in self.codeScans(in: id) { self.setCodeScan(nil, of: scan.repository, in: id) }
         self.states[id] = nil
-        self.tenants[id.organization]?.environmentCount -= 1
+        self.tenants[id.organization]?.environments.removeAll { $0 == id.environment }
     }
 
     /// The platform's history says that there was such an organization; its own goes with it.

@@ -62,7 +62,7 @@ extension FlagStore {
         try Refusal.checking { () throws(FlagsError) in try environment.validate(at: format) }
         let id = environment.id
         let countMax = FlagsLimits.environmentsPerOrganizationMax
-        guard let count = self.tenants[id.organization]?.environmentCount else {
+        guard let count = self.tenants[id.organization]?.environments.count else {
             throw .noOrganization(id.organization)
         }
         let before = self.states[id]?.environment
@@ -76,7 +76,7 @@ extension FlagStore {
         after.revision = stamp.revision
         self.noteApprovals(before, after)
         if before == nil {
-            self.tenants[id.organization]?.environmentCount += 1
+            self.tenants[id.organization]?.environments.append(id.environment)
             self.states[id] = EnvironmentState(environment: after)
         } else {
             self.states[id]?.environment = after

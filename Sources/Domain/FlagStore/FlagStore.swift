@@ -28,15 +28,15 @@ package struct FlagStore: Sendable {
     /// An environment with its flags and segments.
     struct EnvironmentState: Sendable, EvaluationScope {
         var environment: Environment
-        var flags: PersistentDictionary<FlagKey, StoredFlag> = [:]
+        var flags: WeighedDictionary<FlagKey, StoredFlag> = [:]
         /// The keys of all flags, archived ones too: whoever lists a part need not sort all.
         var keys = SortedChunks<FlagKey>()
         /// Flags that are not archived.
         var unarchivedCount = 0
-        private(set) var segments: PersistentDictionary<String, StoredSegment> = [:]
+        private(set) var segments: WeighedDictionary<String, StoredSegment> = [:]
         private(set) var segmentKeys = SortedChunks<String>()
         /// Of flags that were ever used.
-        var totals: PersistentDictionary<FlagKey, UsageTotals> = [:]
+        var totals: WeighedDictionary<FlagKey, UsageTotals> = [:]
         /// Sorted by cause.
         var uncounted: [EventCount] = []
         /// See ``LastRemoval``; zero without one.
@@ -46,7 +46,7 @@ package struct FlagStore: Sendable {
         /// The flags, archived ones aside, and segments whose rules name a segment.
         var segmentUsers = ReferenceIndex<String, SegmentUser>()
         /// The latest scan of each repository.
-        var codeScans: PersistentDictionary<String, CodeScan> = [:]
+        var codeScans: WeighedDictionary<String, CodeScan> = [:]
 
         func compiledFlag(_ key: FlagKey) -> CompiledFlag? { self.flags[key]?.compiled }
 
@@ -85,14 +85,15 @@ package struct FlagStore: Sendable {
     /// An organization with what it owns.
     struct Tenant: Sendable {
         @Indirect var organization: Organization
-        var environmentCount = 0
+        /// The names of its environments, in no order.
+        var environments: [String] = []
         /// Flags of all environments, archived ones aside.
         var flagCount = 0
         /// Flags that are active and enabled.
         var servingCount = 0
-        var plans: PersistentDictionary<String, Plan> = [:]
-        var companies: PersistentDictionary<String, Company> = [:]
-        var members: PersistentDictionary<String, TeamMember> = [:]
+        var plans: WeighedDictionary<String, Plan> = [:]
+        var companies: WeighedDictionary<String, Company> = [:]
+        var members: WeighedDictionary<String, TeamMember> = [:]
         var releases = RecentItems<StoredRelease>()
         var alerts = RecentItems<Alert>()
         var proposals = RecentItems<Proposal>()
@@ -126,7 +127,7 @@ package struct FlagStore: Sendable {
     /// By kind, organization and name.
     var resources:
         PersistentDictionary<
-            String, PersistentDictionary<String, PersistentDictionary<String, Resource>>
+            String, PersistentDictionary<String, WeighedDictionary<String, Resource>>
         > = [:]
     @Indirect var receipts = ReceiptOrder()
     /// The organizations that the kept alerts are of.

@@ -48,12 +48,16 @@ package struct FlagStoreLimits: Hashable, Sendable {
     package var experimentsPerOrganizationMax = 100
     /// The same of all organizations.
     package var experimentsMax = 2_000
+    /// Those that an organization can run whatever the others do.
+    package var experimentsAssured = 2
     /// Finished ones that an organization keeps.
     package var endedExperimentsMax = 200
     /// Units in the running experiments of one organization.
     package var unitsPerOrganizationMax = 4_000_000
     /// The same of all organizations.
     package var unitsMax = 16_000_000
+    /// The units that an organization can have whatever the others do.
+    package var unitsAssured = 20_000
     /// Reports of how an alert's change was delivered, one of each node.
     package var deliveriesPerAlertMax = 256
     /// Revocations of certificates; those whose certificates have expired are forgotten.

@@ -1,7 +1,8 @@
 internal import Flags
 
 extension Refusal {
-    static func noOrganization(_ id: String) -> Refusal {
+    /// The refusal for an organization that does not exist.
+    package static func noOrganization(_ id: String) -> Refusal {
         Refusal(code: .notFound, message: .noOrganization(id))
     }
 

@@ -115,6 +115,7 @@ package final class NodeCore: Sendable {
                 clients: self.clients.map(\.port),
                 metrics: services.metrics,
                 clientLevels: services.profile.clientLevels,
+                admission: services.profile.admission,
                 uptimeFile: uptimeFile,
                 marks: threads.marks,
                 events: threads.events.keeper,

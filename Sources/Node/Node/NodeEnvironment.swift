@@ -41,6 +41,8 @@ package struct NodeEnvironment: Sendable {
     package var peers: (any PeerNetwork)?
     /// Replaces the sockets from a relay to its upstreams.
     package var connector: Connector?
+    /// Reads the memory of the process; `nil` if it is unknown.
+    package var memory: @Sendable () -> MemoryUse? = { MemoryUse.ofProcess() }
     /// The sizes of the log's files.
     package var logLimits = RaftStorageLimits()
     /// Faults of the disk; `nil` for the disk as it is.

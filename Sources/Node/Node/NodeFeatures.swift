@@ -21,6 +21,7 @@ final class NodeFeatures: Sendable {
     let measurement: MeasurementFeature
     let notifications: NotificationsFeature
     let relays = RelayRegistry()
+    let admission = Admission()
     let threadWatch: ThreadWatch
     let all: [any Feature]
     let methods: MethodTable
@@ -39,7 +40,8 @@ final class NodeFeatures: Sendable {
                 node: configuration.node.rawValue,
                 region: configuration.local.region,
                 loopCount: loopCount,
-                keeper: threads.events.keeper
+                keeper: threads.events.keeper,
+                admission: self.admission
             ),
             events: threads.events,
             signals: SignalCollector(
@@ -89,6 +91,7 @@ final class NodeFeatures: Sendable {
             DrillsFeature(faults: start.drills),
             group,
             self.threadWatch,
+            CapacityWatch(self.admission, memory: environment.memory),
         ]
         self.methods = MethodTable(self.all)
     }

@@ -122,6 +122,14 @@ package enum NodeLimits {
     static let threadPingInterval = Duration.milliseconds(250)
     /// A thread that takes this long to answer a ping has stalled.
     static let threadStallMin = Duration.seconds(1)
+    /// How often the `CapacityWatch` reads the node's memory, and counts further rows of the record store.
+    static let capacityInterval = Duration.seconds(1)
+    /// The size of those rows: about 20 ms of work.
+    static let diskCountBytes = 4 << 20
+    /// The pause between two counts of all rows, by the cluster's time.
+    package static let diskRecountMilliseconds: Int64 = 300_000
+    /// How often it adds up the budgets, and measures the record store as a whole.
+    static let capacitySurveyInterval = Duration.seconds(60)
     /// How long a scrape waits for other threads: half of the default timeout of Prometheus.
     static let scrapeTimeout = TimeAmount.seconds(5)
     /// How long another node may take over an evaluation before it is made here.

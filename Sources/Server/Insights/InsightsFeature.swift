@@ -13,6 +13,7 @@ package struct InsightsFeature: Feature {
         methods.add(MetricsRequest.self)
         methods.add(UsageQuery.self)
         methods.add(RankOrganizationsRequest.self)
+        methods.add(BudgetRequest.self)
         methods.add(StaleFlagsRequest.self)
         methods.add(ScanKeysRequest.self)
         methods.add(CodeScansRequest.self)

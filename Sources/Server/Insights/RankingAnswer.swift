@@ -18,16 +18,24 @@ extension RankOrganizationsRequest: ServedRequest {
             throw Status(code: .invalidArgument, message: .rankingTooLong(Self.rowsMax))
         }
         let store = context.store
-        return try await context.compute(for: "") { self.ranking(in: store) }
+        let admission = context.node.admission
+        return try await context.compute(for: "") { self.ranking(in: store, admission) }
     }
 
-    private func ranking(in store: FlagStore) -> RankOrganizationsResponse {
+    private func ranking(in store: FlagStore, _ admission: Admission) -> RankOrganizationsResponse {
         let search = TextSearch(self.search)
         let environments = Dictionary(grouping: store.environments().map(\.id), by: \.organization)
         let rows = store.organizations.filter {
             search.matches([$0.id, $0.name, $0.branding.host])
         }
-        .map { RankedOrganization($0, environments[$0.id] ?? [], in: store) }
+        .map {
+            RankedOrganization(
+                $0,
+                environments[$0.id] ?? [],
+                admission.budget(of: $0.id, in: store),
+                in: store
+            )
+        }
         // Most organizations need nothing, and are in the order of their ids already.
         let urgent = rows.filter(\.open.needsAttention).sorted {
             $0.open.isMoreUrgent(than: $1.open)
@@ -48,6 +56,7 @@ extension RankedOrganization {
     fileprivate init(
         _ organization: Organization,
         _ environments: [EnvironmentID],
+        _ budget: BudgetResponse,
         in store: FlagStore
     ) {
         let alerts = Dictionary(
@@ -80,10 +89,14 @@ extension RankedOrganization {
             flags: UInt64(flags),
             flagQuota: UInt64(organization.quotas.flags),
             companies: UInt64(store.size(of: organization.id).companies),
-            companyQuota: UInt64(organization.quotas.companies)
+            companyQuota: UInt64(organization.quotas.companies),
+            budget: budget
         )
         let quotas = [(self.flags, self.flagQuota), (self.companies, self.companyQuota)]
-        self.open.tightQuotas = UInt64(quotas.count { OpenWork.isTight($0.0, of: $0.1) })
+        let tight = quotas.count { OpenWork.isTight($0.0, of: $0.1) }
+        self.open.tightQuotas = UInt64(
+            tight + [budget.memory, budget.disk].count(where: \.isTight)
+        )
     }
 }
 

@@ -37,7 +37,9 @@ package struct LedgerLimits: Hashable, Sendable {
     /// Bytes of a copy that is received.
     package var snapshotBytesMax: UInt64 = 1 << 40
     /// Rows of current state, which a node holds in memory, in a copy that is received.
-    package var stateRowsMax = 10_000_000
+    ///
+    /// Nodes reject growth before the record store reaches this or `snapshotBytesMax`.
+    package var stateRowsMax = 100_000_000
     /// Bytes of one row: a history row has two objects, and the rest is room for unchecked commands.
     package var rowBytesMax = 3 * FlagStoreLimits().objectBytesMax
     /// Rows of usage that one call gives.

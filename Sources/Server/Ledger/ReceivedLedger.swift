@@ -45,7 +45,8 @@ struct ReceivedLedger {
         }
     }
 
-    private static let stateRows = """
+    /// Counts the rows that `stateRowsMax` limits.
+    static let stateRows = """
         SELECT (SELECT count(*) FROM organizations) + (SELECT count(*) FROM environments)
             + (SELECT count(*) FROM plans) + (SELECT count(*) FROM companies)
             + (SELECT count(*) FROM members) + (SELECT count(*) FROM tokens)

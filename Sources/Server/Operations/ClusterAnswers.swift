@@ -103,6 +103,7 @@ extension NodeStatus {
         status.snapshotReceivedBytes = 0
         status.backups = nil
         status.events = nil
+        status.isMemoryLow = false
         return status
     }
 }

@@ -76,7 +76,10 @@ extension CallerView {
         return try self.proposingIfNeeded { isProposal throws(Status) in
             var writes = completed
             for index in writes.indices where isProposal { writes[index].isProposal = true }
-            return try ChangePlan(writes: writes, in: self.planning)
+            let plan = try ChangePlan(writes: writes, in: self.planning)
+            let waits = plan.writes.contains(where: \.isProposal)
+            try self.node.admission.admit(plan.growth(isProposal: waits), in: self.store)
+            return plan
         }
     }
 

@@ -56,6 +56,7 @@ package final class VirtualCluster {
     private let runtime = VirtualRuntime()
     private let network: VirtualNetwork
     private let wallClock: WallClock
+    private let memory = MemoryReadings()
 
     /// Starts nodes in the regions MX, CO and AR, and waits until they take writes of their newest format level.
     ///
@@ -189,6 +190,11 @@ extension VirtualCluster {
 
 // MARK: Nodes
 
+/// Sets the memory that a node reads from now on.
+package func setMemory(_ use: MemoryUse, of id: UInt64 = 1) {
+    self.memory.byNode.withLock { $0[id] = use }
+}
+
 extension VirtualCluster {
     /// The nodes that reach no other; clients still reach them.
     package var isolated: Set<UInt64> {
@@ -209,6 +215,7 @@ extension VirtualCluster {
         var environment = self.environment
         environment.formatMax = self.formatMax
         self.network.formats[id] = self.formatMax
+        environment.memory = { [memory] in memory.byNode.withLock { $0[id] } }
         environment.peers = self.network.peers(
             of: try PeerIdentity(cluster: Self.name, name: .node(id)),
             id: id
@@ -391,4 +398,9 @@ private final class WallClock: Sendable {
     func skip(_ duration: Duration) {
         self.offset.add(Int64(duration / .milliseconds(1)), ordering: .relaxed)
     }
+}
+
+/// The memory of each node; unknown until a test sets it.
+private final class MemoryReadings: Sendable {
+    let byNode = Mutex<[UInt64: MemoryUse]>([:])
 }

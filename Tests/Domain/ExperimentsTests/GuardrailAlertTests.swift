@@ -92,6 +92,14 @@ struct GuardrailAlertTests {
         #expect(scheduled.command() == nil)
     }
 
+    @Test func anOrganizationWithoutRoomForUnits() throws {
+        var step = try ObservedPhase(guarding: "latency").with([0, 0], of: 100)
+        step.data.droppedEvents = 1
+        #expect(step.command() == nil)
+        step.signals.lacksRoomForUnits = true
+        #expect(try self.warning(of: step).isBlind)
+    }
+
     @Test func aFailingQuery() throws {
         var step = try ObservedPhase(guarding: "promql(up) max=1")
         step.signals.readings["up"] = .partial(0)

@@ -1,7 +1,10 @@
 """The health checks over HTTP, beside those of the command line."""
 
 import json
+import re
+import resource
 from datetime import datetime, timedelta, timezone
+from pathlib import Path
 
 from cluster import wait_until
 from operated import Cluster
@@ -41,3 +44,20 @@ def test_a_node_reports_the_certificate_of_another_and_a_lost_quorum(tmp_path):
         wait_until(lambda: checks(health())["leader"]["status"] == "critical", 60)
         wait_until(lambda: cluster.http.get(f"{cluster.api}/cluster").status_code == 503, 60)
         assert health()["status"] == "critical"
+
+
+def test_a_node_near_its_rlimit_rejects_only_growth(tmp_path):
+    with Cluster(tmp_path, 1) as cluster:
+        cluster.start()
+        node, environment = cluster.nodes[0], f"{cluster.api}/environments/acme/production"
+        cluster.http.change("PUT", f"{cluster.api}/organizations/acme", {})
+        cluster.http.change("PUT", environment, {})
+        cluster.http.change("POST", f"{environment}/flags", {"key": "pay", "enabled": True, "status": "active"})
+        data = int(re.findall(r"VmData:\s+(\d+)", Path(f"/proc/{node.process.pid}/status").read_text())[0]) * 1024
+        _, hard = resource.prlimit(node.process.pid, resource.RLIMIT_DATA)
+        resource.prlimit(node.process.pid, resource.RLIMIT_DATA, (int(data / 0.87), hard))
+        wait_until(lambda: node.logged("memory is low: rejecting growth"), 60)
+        assert "near its memory limit" in cluster.http.post(f"{environment}/flags", json={"key": "new"}).text
+        cluster.json("flag emergency-rollback pay -e acme/production --reason incident")
+        resource.prlimit(node.process.pid, resource.RLIMIT_DATA, (hard, hard))
+        wait_until(lambda: cluster.http.post(f"{environment}/flags", json={"key": "new"}).ok, 60)

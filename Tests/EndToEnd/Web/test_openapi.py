@@ -142,7 +142,7 @@ def visit_usage(call):
     call("breakdown", experiment=experiment, by="plan", **staging)
     call("stopExperiment", {}, **staging)
     call("experiments", include_finished=True, **staging)
-    call.read("overview", "overviewPlatform", "rankOrganizations")
+    call.read("overview", "overviewPlatform", "rankOrganizations", "budget")
     events = sdk.url("events", **staging)
     with sdk.http.get(events, headers={"Bandera-Level": "1"}, stream=True) as response:
         hello = next(json.loads(line[5:]) for line in response.iter_lines(1) if line.startswith(b"data:"))

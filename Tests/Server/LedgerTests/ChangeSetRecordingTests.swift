@@ -41,6 +41,7 @@ struct ChangeSetRecordingTests {
             let again = loaded.apply(command, actor: actor, isProposal: isProposal, after: after)
             try #require(!applied.effects.isEmpty, "\(applied.outcome)")
             #expect(again.effects == applied.effects)
+            #expect(loaded.store.memoryBytes(of: "acme") == self.log.store.memoryBytes(of: "acme"))
             try self.log.record(in: self.ledger)
             #expect(try self.ledger.load() == self.log.store.contents())
             #expect(try self.ledger.stateHash() == loaded.store.contents().stateHash())

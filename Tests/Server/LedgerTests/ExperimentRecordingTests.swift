@@ -26,6 +26,10 @@ import Testing
                 FlagStore(restoring: contents).openExperiments.count
                     == wanderer.log.store.openExperiments.count
             )
+            #expect(
+                FlagStore(restoring: contents).memoryBytes(of: "acme")
+                    == wanderer.log.store.memoryBytes(of: "acme")
+            )
             let running = contents.experiments.map(\.experiment).filter(\.isRunning)
             #expect(Set(running.map(\.phase)) == Set(contents.flags.compactMap(\.flag.phase?.id)))
             units += contents.experiments.reduce(0) { $0 + $1.data.unitCount }

@@ -21,7 +21,7 @@ struct AccessTableTests {
             .releases, .proposals, .waitForRelease, .experiments, .releasePlans, .fitReleasePlan,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
             .compareEnvironments, .changeSets, .inbox, .exportFile, .clusterHealth, .previewRelease,
-            .rawEvents, .exportEvents, .breakdown, .eventSettings, .savedMetrics,
+            .rawEvents, .exportEvents, .breakdown, .eventSettings, .savedMetrics, .budget,
             .relays, .syncRelay, .forwardUsage,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
@@ -337,6 +337,7 @@ struct AccessTableTests {
         case .eventSettings: EventSettingsRequest(environment: environment).encode()
         case .putEventSettings: PutEventSettingsRequest(environment: environment, days: 1).encode()
         case .eraseEvents: EraseEventsRequest(organization: organization, users: ["u"]).encode()
+        case .budget: BudgetRequest(organization: organization).encode()
         case .savedMetrics: SavedMetricsRequest(organization: organization).encode()
         case .saveMetric:
             SaveMetricRequest(organization: organization, name: "m", definition: "click").encode()

@@ -222,6 +222,7 @@ struct RoleTableSamples {
         "metrics": { [.metrics(MetricsRequest(environment: $0))] },
         "cluster top": { _ in [.status(StatusRequest())] },
         "overview": { [.overview(OverviewRequest(organization: $0.organization))] },
+        "organization budget": { [.budget(BudgetRequest(organization: $0.organization))] },
         "organization list": Self.tenants, "environment list": Self.tenants,
         "plan list": Self.tenants, "plan show": Self.tenants, "company list": Self.tenants,
         "member list": Self.access, "token list": Self.access,

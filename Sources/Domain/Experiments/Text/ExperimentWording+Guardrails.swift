@@ -162,6 +162,13 @@ extension ExperimentWording {
                         "La medición alcanzó su límite de \(limit)."
                     )
                 )
+            } else if quality.droppedEvents > 0 {
+                lead.append(
+                    self.say(
+                        "Events were dropped. If the organization has reached its limit of units, stop another experiment.",
+                        "Se descartaron eventos. Si la organización alcanzó su límite de unidades, detén otro experimento."
+                    )
+                )
             }
         }
         if decision.reportsLateEvents {

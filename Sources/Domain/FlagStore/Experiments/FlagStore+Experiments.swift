@@ -105,7 +105,7 @@ extension FlagStore {
         guard experiments.count - experiments.endedCount < countMax else {
             throw .tooMany(.experimentsInOrganization, countMax)
         }
-        guard self.openExperimentHomes.count < self.limits.experimentsMax else {
+        guard self.experimentPlaces.room(for: organization) > 0 else {
             throw .tooMany(.experimentsInCluster, self.limits.experimentsMax)
         }
     }

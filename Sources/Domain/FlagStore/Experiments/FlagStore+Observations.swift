@@ -25,19 +25,11 @@ extension FlagStore {
     /// Reports about unknown phases are ignored.
     mutating func record(_ reports: [Observations]) -> [Effect] {
         guard !reports.isEmpty else { return [] }
-        var used: [String: Int] = [:]
-        for stored in self.openExperiments {
-            used[stored.experiment.environment.organization, default: 0] += stored.data.unitCount
-        }
-        var total = used.values.reduce(0, +)
+        var units = self.units
         var effects: [Effect] = []
         for report in reports {
             guard var stored = self.experiment(for: report) else { continue }
             let (organization, before) = (report.environment.organization, stored.data.unitCount)
-            let room = min(
-                self.limits.unitsMax - total,
-                self.limits.unitsPerOrganizationMax - used[organization, default: 0]
-            )
             let counted = self.withoutTransit(report, of: stored.experiment)
             // Nodes of earlier releases drop rows with eligible errors.
             let eventsMax =
@@ -45,12 +37,11 @@ extension FlagStore {
             let effect = stored.add(
                 counted,
                 now: self.time,
-                unitsMax: before + room,
+                unitsMax: before + units.room(for: organization),
                 eventsMax: eventsMax
             )
             effects.append(.experiment(effect))
-            used[organization, default: 0] += stored.data.unitCount - before
-            total += stored.data.unitCount - before
+            units.add(stored.data.unitCount - before, to: organization)
             self.tenants[organization]?.experiments.set(stored, for: stored.experiment.id)
         }
         return effects

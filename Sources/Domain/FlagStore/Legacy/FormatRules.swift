@@ -72,6 +72,8 @@ struct FormatRules {
     var stopsExactDependents: Bool { self.level >= FormatLevel.fourth }
     /// A release takes no step while a prerequisite of its flag is off.
     var releasesFollowPrerequisites: Bool { self.level >= FormatLevel.fourth }
+    /// Every organization keeps a share of the cluster's experiments and of their units.
+    var sharesGuardrails: Bool { self.level >= FormatLevel.fourth }
     /// A developer can propose what a release manager can change.
     var letsDevelopersPropose: Bool { self.level >= FormatLevel.fourth }
     /// An administrator cannot require more approvals than the other members can give.

@@ -27,7 +27,7 @@ package struct MarkTable: Sendable {
     /// A queue that is cheap to copy: its positions begin at `first`.
     private var batches: TreeDictionary<Int, StoredMarks> = [:]
     private var first = 0
-    private var count = 0
+    private(set) var count = 0
 
     /// Creates an empty table.
     package init() {}

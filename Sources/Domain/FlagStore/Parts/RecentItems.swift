@@ -2,14 +2,16 @@ internal import Flags
 
 /// Things by id, of which those that are over are kept up to a number: what was over first goes
 /// first.
-struct RecentItems<Item: Sendable>: Sendable {
-    private var items: PersistentDictionary<Revision, Item> = [:]
+struct RecentItems<Item: Weighed & Sendable>: Sendable {
+    private var items: WeighedDictionary<Revision, Item> = [:]
     /// The ids of what is over, in the order in which it ended.
     private var ended: [Revision] = []
 
     init() {}
 
     var count: Int { self.items.count }
+
+    var weight: Int { self.items.weight }
 
     /// How many are over.
     var endedCount: Int { self.ended.count }

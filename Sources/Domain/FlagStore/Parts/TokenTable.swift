@@ -7,7 +7,7 @@ struct TokenTable: Sendable {
         let id: String
     }
 
-    private var tokens: PersistentDictionary<String, PersistentDictionary<String, AccessToken>> =
+    private var tokens: PersistentDictionary<String, WeighedDictionary<String, AccessToken>> =
         [:]
     private var names: PersistentDictionary<String, Name> = [:]
     private(set) var changes: UInt64 = 0
@@ -24,6 +24,8 @@ struct TokenTable: Sendable {
     }
 
     func count(of organization: String) -> Int { self.tokens[organization]?.count ?? 0 }
+
+    func weight(of organization: String) -> Int { self.tokens[organization]?.weight ?? 0 }
 
     /// Adds or replaces; the hash of a token never changes.
     mutating func set(_ token: AccessToken) {

@@ -1300,35 +1300,59 @@ public struct Quotas: Hashable, Sendable {
     public var watches: UInt32
     /// The maximum number of changes per second.
     public var writesPerSecond: UInt32
+    /// The budget of memory on each node, such as `500MB` or `2GiB`.
+    ///
+    /// Empty means 1 GB.
+    public var memory: String
+    /// The budget of disk space for history and usage on each node, such as `50GB`.
+    ///
+    /// Empty means 10 GB.
+    public var disk: String
 
     /// Creates a value without validating it.
     public init(
         flags: UInt32 = 0,
         companies: UInt32 = 0,
         watches: UInt32 = 0,
-        writesPerSecond: UInt32 = 0
+        writesPerSecond: UInt32 = 0,
+        memory: String = "",
+        disk: String = ""
     ) {
         self.flags = flags
         self.companies = companies
         self.watches = watches
         self.writesPerSecond = writesPerSecond
+        self.memory = memory
+        self.disk = disk
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.flags == rhs.flags && lhs.companies == rhs.companies && lhs.watches == rhs.watches
+            && lhs.writesPerSecond == rhs.writesPerSecond && lhs.memory.isSame(as: rhs.memory)
+            && lhs.disk.isSame(as: rhs.disk)
     }
 }
 
 extension Quotas: Packed {
     /// At least as many bytes as it takes on the wire.
-    package var packedBytesMax: Int { fieldBytesMax * 4 }
+    package var packedBytesMax: Int {
+        fieldBytesMax * 6 + self.memory.packedBytesMax + self.disk.packedBytesMax
+    }
 }
 
 extension Quotas: Documented {
-    private static let names = ["flags", "companies", "watches", "writes_per_second"]
+    private static let names = [
+        "flags", "companies", "watches", "writes_per_second", "memory", "disk",
+    ]
 
-    /// An object of `flags`, `companies`, `watches`, `writes_per_second`.
+    /// An object of `flags`, `companies`, `watches`, `writes_per_second`, `memory`, `disk`.
     public var document: Value {
         .document([
             "flags": .wholeIfAny(self.flags), "companies": .wholeIfAny(self.companies),
             "watches": .wholeIfAny(self.watches),
-            "writes_per_second": .wholeIfAny(self.writesPerSecond),
+            "writes_per_second": .wholeIfAny(self.writesPerSecond), "memory": .text(self.memory),
+            "disk": .text(self.disk),
         ])
     }
 
@@ -1343,7 +1367,9 @@ extension Quotas: Documented {
             flags: try reader.whole("flags", default: 0),
             companies: try reader.whole("companies", default: 0),
             watches: try reader.whole("watches", default: 0),
-            writesPerSecond: try reader.whole("writes_per_second", default: 0)
+            writesPerSecond: try reader.whole("writes_per_second", default: 0),
+            memory: try reader.text("memory", default: ""),
+            disk: try reader.text("disk", default: "")
         )
     }
 }

@@ -178,8 +178,18 @@ extension ReleaseStep {
 extension Organization {
     var formatLevel: UInt32 {
         var level: UInt32 = 1
+        level = Swift.max(level, self.quotas.formatLevel)
         if !self.timeZone.isEmpty { level = Swift.max(level, 2) }
         return self.formatLevel(ofFields: level)
+    }
+}
+
+extension Quotas {
+    var formatLevel: UInt32 {
+        var level: UInt32 = 1
+        if !self.memory.isEmpty { level = Swift.max(level, 4) }
+        if !self.disk.isEmpty { level = Swift.max(level, 4) }
+        return level
     }
 }
 

@@ -9,6 +9,7 @@ package enum UncountedCause: String, Hashable, Sendable, CaseIterable {
     case unmeasured
     case duplicateBatch = "duplicate_batch"
     case duplicateEvent = "duplicate_event"
+    case diskBudget = "disk_budget"
 
     /// One sentence for people.
     package var explanation: Phrase {
@@ -22,6 +23,7 @@ package enum UncountedCause: String, Hashable, Sendable, CaseIterable {
         case .unmeasured: .eventWithoutMetric
         case .duplicateBatch: .eventOfRepeatedBatch
         case .duplicateEvent: .eventByTwoRoutes
+        case .diskBudget: .eventAboveDiskBudget
         }
     }
 }

@@ -1,11 +1,12 @@
 extension Organization {
-    /// Validates the organization's ID, name, branding and time zone.
+    /// Validates the organization's ID, name, branding, quotas and time zone.
     ///
     /// The ID must have 1 to 64 characters from `a-z 0-9 -`.
     public func validate() throws(FlagsError) {
         try TextRules.checkTenant(self.id, .organizationID)
         try TextRules.checkDisplayName(self.name, .organizationName)
         try self.branding.validate()
+        try self.quotas.validate()
         guard Self.isTimeZone(self.timeZone) else {
             throw FlagsError(.invalidText, .invalidTimeZone(TextRules.abridged(self.timeZone)))
         }

@@ -16,6 +16,12 @@ extension Phrase {
         en: "The queue of a node or an SDK was full.",
         es: "La cola de un nodo o de un SDK estaba llena."
     )
+    static let eventAboveDiskBudget = Phrase(
+        en:
+            "The organization has used up its disk budget. The event counts in totals and guardrails, but not by company, plan, role or region.",
+        es:
+            "La organización agotó su presupuesto de disco. El evento cuenta en los totales y guardrails, pero no por empresa, plan, rol ni región."
+    )
     static let eventBeforePhase = Phrase(
         en: "The event is older than the experiment or the release step.",
         es: "El evento es anterior al experimento o al paso del lanzamiento."

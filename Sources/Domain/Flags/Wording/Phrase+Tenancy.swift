@@ -82,4 +82,8 @@ extension Phrase {
     static let roles = Phrase(en: "roles", es: "roles")
     package static let companies = Phrase(en: "companies", es: "empresas")
     static let regions = Phrase(en: "regions", es: "regiones")
+    static let invalidSize = Phrase(
+        en: "the quota '{0}' is not a size of at most 1000TB: write it like 500MB or 2GiB",
+        es: "la cuota '{0}' no es un tamaño de hasta 1000TB: escríbela como 500MB o 2GiB"
+    )
 }

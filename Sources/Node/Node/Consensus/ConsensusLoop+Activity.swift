@@ -54,6 +54,12 @@ extension ConsensusLoop {
         self.replica.activity?.certificateEnd = self.activity.certificateEnd
         self.replica.activity?.events = ports.events.vitals
         self.replica.activity?.version = ProductVersion.text
+        self.replica.activity?.isMemoryLow = ports.admission.readings.isMemoryLow
+        let isPeerMemoryLow = views.contains {
+            $0.member.id != self.replica.raft.id && $0.isVoter && $0.isReachable
+                && $0.vitals?.activity?.isMemoryLow == true
+        }
+        ports.admission.note { $0.isPeerMemoryLow = isPeerMemoryLow }
     }
 
     private func measureUptime(

@@ -29,12 +29,15 @@ extension PrometheusText {
 
     package mutating func addProcess() {
         self.add("process_cpu_seconds_total", "User and system CPU time.", Double(clock()) / 1e6)
-        self.add("process_resident_memory_bytes", "Resident memory.", Self.residentBytes())
-        let machine = sysconf(Int32(_SC_PHYS_PAGES)) * Int(getpagesize())
+        self.add(
+            "process_resident_memory_bytes",
+            "Resident memory.",
+            MemoryUse.processBytes().map { Double($0.resident) }
+        )
         self.add(
             "bandera_memory_limit_bytes",
             "Memory limit of the container, or else the memory of the machine.",
-            Double(min(ContainerLimits.current.memoryBytes ?? machine, machine))
+            Double(MemoryUse.residentLimitBytes)
         )
         self.add("process_max_fds", "Limit of open file descriptors.", Double(getdtablesize()))
         // Since Linux 6.2, the size is the count. Listing the folder takes a step per connection.
@@ -45,18 +48,5 @@ extension PrometheusText {
             "Open file descriptors.",
             isKnown ? Double(folder.st_size) : nil
         )
-    }
-
-    private static func residentBytes() -> Double? {
-        let file = unsafe open("/proc/self/statm", O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else { return nil }
-        defer { close(file) }
-        var bytes = [UInt8](repeating: 0, count: 128)
-        let count = unsafe read(file, &bytes, bytes.count)
-        let fields = String(decoding: bytes.prefix(max(0, count)), as: UTF8.self).split(
-            separator: " "
-        )
-        guard fields.count > 1, let pages = Double(fields[1]) else { return nil }
-        return pages * Double(getpagesize())
     }
 }

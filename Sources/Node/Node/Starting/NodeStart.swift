@@ -74,6 +74,7 @@ struct NodeStart {
                 local: self.configuration.local,
                 access: access,
                 clientLevels: features.relays.levels,
+                admission: features.admission,
                 allowsDrills: self.drills != nil,
                 timeZone: SystemTimeZones.named,
                 logger: self.logger

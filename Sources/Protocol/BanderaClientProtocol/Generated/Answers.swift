@@ -37,6 +37,25 @@ extension RankedOrganization: JSONAnswer {
         json.member("flag_quota", self.flagQuota)
         json.member("companies", self.companies)
         json.member("company_quota", self.companyQuota)
+        json.member("budget", self.budget)
+        json.endObject()
+    }
+}
+
+extension BudgetResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("memory", self.memory)
+        json.member("disk", self.disk)
+        json.endObject()
+    }
+}
+
+extension ByteBudget: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("used_bytes", self.usedBytes)
+        json.member("budget_bytes", self.budgetBytes)
         json.endObject()
     }
 }

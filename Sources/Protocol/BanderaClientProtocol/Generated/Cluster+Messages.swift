@@ -289,6 +289,10 @@ package struct NodeStatus: Hashable, Sendable {
     ///
     /// 0 = unknown.
     package var formatMax: UInt32
+    /// Whether it is near its limit of memory, and rejects growth.
+    ///
+    /// Only for operators.
+    package var isMemoryLow: Bool
 
     package init(
         id: UInt64,
@@ -312,7 +316,8 @@ package struct NodeStatus: Hashable, Sendable {
         load: NodeLoad? = nil,
         events: NodeEvents? = nil,
         version: String = "",
-        formatMax: UInt32 = 0
+        formatMax: UInt32 = 0,
+        isMemoryLow: Bool = false
     ) {
         self.id = id
         self.name = name
@@ -336,6 +341,7 @@ package struct NodeStatus: Hashable, Sendable {
         self.events = events
         self.version = version
         self.formatMax = formatMax
+        self.isMemoryLow = isMemoryLow
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -352,6 +358,7 @@ package struct NodeStatus: Hashable, Sendable {
             && lhs.snapshotReceivedBytes == rhs.snapshotReceivedBytes && lhs.timing == rhs.timing
             && lhs.backups == rhs.backups && lhs.load == rhs.load && lhs.events == rhs.events
             && lhs.version.isSame(as: rhs.version) && lhs.formatMax == rhs.formatMax
+            && lhs.isMemoryLow == rhs.isMemoryLow
     }
 }
 
@@ -383,6 +390,7 @@ extension NodeStatus: WireStruct {
         message.events = self.events?.build(in: arena)
         message.version = arena.bytes(self.version)
         message.format_max = self.formatMax
+        message.memory_low = self.isMemoryLow ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__NodeStatus>) throws(WireError) {
@@ -409,7 +417,8 @@ extension NodeStatus: WireStruct {
             load: try readMessageIfAny(raw.load),
             events: try readMessageIfAny(raw.events),
             version: try raw.version.identifier("version"),
-            formatMax: raw.format_max
+            formatMax: raw.format_max,
+            isMemoryLow: raw.memory_low != 0
         )
     }
 }

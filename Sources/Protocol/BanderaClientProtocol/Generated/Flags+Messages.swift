@@ -1001,6 +1001,8 @@ extension Quotas: WireStruct {
         message.companies = self.companies
         message.watches = self.watches
         message.writes_per_second = self.writesPerSecond
+        message.memory = arena.bytes(self.memory)
+        message.disk = arena.bytes(self.disk)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__Quotas>) throws(WireError) {
@@ -1009,7 +1011,9 @@ extension Quotas: WireStruct {
             flags: raw.flags,
             companies: raw.companies,
             watches: raw.watches,
-            writesPerSecond: raw.writes_per_second
+            writesPerSecond: raw.writes_per_second,
+            memory: try raw.memory.identifier("memory"),
+            disk: try raw.disk.identifier("disk")
         )
     }
 }

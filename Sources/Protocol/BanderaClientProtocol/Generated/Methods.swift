@@ -8,6 +8,7 @@ extension ClientMethod {
     package var request: any MethodRequest.Type {
         switch self {
         case .rankOrganizations: RankOrganizationsRequest.self
+        case .budget: BudgetRequest.self
         case .write: WriteRequest.self
         case .getFlag: GetFlagRequest.self
         case .listFlags: ListFlagsRequest.self
@@ -115,6 +116,8 @@ package enum MethodCall: Hashable, Sendable {
     ///
     /// For operators.
     case rankOrganizations(RankOrganizationsRequest)
+    /// Get an organization's use of memory and disk space, and its budgets.
+    case budget(BudgetRequest)
     /// Make one change, such as creating or updating a flag.
     ///
     /// Any node accepts it. Success means that a majority of the nodes has stored the change on
@@ -366,6 +369,7 @@ package enum MethodCall: Hashable, Sendable {
         switch method {
         case .rankOrganizations:
             self = .rankOrganizations(try RankOrganizationsRequest.decode(body))
+        case .budget: self = .budget(try BudgetRequest.decode(body))
         case .write: self = .write(try WriteRequest.decode(body))
         case .getFlag: self = .getFlag(try GetFlagRequest.decode(body))
         case .listFlags: self = .listFlags(try ListFlagsRequest.decode(body))
@@ -460,6 +464,7 @@ package enum MethodCall: Hashable, Sendable {
     package var request: any MethodRequest {
         switch self {
         case .rankOrganizations(let request): request
+        case .budget(let request): request
         case .write(let request): request
         case .getFlag(let request): request
         case .listFlags(let request): request
@@ -552,6 +557,7 @@ package enum MethodCall: Hashable, Sendable {
     package func question(own: Authority) -> AccessQuestion {
         switch self {
         case .rankOrganizations(let request): request.question(own: own)
+        case .budget(let request): request.question(own: own)
         case .write(let request): request.question(own: own)
         case .getFlag(let request): request.question(own: own)
         case .listFlags(let request): request.question(own: own)
@@ -651,6 +657,17 @@ extension RankOrganizationsRequest: MethodRequest {
 }
 
 extension RankOrganizationsRequest: JSONRequest {}
+
+extension BudgetRequest: MethodRequest {
+    package typealias Answer = BudgetResponse
+    package static let method = ClientMethod.budget
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readTenancy, organization: self.organization)
+    }
+}
+
+extension BudgetRequest: JSONRequest {}
 
 extension WriteRequest: MethodRequest {
     package typealias Answer = WriteResponse

@@ -4,6 +4,126 @@ package import BanderaWire
 package import CServiceMessages
 package import Flags
 
+/// Requests the budgets of an organization.
+package struct BudgetRequest: Hashable, Sendable {
+    /// The organization.
+    package var organization: String
+
+    package init(organization: String) {
+        self.organization = organization
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization)
+    }
+}
+
+extension BudgetRequest: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__BudgetRequest>?) {
+        bandera__v1__budget_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__BudgetRequest, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__BudgetRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(organization: try raw.organization.identifier("organization"))
+    }
+}
+
+extension BudgetRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> BudgetRequest {
+        try arena.unpack(bytes, with: bandera__v1__budget_request__unpack) {
+            (message) throws(WireError) -> BudgetRequest in try BudgetRequest(message)
+        }
+    }
+}
+
+/// The budgets of an organization on each node.
+package struct BudgetResponse: Hashable, Sendable {
+    /// Its flags, segments, companies and other objects, as estimated from their sizes.
+    package var memory: ByteBudget
+    /// Its history and usage, as the answering node last counted them.
+    package var disk: ByteBudget
+
+    package init(memory: ByteBudget, disk: ByteBudget) {
+        self.memory = memory
+        self.disk = disk
+    }
+}
+
+extension BudgetResponse: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__BudgetResponse>?) {
+        bandera__v1__budget_response__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__BudgetResponse, in arena: Arena) {
+        message.memory = self.memory.build(in: arena)
+        message.disk = self.disk.build(in: arena)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__BudgetResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            memory: try readMessage(raw.memory, "memory"),
+            disk: try readMessage(raw.disk, "disk")
+        )
+    }
+}
+
+extension BudgetResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> BudgetResponse {
+        try arena.unpack(bytes, with: bandera__v1__budget_response__unpack) {
+            (message) throws(WireError) -> BudgetResponse in try BudgetResponse(message)
+        }
+    }
+}
+
+/// A budget and its use.
+package struct ByteBudget: Hashable, Sendable {
+    package var usedBytes: UInt64
+    /// The organization's quota, or the default.
+    package var budgetBytes: UInt64
+
+    package init(usedBytes: UInt64, budgetBytes: UInt64) {
+        self.usedBytes = usedBytes
+        self.budgetBytes = budgetBytes
+    }
+}
+
+extension ByteBudget: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ByteBudget>?) {
+        bandera__v1__byte_budget__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__ByteBudget, in arena: Arena) {
+        message.used_bytes = self.usedBytes
+        message.budget_bytes = self.budgetBytes
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__ByteBudget>) throws(WireError) {
+        let raw = message.pointee
+        self.init(usedBytes: raw.used_bytes, budgetBytes: raw.budget_bytes)
+    }
+}
+
 /// Requests a page of the ranking of organizations.
 package struct RankOrganizationsRequest: Hashable, Sendable {
     /// Words that the id, the name or the host must contain.
@@ -149,7 +269,7 @@ package struct OpenWork: Hashable, Sendable {
     package var failedSchedules: UInt64
     /// Other alerts that nobody has acknowledged.
     package var otherAlerts: UInt64
-    /// Quotas of flags or companies that are used to 90 % or more.
+    /// Quotas of flags, companies, memory or disk space that are used to 90 % or more.
     package var tightQuotas: UInt64
     /// Proposals and steps of releases that wait for an approval.
     package var approvals: UInt64
@@ -219,6 +339,8 @@ package struct RankedOrganization: Hashable, Sendable {
     ///
     /// 0 = no quota.
     package var companyQuota: UInt64
+    /// Absent if the node runs an earlier release.
+    package var budget: BudgetResponse?
 
     package init(
         id: String,
@@ -228,7 +350,8 @@ package struct RankedOrganization: Hashable, Sendable {
         flags: UInt64,
         flagQuota: UInt64,
         companies: UInt64,
-        companyQuota: UInt64
+        companyQuota: UInt64,
+        budget: BudgetResponse? = nil
     ) {
         self.id = id
         self.name = name
@@ -238,6 +361,7 @@ package struct RankedOrganization: Hashable, Sendable {
         self.flagQuota = flagQuota
         self.companies = companies
         self.companyQuota = companyQuota
+        self.budget = budget
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -245,7 +369,7 @@ package struct RankedOrganization: Hashable, Sendable {
         lhs.id.isSame(as: rhs.id) && lhs.name.isSame(as: rhs.name) && lhs.open == rhs.open
             && lhs.environment.isSame(as: rhs.environment) && lhs.flags == rhs.flags
             && lhs.flagQuota == rhs.flagQuota && lhs.companies == rhs.companies
-            && lhs.companyQuota == rhs.companyQuota
+            && lhs.companyQuota == rhs.companyQuota && lhs.budget == rhs.budget
     }
 }
 
@@ -265,6 +389,7 @@ extension RankedOrganization: WireStruct {
         message.flag_quota = self.flagQuota
         message.companies = self.companies
         message.company_quota = self.companyQuota
+        message.budget = self.budget?.build(in: arena)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__RankedOrganization>) throws(WireError) {
@@ -277,7 +402,8 @@ extension RankedOrganization: WireStruct {
             flags: raw.flags,
             flagQuota: raw.flag_quota,
             companies: raw.companies,
-            companyQuota: raw.company_quota
+            companyQuota: raw.company_quota,
+            budget: try readMessageIfAny(raw.budget)
         )
     }
 }
@@ -607,7 +733,7 @@ extension ClusterHealthResponse: WireMessage {
 /// The result of one health check.
 package struct HealthFinding: Hashable, Sendable {
     /// The check: `connection`, `leader`, `nodes`, `disks`, `clocks`, `certificates`,
-    /// `notifications`, `links`, `timing`, `backups` or `group`.
+    /// `notifications`, `links`, `timing`, `backups`, `group`, `events` or `memory`.
     package var name: String
     /// The result.
     package var status: HealthLevel

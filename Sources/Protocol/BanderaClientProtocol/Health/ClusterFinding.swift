@@ -1,10 +1,10 @@
 package import Flags
 
-/// A problem of links, timing, backups, a group or raw events, in the words that every door shows.
+/// A problem of links, timing, backups, a group, raw events or memory, in the words that every door shows.
 package struct ClusterFinding: Hashable, Sendable {
     /// The check of `bandera cluster health` that reports it.
     package enum Check: String, Hashable, Sendable {
-        case links, timing, backups, group, events
+        case links, timing, backups, group, events, memory
     }
 
     package let check: Check
@@ -24,6 +24,7 @@ extension StatusResponse {
     package var findings: [ClusterFinding] {
         self.links.filter(\.isBroken).map(self.finding(of:)) + self.timingFindings
             + self.backupFindings + self.absentNodes.map(\.finding) + self.eventFindings
+            + self.memoryFindings
     }
 
     /// The state of the scheduled backups in a sentence; `nil` if the nodes do not say.
@@ -70,6 +71,17 @@ extension StatusResponse {
                 check: .timing,
                 problem: .timingTooShort(self.name(of: node.id), timing.electionMilliseconds),
                 advice: .removeTiming
+            )
+        }
+    }
+
+    private var memoryFindings: [ClusterFinding] {
+        self.nodes.filter(\.isMemoryLow).map {
+            ClusterFinding(
+                check: .memory,
+                problem: .memoryIsLow(self.name(of: $0.id)),
+                advice: .addMemory,
+                isCritical: true
             )
         }
     }

@@ -60,6 +60,17 @@ extension Phrase {
         en: "The event 'backup failed' in its log has the cause.",
         es: "El evento 'backup failed' de su log indica la causa."
     )
+    static let memoryIsLow = Phrase(
+        en: "Memory is nearly used up on {0}, so changes that add data are rejected.",
+        es:
+            "La memoria está casi agotada en {0}, así que se rechazan los cambios que agregan datos."
+    )
+    static let addMemory = Phrase(
+        en:
+            "Give the nodes more memory, or remove data: 'bandera overview --by-organization' shows who uses it.",
+        es:
+            "Da más memoria a los nodos o elimina datos: 'bandera overview --by-organization' muestra quién la usa."
+    )
     static let eventFileFails = Phrase(
         en: "Raw events are lost on {0}, which cannot use its file events.sqlite.",
         es: "Se pierden eventos sin agregar en {0}, que no puede usar su archivo events.sqlite."

@@ -2,6 +2,7 @@
 /// The methods of the client port.
 package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     case rankOrganizations = "bandera.v1.Platform/RankOrganizations"
+    case budget = "bandera.v1.Platform/GetBudget"
     case write = "bandera.v1.Flags/Write"
     case getFlag = "bandera.v1.Flags/Get"
     case listFlags = "bandera.v1.Flags/List"

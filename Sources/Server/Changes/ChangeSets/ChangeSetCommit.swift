@@ -30,6 +30,9 @@ extension ChangesFeature {
                 )
                 set.answer.warnings += warnings.map(\.english)
             }
+            // Again, because other sets may have been committed since the plan's state.
+            let reservation = try await context.admit(set.growth)
+            defer { extendLifetime(reservation) }
             while let write = set.next {
                 let revision = try await set.commit(write, in: context)
                 let store = try await context.host.state()

@@ -13,6 +13,7 @@ package struct PreparedChangeSet: Sendable {
     package var answer: ChangeResponse
     /// The writes whose Prometheus queries the node runs first.
     package let queried: [WriteRequest]
+    let growth: Growth
     private let terms: ChangeTerms
     private var submission: ChangeSubmission
     /// The portions that are not written yet, the next one last.
@@ -23,6 +24,7 @@ package struct PreparedChangeSet: Sendable {
     /// Prepares a plan; refuses it if the state machine is sure to.
     package init(_ plan: ChangePlan, _ terms: ChangeTerms) throws(Status) {
         self.terms = terms
+        self.growth = plan.growth(isProposal: terms.isProposal)
         self.listedParts = plan.listed(terms).map(\.part)
         self.queried = plan.writes.filter { !$0.command.queries.isEmpty }
         self.submission = ChangeSubmission(

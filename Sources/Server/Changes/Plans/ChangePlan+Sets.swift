@@ -85,6 +85,10 @@ extension ChangePlan {
                 try context.store.checkSubmission(of: self.parts, at: at, in: home, stamp)
             }
         }
+        try context.node.admission.admit(
+            self.growth(isProposal: terms.isProposal),
+            in: context.store
+        )
         if self.effects.isEmpty, self.followsSchedules { self.warn([.alreadySoThen]) }
         if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
             self.warn([.tokenExpiresFirst(context.scheduledTime(expiry, of: organization))])

@@ -3,7 +3,7 @@ package import BanderaClientProtocol
 internal import BanderaWire
 package import FlagStore
 package import Flags
-internal import Service
+package import Service
 
 /// The consequences of changes: their differences, effects on users, warnings, and required rights and approvals.
 ///
@@ -42,6 +42,8 @@ package struct ChangePlan: Sendable {
     private var approverWarnings: [Phrase] = []
     /// The refusal that a waiting change would meet now.
     package internal(set) var problem: Phrase?
+    /// The bytes that the changes add to the organization's memory.
+    private var addedBytes = 0
     /// Empty once the plan is concluded.
     private(set) var effects: [Effect] = []
 
@@ -62,6 +64,16 @@ package struct ChangePlan: Sendable {
 
     /// The writes as the parts of a change set.
     package var parts: [ChangePart] { self.writes.map(\.part) }
+
+    /// What the changes add, as admission judges it.
+    package func growth(isProposal: Bool) -> Growth {
+        Growth(
+            self.addedBytes,
+            waits: isProposal || self.at != nil,
+            of: self.organization,
+            in: self.before
+        )
+    }
 
     /// The number of approvals that it requires.
     package var approvals: Int {
@@ -113,6 +125,7 @@ extension ChangePlan {
             let warnings = write.warnings(on: store, at: self.at ?? context.now, in: context)
             self.warn(isOneOfMany ? warnings.map { .aboutObject(write.part.phrase, $0) } : warnings)
         }
+        self.addedBytes += store.growth(by: write.command)
         return store.rights(for: write.part)
     }
 

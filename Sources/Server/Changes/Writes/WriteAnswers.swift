@@ -14,6 +14,9 @@ package struct PreparedWrite: Sendable {
     package let answer: WriteResponse
     /// A result up to this revision is that of an earlier write with the same sequence number.
     fileprivate let replayedThrough: Revision
+    fileprivate let growth: Growth
+    /// Its room in the organization's budget, until the write has its result.
+    fileprivate var reservation: Admission.Reservation?
 
     /// The answer after the commit.
     package func answer(at revision: Revision) -> WriteResponse {
@@ -44,7 +47,10 @@ extension ChangesFeature {
             !write.needsForecast(in: context.store), !write.isCostly(in: context.store)
         else { return nil }
         try self.validate(write, in: context.store)
-        return try self.plan(write, completed: write.completed(on: context.store), in: context)
+        let completed = try write.completed(on: context.store)
+        var prepared = try self.plan(write, completed: completed, in: context)
+        prepared.reservation = try context.node.admission.admit(prepared.growth, in: context.store)
+        return prepared
     }
 
     func answer(
@@ -73,6 +79,8 @@ extension ChangesFeature {
         } else {
             prepared = try plan()
         }
+        let reservation = try await context.admit(prepared.growth)
+        defer { extendLifetime(reservation) }
         guard !write.isDryRun else { return prepared.answer }
         let revision = try await context.commit(write, answer: prepared.answer)
         return prepared.answer(at: revision)
@@ -156,7 +164,8 @@ extension ChangesFeature {
         return PreparedWrite(
             completed: completed,
             answer: answer,
-            replayedThrough: canReplay ? context.store.applied : .zero
+            replayedThrough: canReplay ? context.store.applied : .zero,
+            growth: Growth(by: write, in: context.store)
         )
     }
 }

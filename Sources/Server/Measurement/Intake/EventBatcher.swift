@@ -4,6 +4,7 @@ internal import BanderaWire
 package import Events
 package import FlagStore
 package import Flags
+package import Service
 
 /// Turns the reports of a queue into log entries, so that the cluster counts each event once.
 ///
@@ -28,6 +29,7 @@ package struct EventBatcher: Sendable {
     /// The events of this node's committed entries that were not counted.
     package private(set) var uncounted: [EventCount] = []
     private let isPublic: Bool
+    private let admission: Admission
     private let keep: @Sendable ([EventChange]) -> Void
     /// Between entries: the part of a very large report that did not fit into one.
     private var sums: EventDraft.Sums
@@ -41,14 +43,17 @@ package struct EventBatcher: Sendable {
 
     /// - Parameters:
     ///   - isPublic: whether the queue is that of `client_sdk` tokens.
+    ///   - admission: says which organizations have no disk space for the details of usage.
     ///   - keep: takes the raw events of committed reports, before their senders are answered.
     package init(
         _ queue: EventQueue,
         node: UInt64,
         isPublic: Bool,
+        admission: Admission = Admission(),
         keep: @escaping @Sendable ([EventChange]) -> Void = { _ in }
     ) {
         self.keep = keep
+        self.admission = admission
         self.queue = queue
         self.isPublic = isPublic
         self.sums = EventDraft.Sums(usage: UsageAggregator(node: node))
@@ -68,7 +73,9 @@ package struct EventBatcher: Sendable {
     package mutating func next(_ store: FlagStore, now: Timestamp) -> UsageBatch {
         let isShared = store.cluster.format >= FormatLevel.events
         var entry = Entry(sumsBefore: self.sums)
-        var draft = EventDraft(self.sums, now: now) { [local = self.localMarks] place in
+        var draft = EventDraft(self.sums, now: now) { [admission = self.admission] in
+            admission.lacksDisk($0, in: store)
+        } committed: { [local = self.localMarks] place in
             isShared
                 ? store.marks(of: place.organization, in: place.table) : local[place] ?? MarkTable()
         }

@@ -33,9 +33,20 @@ struct EventDraft {
     private var markCount = 0
     private let committed: (Place) -> MarkTable
     private let now: Timestamp
+    private let lacksDisk: (String) -> Bool
+    /// Whether the report that is being added keeps its companies, plans, roles and regions.
+    private var keepsDetail = true
 
-    /// - Parameter committed: finds the marks of earlier log entries.
-    init(_ sums: Sums, now: Timestamp, committed: @escaping (Place) -> MarkTable) {
+    /// - Parameters:
+    ///   - lacksDisk: whether an organization has used up its budget of disk space.
+    ///   - committed: finds the marks of earlier log entries.
+    init(
+        _ sums: Sums,
+        now: Timestamp,
+        lacksDisk: @escaping (String) -> Bool,
+        committed: @escaping (Place) -> MarkTable
+    ) {
+        self.lacksDisk = lacksDisk
         self.sums = sums
         self.now = now
         self.committed = committed
@@ -56,6 +67,7 @@ struct EventDraft {
             self.marks[place, default: [:]][id] = report.ticket
         }
         self.uncounted[environment, default: []].add(report.uncounted)
+        self.keepsDetail = !self.lacksDisk(environment.organization)
         self.sums.usage.drop(report.droppedUsage)
         for entry in report.entries {
             self.add(Row(key: entry.key, minute: report.minute), entry.counts, in: environment)
@@ -152,7 +164,23 @@ struct EventDraft {
     }
 
     private mutating func add(_ row: Row, _ counts: UsageCounts, in environment: EnvironmentID) {
-        let lost = self.sums.usage.add(row.key, counts, in: environment, at: row.minute)
+        let key = self.keepsDetail ? row.key : row.key.withoutDetail
+        if !self.keepsDetail, key != row.key {
+            self.uncounted[environment, default: []].add(counts.total, .diskBudget)
+        }
+        let lost = self.sums.usage.add(key, counts, in: environment, at: row.minute)
         if lost > 0 { self.uncounted[environment, default: []].add(lost, .overload) }
+    }
+}
+
+extension UsageKey {
+    /// The key with one value for each dimension. Guardrails still see whether a context had the field.
+    fileprivate var withoutDetail: UsageKey {
+        var key = self
+        let fields: [WritableKeyPath<UsageKey, String>] = [\.company, \.plan, \.role, \.region]
+        for field in fields where !key[keyPath: field].isEmpty {
+            key[keyPath: field] = UsageRow.others
+        }
+        return key
     }
 }

@@ -4,7 +4,7 @@ internal import BanderaWire
 internal import FlagStore
 package import Flags
 package import Replica
-internal import Service
+package import Service
 internal import Synchronization
 
 /// The events and calls that a node has counted, until they are replicated; its client loops share it.
@@ -41,14 +41,24 @@ package final class UsageCounter: Sendable {
     private let loopCount: Int
     private let state: Mutex<State>
 
-    package init(node: UInt64, region: String, loopCount: Int, keeper: EventKeeper) {
+    package init(
+        node: UInt64,
+        region: String,
+        loopCount: Int,
+        keeper: EventKeeper,
+        admission: Admission
+    ) {
         self.keeper = keeper
         self.node = node
         self.region = region
         self.loopCount = loopCount
         let posting = UsagePosting(batchers: [
-            EventBatcher(self.publicEvents, node: node, isPublic: true) { keeper.submit($0) },
-            EventBatcher(self.serverEvents, node: node, isPublic: false) { keeper.submit($0) },
+            EventBatcher(self.publicEvents, node: node, isPublic: true, admission: admission) {
+                keeper.submit($0)
+            },
+            EventBatcher(self.serverEvents, node: node, isPublic: false, admission: admission) {
+                keeper.submit($0)
+            },
         ])
         self.state = Mutex(State(aggregator: UsageAggregator(node: node), posting: posting))
     }

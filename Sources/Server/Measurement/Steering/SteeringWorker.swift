@@ -47,18 +47,24 @@ actor SteeringWorker {
             self.attempts = self.attempts.filter {
                 self.host.runtime.uptime < $0.value + SteeringLimits.retryDelay
             }
-            for stored in open { self.steer(stored, in: store, analyzed: analyzed) }
+            let units = store.units
+            for stored in open { self.steer(stored, in: store, units, analyzed: analyzed) }
             for (command, experiment) in self.completions.commands(in: store, now: now) {
                 self.propose(command, about: experiment, in: store)
             }
         }
     }
 
-    private func steer(_ stored: StoredExperiment, in store: FlagStore, analyzed: SteeringCommand?)
-    {
+    private func steer(
+        _ stored: StoredExperiment,
+        in store: FlagStore,
+        _ units: SharedLimit,
+        analyzed: SteeringCommand?
+    ) {
         let experiment = stored.experiment
         let now = self.host.now
-        let signals = store.signals(of: experiment, from: self.signals)
+        var signals = store.signals(of: experiment, from: self.signals)
+        signals.lacksRoomForUnits = units.room(for: experiment.environment.organization) <= 0
         let start = store.flag(experiment.environment, experiment.flag)?.flag.start
         let steering = Steering(
             experiment,

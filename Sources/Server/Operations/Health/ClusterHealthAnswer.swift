@@ -137,6 +137,7 @@ extension StatusResponse {
             check(.backups, state: self.backupState?.english, isOnlyIfOK: false),
             check(.group, state: self.absentNodes.isEmpty ? nil : ""),
             check(.events, state: findings.contains { $0.check == .events } ? "" : nil),
+            check(.memory, state: findings.contains { $0.check == .memory } ? "" : nil),
         ].compactMap(\.self)
     }
 

@@ -152,6 +152,12 @@ package final class ServiceContext: Sendable {
         return try await self.host.records(atLeast: self.store.applied, read)
     }
 
+    /// Admits growth by the node's current state; keep the reservation until the commit has its result.
+    package func admit(_ growth: Growth) async throws(Status) -> Admission.Reservation? {
+        guard growth.bytes > 0 else { return nil }
+        return try self.node.admission.admit(growth, in: try await self.host.state())
+    }
+
     /// Commits a write in the caller's name, and returns its revision.
     ///
     /// - Parameter answer: the answer as planned, which is kept with the call's idempotency key; `nil` if another write follows.

@@ -15,6 +15,7 @@ package final class NodeProfile: Sendable {
     /// Finds a time zone by its IANA name.
     package let timeZone: @Sendable (String) -> TimeZoneRules?
     package let logger: Logger
+    package let admission: Admission
     private let allowsDrills: Bool
 
     let computations = ConcurrencyLimit(
@@ -34,6 +35,7 @@ package final class NodeProfile: Sendable {
         local: Member,
         access: AccessPolicy,
         clientLevels: ClientLevels,
+        admission: Admission = Admission(),
         allowsDrills: Bool = false,
         timeZone: @escaping @Sendable (String) -> TimeZoneRules? = { _ in nil },
         logger: Logger
@@ -42,6 +44,7 @@ package final class NodeProfile: Sendable {
         self.local = local
         self.access = access
         self.clientLevels = clientLevels
+        self.admission = admission
         self.allowsDrills = allowsDrills
         self.timeZone = timeZone
         self.logger = logger

@@ -66,6 +66,7 @@ extension NodesReport {
                 isFailing: vitals.backups?.isFailing ?? false
             )
             guard view.isReachable else { return status }
+            status.isMemoryLow = vitals.activity?.isMemoryLow ?? false
             status.events = vitals.activity?.events.map {
                 NodeEvents(
                     storage: $0.storage,

@@ -58,7 +58,7 @@ extension ClusterHealthResponse {
     /// The checks whose messages are only about nodes; that of `notifications` can quote a receiver.
     private static let quoted: Set = [
         "connection", "leader", "nodes", "disks", "clocks", "certificates", "links", "timing",
-        "backups", "group", "events", "upgrade",
+        "backups", "group", "events", "upgrade", "memory",
     ]
 
     fileprivate var shareable: Value {

@@ -22,6 +22,7 @@ enum CommandExamples {
         bandera panel
         bandera organization put acme --name Acme --time-zone America/Bogota
         bandera organization list
+        bandera organization budget --organization acme
         bandera environment put acme/staging
         bandera environment list
         bandera plan put TRIAL --name Trial

@@ -19,7 +19,7 @@ enum PlatformRendering {
         }
         let names = [
             "ORGANIZATION", "ROLLBACKS", "FAILED SCHEDULES", "OTHER ALERTS", "APPROVALS", "PAUSED",
-            "FLAGS", "COMPANIES",
+            "FLAGS", "COMPANIES", "MEMORY", "DISK",
         ]
         let rows = response.organizations.map { row -> [String] in
             let open = row.open
@@ -28,7 +28,8 @@ enum PlatformRendering {
                 open.pausedReleases,
             ]
             let sizes = [used(row.flags, row.flagQuota), used(row.companies, row.companyQuota)]
-            return [row.id] + counts.map { String($0) } + sizes
+            let budgets = [row.budget?.memory.text ?? "", row.budget?.disk.text ?? ""]
+            return [row.id] + counts.map { String($0) } + sizes + budgets
         }
         let summary =
             "Shown: \(rows.count) of \(response.matching). Needing attention: \(response.needingAttention)."

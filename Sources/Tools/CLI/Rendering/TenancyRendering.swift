@@ -22,6 +22,15 @@ enum TenancyRendering {
         return Document(table: table, json: NamedList("organizations", organizations))
     }
 
+    /// The budgets of an organization, a row each.
+    static func document(_ response: BudgetResponse) -> Document {
+        let rows = [("memory", response.memory), ("disk", response.disk)].map {
+            [$0, $1.used.description, $1.budget.description]
+        }
+        let table = Table(["RESOURCE", "USED", "BUDGET"].map(Table.Column.words), rows: rows)
+        return Document(table: table, json: response)
+    }
+
     /// Environments, a row each.
     static func document(_ environments: [Environment]) -> Document {
         let table = Table(
@@ -172,7 +181,9 @@ enum TenancyRendering {
             ("flags", quotas.flags), ("companies", quotas.companies),
             ("watches", quotas.watches), ("writes/s", quotas.writesPerSecond),
         ]
-        return parts.filter { $0.1 > 0 }.map { "\($0.1) \($0.0)" }.joined(separator: ", ")
+        let counts = parts.filter { $0.1 > 0 }.map { "\($0.1) \($0.0)" }
+        let sizes = [("memory", quotas.memory), ("disk", quotas.disk)].filter { !$0.1.isEmpty }
+        return (counts + sizes.map { "\($0.1) \($0.0)" }).joined(separator: ", ")
     }
 }
 

@@ -5,9 +5,9 @@ internal import Flags
 extension APIRoute {
     /// What the contract says that HTTP clients can call.
     static let declared: [APIRoute] = [
-        .rankOrganizations, .getFlag, .listFlags, .history, .evaluate, .evaluateAll, .segments,
-        .getSegment, .rules, .staleFlags, .scanKeys, .codeScans, .codeReferences, .removalList,
-        .audit, .auditPlatform, .callCounts, .callCountsPlatform, .verifyHistory,
+        .rankOrganizations, .budget, .getFlag, .listFlags, .history, .evaluate, .evaluateAll,
+        .segments, .getSegment, .rules, .staleFlags, .scanKeys, .codeScans, .codeReferences,
+        .removalList, .audit, .auditPlatform, .callCounts, .callCountsPlatform, .verifyHistory,
         .verifyHistoryPlatform, .status, .clusterHealth, .topology, .revocations, .finalizeUpgrade,
         .listOrganizations, .getOrganization, .listEnvironments, .listPlans, .getPlan, .getCompany,
         .getMember, .getToken, .listCompanies, .listMembers, .listTokens, .listTokensPlatform,
@@ -58,6 +58,15 @@ extension APIRoute {
             ),
             MethodCall.rankOrganizations
         )
+    }
+
+    private static let budget = APIRoute(
+        .get,
+        [.word("organizations"), .name("organization"), .word("budget")],
+        body: .none,
+        names: ["organization"]
+    ) { reader throws(FlagsError) in
+        .read(BudgetRequest(organization: try reader.text("organization")), MethodCall.budget)
     }
 
     private static let getFlag = APIRoute(

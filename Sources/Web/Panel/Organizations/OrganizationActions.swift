@@ -63,9 +63,24 @@ struct SaveOrganizationAction: PanelAction {
         ]
     }
 
+    private var budgets: [(name: String, path: WritableKeyPath<Quotas, String>, usual: Int)] {
+        [
+            ("memory", \.memory, BudgetLimits.memoryBytesDefault),
+            ("disk", \.disk, BudgetLimits.diskBytesDefault),
+        ]
+    }
+
     /// The inputs of its form.
     func fields(_ organization: Organization) -> HTML {
         let advice = self.whoMay(.managePlatform)
+        let budgets = self.budgets.map { name, path, usual -> HTML in
+            .field(
+                FieldWords(context: self.context).label(name),
+                name,
+                organization.quotas[keyPath: path],
+                "maxlength=\"\(String(BudgetLimits.sizeTextBytesMax))\" placeholder=\"\(ByteSize(usual).description)\""
+            )
+        }
         let quotas = self.quotas.map { name, path -> HTML in
             let value = organization.quotas[keyPath: path]
             return .field(
@@ -82,7 +97,7 @@ struct SaveOrganizationAction: PanelAction {
         return """
             \(PanelForm.base(organization, and: organization.quotas))\(self.nameField(organization.name))\(self.timeZoneField(organization.timeZone))
             <fieldset class="quotas"\(if: advice != nil, " disabled")><legend>\(self.say("Quotas", "Cuotas"))</legend>
-            \(quotas)<small>\(hint) \(advice ?? "")</small></fieldset>
+            \(quotas)\(budgets)<small>\(hint) \(advice ?? "")</small></fieldset>
             """
     }
 
@@ -93,6 +108,9 @@ struct SaveOrganizationAction: PanelAction {
         organization.timeZone = try self.timeZone(in: form, current: current.timeZone)
         for (name, path) in self.quotas where form.has(name) {
             quotas[keyPath: path] = try self.wholeNumber(name, in: form)
+        }
+        for (name, path, _) in self.budgets where form.has(name) {
+            quotas[keyPath: path] = form[name]
         }
         organization = try form.merge(organization, with: current)
         organization.quotas = try form.merge(quotas, with: current.quotas)

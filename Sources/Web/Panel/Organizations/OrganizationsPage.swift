@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
 internal import Gateway
@@ -7,8 +8,13 @@ internal import Views
 /// The current organization with its environments and, for the platform, all organizations.
 struct OrganizationsPage: PanelPage {
     let context: PanelContext
+    private var budget: BudgetResponse?
 
-    init(_ context: PanelContext) async throws { self.context = context }
+    init(_ context: PanelContext) async throws {
+        self.context = context
+        guard let id = context.organization?.id, context.may(.readTenancy) else { return }
+        self.budget = try await context.ask(BudgetRequest(organization: id))
+    }
 
     var contents: HTML {
         let name = self.say("New organization", "Nueva organización")
@@ -68,7 +74,7 @@ struct OrganizationsPage: PanelPage {
         let used = { (count: Int, quota: UInt32) in
             self.format.whole(count) + (quota == 0 ? "" : " / \(self.format.whole(quota))")
         }
-        let figures = [
+        var figures = [
             (self.say("Environments", "Entornos"), self.format.whole(size.environments)),
             (
                 "Flags",
@@ -79,6 +85,10 @@ struct OrganizationsPage: PanelPage {
                 used(size.companies, organization.quotas.companies)
             ),
         ]
+        if let budget {
+            figures.append((self.say("Memory", "Memoria"), budget.memory.text))
+            figures.append((self.say("Disk", "Disco"), budget.disk.text))
+        }
         return """
             <section class="tenant" id="organization"><div class="head"><h2>\(organization.title) \
             <small>\(organization.id) · \(organization.timeZone.isEmpty ? "UTC" : organization.timeZone)</small></h2>

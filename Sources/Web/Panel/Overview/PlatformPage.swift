@@ -36,7 +36,8 @@ struct PlatformPage: PanelPage {
         let table: HTML = """
             <table class="firms ranking" id="ranking"><thead><tr><th>\(self.say("Organization", "Organización"))</th>\
             <th>\(self.say("Needs attention", "Requiere atención"))</th><th class="r">Flags</th>\
-            <th class="r">\(self.say("Companies", "Empresas"))</th></tr></thead>
+            <th class="r">\(self.say("Companies", "Empresas"))</th><th class="r">\(self.say("Memory", "Memoria"))</th>\
+            <th class="r">\(self.say("Disk", "Disco"))</th></tr></thead>
             <tbody>\(each: self.ranking.organizations, self.row)</tbody></table>
             """
         let none = self.noMatch(
@@ -110,13 +111,20 @@ struct PlatformPage: PanelPage {
             <tr id="rank-\(row.id)"><th scope="row"><a href="\(link)">\(row.name.isEmpty ? row.id : row.name)</a>\
             <small>\(row.id)</small></th><td>\(state)</td>\
             <td class="r num" data-l="Flags">\(self.used(row.flags, of: row.flagQuota))</td>\
-            <td class="r num" data-l="\(self.say("Companies", "Empresas"))">\(self.used(row.companies, of: row.companyQuota))</td></tr>
+            <td class="r num" data-l="\(self.say("Companies", "Empresas"))">\(self.used(row.companies, of: row.companyQuota))</td>\
+            <td class="r num" data-l="\(self.say("Memory", "Memoria"))">\(self.used(row.budget?.memory))</td>\
+            <td class="r num" data-l="\(self.say("Disk", "Disco"))">\(self.used(row.budget?.disk))</td></tr>
             """
     }
 
     private func used(_ count: UInt64, of quota: UInt64) -> HTML {
         let text = self.format.whole(count) + (quota == 0 ? "" : " / \(self.format.whole(quota))")
         return OpenWork.isTight(count, of: quota) ? "<b>\(text)</b>" : "\(text)"
+    }
+
+    private func used(_ budget: ByteBudget?) -> HTML {
+        guard let budget else { return "" }
+        return budget.isTight ? "<b>\(budget.text)</b>" : "\(budget.text)"
     }
 
     private func reasons(_ work: OpenWork) -> [String] {

@@ -199,6 +199,7 @@ enum EveryMethod {
             _ = try await client.call(PutEventSettingsRequest(environment: place, days: 1))
         case .eraseEvents:
             _ = try await client.call(EraseEventsRequest(organization: owner, users: ["ana"]))
+        case .budget: _ = try await client.call(BudgetRequest(organization: owner))
         case .savedMetrics: _ = try await client.call(SavedMetricsRequest(organization: owner))
         case .saveMetric:
             _ = try await client.call(

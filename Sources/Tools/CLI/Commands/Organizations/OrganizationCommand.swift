@@ -10,7 +10,7 @@ struct OrganizationCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "organization",
         abstract: "Manage organizations. Each organization is a tenant.",
-        subcommands: [Put.self, List.self, Remove.self]
+        subcommands: [Put.self, List.self, Budget.self, Remove.self]
     )
 
     /// The command `bandera organization put`.
@@ -80,6 +80,27 @@ struct OrganizationCommand: AsyncParsableCommand {
                 self.id,
                 on: self.change.terms
             ) { _ in (self.id, .tenancy(TenancyCommand(kind: .removeOrganization(self.id)))) }
+        }
+    }
+
+    /// The command `bandera organization budget`.
+    struct Budget: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Show an organization's use of memory and disk space, and its budgets.",
+            discussion: "JSON fields: memory and disk (used_bytes, budget_bytes)."
+        )
+
+        @OptionGroup var owner: OrganizationOption
+        @OptionGroup var connection: ConnectionOptions
+
+        func run() async throws {
+            try await ClusterSession.run(
+                self.connection,
+                doing: Texts.cannot("show", "the budgets")
+            ) { session in
+                let request = BudgetRequest(organization: try self.owner.id(session.settings))
+                session.answer(TenancyRendering.document(try await session.client.call(request)))
+            }
         }
     }
 
@@ -162,6 +183,24 @@ struct OrganizationFieldOptions: ParsableArguments {
     )
     var writes: UInt32?
 
+    @Option(
+        name: .customLong("quota-memory"),
+        help: ArgumentHelp(
+            "The budget of memory on each node, such as 500MB (default: \(ByteSize(BudgetLimits.memoryBytesDefault))).",
+            valueName: "size"
+        )
+    )
+    var memory: String?
+
+    @Option(
+        name: .customLong("quota-disk"),
+        help: ArgumentHelp(
+            "The budget of disk space for history and usage on each node (default: \(ByteSize(BudgetLimits.diskBytesDefault))).",
+            valueName: "size"
+        )
+    )
+    var disk: String?
+
     /// Applies the options that are set.
     func change(_ organization: inout Organization) throws(CommandFailure) {
         if let timeZone {
@@ -179,5 +218,7 @@ struct OrganizationFieldOptions: ParsableArguments {
         organization.quotas.companies = self.companies ?? organization.quotas.companies
         organization.quotas.watches = self.watches ?? organization.quotas.watches
         organization.quotas.writesPerSecond = self.writes ?? organization.quotas.writesPerSecond
+        if let memory { organization.quotas.memory = memory == "0" ? "" : memory }
+        if let disk { organization.quotas.disk = disk == "0" ? "" : disk }
     }
 }

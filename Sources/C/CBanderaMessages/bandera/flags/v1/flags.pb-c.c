@@ -8925,7 +8925,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__branding__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__branding__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__quotas__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__quotas__field_descriptors[6] =
 {
   {
     "flags",
@@ -8975,17 +8975,44 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__quotas__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "memory",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Quotas, memory),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "disk",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Quotas, disk),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__quotas__field_indices_by_name[] = {
   1,   /* field[1] = companies */
+  5,   /* field[5] = disk */
   0,   /* field[0] = flags */
+  4,   /* field[4] = memory */
   2,   /* field[2] = watches */
   3,   /* field[3] = writes_per_second */
 };
-static const ProtobufCIntRange bandera__flags__v1__quotas__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__quotas__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 8, 4 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__quotas__descriptor =
 {
@@ -8995,10 +9022,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__quotas__descriptor =
   "Bandera__Flags__V1__Quotas",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Quotas),
-  4,
+  6,
   bandera__flags__v1__quotas__field_descriptors,
   bandera__flags__v1__quotas__field_indices_by_name,
-  1,  bandera__flags__v1__quotas__number_ranges,
+  2,  bandera__flags__v1__quotas__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__quotas__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

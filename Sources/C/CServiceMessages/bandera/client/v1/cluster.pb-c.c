@@ -1327,7 +1327,7 @@ const ProtobufCMessageDescriptor bandera__v1__status_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[22] =
+static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[23] =
 {
   {
     "id",
@@ -1593,6 +1593,18 @@ static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "memory_low",
+    137,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeStatus, memory_low),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   7,   /* field[7] = applied */
@@ -1607,6 +1619,7 @@ static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   0,   /* field[0] = id */
   11,   /* field[11] = last_heard_ms */
   18,   /* field[18] = load */
+  22,   /* field[22] = memory_low */
   1,   /* field[1] = name */
   10,   /* field[10] = peer_address */
   2,   /* field[2] = region */
@@ -1618,11 +1631,12 @@ static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   20,   /* field[20] = version */
   3,   /* field[3] = zone */
 };
-static const ProtobufCIntRange bandera__v1__node_status__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__v1__node_status__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 130, 16 },
-  { 0, 22 }
+  { 137, 22 },
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
 {
@@ -1632,10 +1646,10 @@ const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
   "Bandera__V1__NodeStatus",
   "bandera.v1",
   sizeof(Bandera__V1__NodeStatus),
-  22,
+  23,
   bandera__v1__node_status__field_descriptors,
   bandera__v1__node_status__field_indices_by_name,
-  2,  bandera__v1__node_status__number_ranges,
+  3,  bandera__v1__node_status__number_ranges,
   (ProtobufCMessageInit) bandera__v1__node_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -7,6 +7,141 @@
 #endif
 
 #include "bandera/client/v1/platform.pb-c.h"
+void   bandera__v1__budget_request__init
+                     (Bandera__V1__BudgetRequest         *message)
+{
+  static const Bandera__V1__BudgetRequest init_value = BANDERA__V1__BUDGET_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__budget_request__get_packed_size
+                     (const Bandera__V1__BudgetRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__budget_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__budget_request__pack
+                     (const Bandera__V1__BudgetRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__budget_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__budget_request__pack_to_buffer
+                     (const Bandera__V1__BudgetRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__budget_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__BudgetRequest *
+       bandera__v1__budget_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__BudgetRequest *)
+     protobuf_c_message_unpack (&bandera__v1__budget_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__budget_request__free_unpacked
+                     (Bandera__V1__BudgetRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__budget_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__budget_response__init
+                     (Bandera__V1__BudgetResponse         *message)
+{
+  static const Bandera__V1__BudgetResponse init_value = BANDERA__V1__BUDGET_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__budget_response__get_packed_size
+                     (const Bandera__V1__BudgetResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__budget_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__budget_response__pack
+                     (const Bandera__V1__BudgetResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__budget_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__budget_response__pack_to_buffer
+                     (const Bandera__V1__BudgetResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__budget_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__BudgetResponse *
+       bandera__v1__budget_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__BudgetResponse *)
+     protobuf_c_message_unpack (&bandera__v1__budget_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__budget_response__free_unpacked
+                     (Bandera__V1__BudgetResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__budget_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__byte_budget__init
+                     (Bandera__V1__ByteBudget         *message)
+{
+  static const Bandera__V1__ByteBudget init_value = BANDERA__V1__BYTE_BUDGET__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__byte_budget__get_packed_size
+                     (const Bandera__V1__ByteBudget *message)
+{
+  assert(message->base.descriptor == &bandera__v1__byte_budget__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__byte_budget__pack
+                     (const Bandera__V1__ByteBudget *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__byte_budget__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__byte_budget__pack_to_buffer
+                     (const Bandera__V1__ByteBudget *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__byte_budget__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ByteBudget *
+       bandera__v1__byte_budget__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ByteBudget *)
+     protobuf_c_message_unpack (&bandera__v1__byte_budget__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__byte_budget__free_unpacked
+                     (Bandera__V1__ByteBudget *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__byte_budget__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__rank_organizations_request__init
                      (Bandera__V1__RankOrganizationsRequest         *message)
 {
@@ -592,6 +727,146 @@ void   bandera__v1__health_finding__free_unpacked
   assert(message->base.descriptor == &bandera__v1__health_finding__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+static const ProtobufCFieldDescriptor bandera__v1__budget_request__field_descriptors[1] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__BudgetRequest, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__budget_request__field_indices_by_name[] = {
+  0,   /* field[0] = organization */
+};
+static const ProtobufCIntRange bandera__v1__budget_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor bandera__v1__budget_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.BudgetRequest",
+  "BudgetRequest",
+  "Bandera__V1__BudgetRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__BudgetRequest),
+  1,
+  bandera__v1__budget_request__field_descriptors,
+  bandera__v1__budget_request__field_indices_by_name,
+  1,  bandera__v1__budget_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__budget_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__budget_response__field_descriptors[2] =
+{
+  {
+    "memory",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__BudgetResponse, memory),
+    &bandera__v1__byte_budget__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "disk",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__BudgetResponse, disk),
+    &bandera__v1__byte_budget__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__budget_response__field_indices_by_name[] = {
+  1,   /* field[1] = disk */
+  0,   /* field[0] = memory */
+};
+static const ProtobufCIntRange bandera__v1__budget_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__budget_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.BudgetResponse",
+  "BudgetResponse",
+  "Bandera__V1__BudgetResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__BudgetResponse),
+  2,
+  bandera__v1__budget_response__field_descriptors,
+  bandera__v1__budget_response__field_indices_by_name,
+  1,  bandera__v1__budget_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__budget_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__byte_budget__field_descriptors[2] =
+{
+  {
+    "used_bytes",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ByteBudget, used_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "budget_bytes",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ByteBudget, budget_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__byte_budget__field_indices_by_name[] = {
+  1,   /* field[1] = budget_bytes */
+  0,   /* field[0] = used_bytes */
+};
+static const ProtobufCIntRange bandera__v1__byte_budget__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__byte_budget__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ByteBudget",
+  "ByteBudget",
+  "Bandera__V1__ByteBudget",
+  "bandera.v1",
+  sizeof(Bandera__V1__ByteBudget),
+  2,
+  bandera__v1__byte_budget__field_descriptors,
+  bandera__v1__byte_budget__field_indices_by_name,
+  1,  bandera__v1__byte_budget__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__byte_budget__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor bandera__v1__rank_organizations_request__field_descriptors[3] =
 {
   {
@@ -849,7 +1124,7 @@ const ProtobufCMessageDescriptor bandera__v1__open_work__descriptor =
   (ProtobufCMessageInit) bandera__v1__open_work__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__ranked_organization__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__ranked_organization__field_descriptors[9] =
 {
   {
     "id",
@@ -947,8 +1222,21 @@ static const ProtobufCFieldDescriptor bandera__v1__ranked_organization__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "budget",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RankedOrganization, budget),
+    &bandera__v1__budget_response__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__ranked_organization__field_indices_by_name[] = {
+  8,   /* field[8] = budget */
   6,   /* field[6] = companies */
   7,   /* field[7] = company_quota */
   3,   /* field[3] = environment */
@@ -958,10 +1246,11 @@ static const unsigned bandera__v1__ranked_organization__field_indices_by_name[] 
   1,   /* field[1] = name */
   2,   /* field[2] = open */
 };
-static const ProtobufCIntRange bandera__v1__ranked_organization__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__ranked_organization__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 12, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__ranked_organization__descriptor =
 {
@@ -971,10 +1260,10 @@ const ProtobufCMessageDescriptor bandera__v1__ranked_organization__descriptor =
   "Bandera__V1__RankedOrganization",
   "bandera.v1",
   sizeof(Bandera__V1__RankedOrganization),
-  8,
+  9,
   bandera__v1__ranked_organization__field_descriptors,
   bandera__v1__ranked_organization__field_indices_by_name,
-  1,  bandera__v1__ranked_organization__number_ranges,
+  2,  bandera__v1__ranked_organization__number_ranges,
   (ProtobufCMessageInit) bandera__v1__ranked_organization__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1514,11 +1803,13 @@ const ProtobufCEnumDescriptor bandera__v1__health_level__descriptor =
   bandera__v1__health_level__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCMethodDescriptor bandera__v1__platform__method_descriptors[1] =
+static const ProtobufCMethodDescriptor bandera__v1__platform__method_descriptors[2] =
 {
   { "RankOrganizations", &bandera__v1__rank_organizations_request__descriptor, &bandera__v1__rank_organizations_response__descriptor },
+  { "GetBudget", &bandera__v1__budget_request__descriptor, &bandera__v1__budget_response__descriptor },
 };
 const unsigned bandera__v1__platform__method_indices_by_name[] = {
+  1,        /* GetBudget */
   0         /* RankOrganizations */
 };
 const ProtobufCServiceDescriptor bandera__v1__platform__descriptor =
@@ -1528,7 +1819,7 @@ const ProtobufCServiceDescriptor bandera__v1__platform__descriptor =
   "Platform",
   "Bandera__V1__Platform",
   "bandera.v1",
-  1,
+  2,
   bandera__v1__platform__method_descriptors,
   bandera__v1__platform__method_indices_by_name
 };
@@ -1539,6 +1830,14 @@ void bandera__v1__platform__rank_organizations(ProtobufCService *service,
 {
   assert(service->descriptor == &bandera__v1__platform__descriptor);
   service->invoke(service, 0, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__platform__get_budget(ProtobufCService *service,
+                                       const Bandera__V1__BudgetRequest *input,
+                                       Bandera__V1__BudgetResponse_Closure closure,
+                                       void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__platform__descriptor);
+  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__platform__init (Bandera__V1__Platform_Service *service,
                                   Bandera__V1__Platform_ServiceDestroy destroy)

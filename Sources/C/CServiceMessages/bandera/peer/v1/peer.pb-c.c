@@ -2975,7 +2975,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[29] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[30] =
 {
   {
     "role",
@@ -3325,6 +3325,18 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "is_memory_low",
+    181,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, is_memory_low),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
@@ -3342,6 +3354,7 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   17,   /* field[17] = is_backup_failing */
   27,   /* field[27] = is_event_engine_failing */
   26,   /* field[26] = is_event_file_failing */
+  29,   /* field[29] = is_memory_low */
   13,   /* field[13] = is_timing_fixed */
   2,   /* field[2] = leader */
   12,   /* field[12] = links */
@@ -3357,14 +3370,15 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   21,   /* field[21] = watches */
   14,   /* field[14] = web_url */
 };
-static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[5 + 1] =
+static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 120, 14 },
   { 130, 15 },
   { 160, 18 },
   { 170, 20 },
-  { 0, 29 }
+  { 181, 29 },
+  { 0, 30 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3374,10 +3388,10 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  29,
+  30,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
-  5,  bandera__peer__v1__vitals__number_ranges,
+  6,  bandera__peer__v1__vitals__number_ranges,
   (ProtobufCMessageInit) bandera__peer__v1__vitals__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

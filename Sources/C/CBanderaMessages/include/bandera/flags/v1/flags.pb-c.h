@@ -2511,10 +2511,18 @@ struct  Bandera__Flags__V1__Quotas
    * The maximum number of changes per second.
    */
   uint32_t writes_per_second;
+  /*
+   * The budget of memory on each node, such as `500MB` or `2GiB`. Empty means 1 GB.
+   */
+  ProtobufCBinaryData memory;
+  /*
+   * The budget of disk space for history and usage on each node, such as `50GB`. Empty means 10 GB.
+   */
+  ProtobufCBinaryData disk;
 };
 #define BANDERA__FLAGS__V1__QUOTAS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__quotas__descriptor) \
-    , 0, 0, 0, 0 }
+    , 0, 0, 0, 0, {0,NULL}, {0,NULL} }
 
 
 typedef enum {

@@ -263,10 +263,14 @@ struct  Bandera__V1__NodeStatus
    * The newest format level that its program supports. 0 = unknown.
    */
   uint32_t format_max;
+  /*
+   * Whether it is near its limit of memory, and rejects growth. Only for operators.
+   */
+  protobuf_c_boolean memory_low;
 };
 #define BANDERA__V1__NODE_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_status__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0, 0, 0, NULL, NULL, NULL, NULL, {0,NULL}, 0 }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0, 0, 0, NULL, NULL, NULL, NULL, {0,NULL}, 0, 0 }
 
 
 /*

@@ -15,6 +15,9 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 
+typedef struct Bandera__V1__BudgetRequest Bandera__V1__BudgetRequest;
+typedef struct Bandera__V1__BudgetResponse Bandera__V1__BudgetResponse;
+typedef struct Bandera__V1__ByteBudget Bandera__V1__ByteBudget;
 typedef struct Bandera__V1__RankOrganizationsRequest Bandera__V1__RankOrganizationsRequest;
 typedef struct Bandera__V1__RankOrganizationsResponse Bandera__V1__RankOrganizationsResponse;
 typedef struct Bandera__V1__OpenWork Bandera__V1__OpenWork;
@@ -56,6 +59,59 @@ typedef enum _Bandera__V1__HealthLevel {
 } Bandera__V1__HealthLevel;
 
 /* --- messages --- */
+
+/*
+ * Requests the budgets of an organization.
+ */
+struct  Bandera__V1__BudgetRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The organization.
+   */
+  ProtobufCBinaryData organization;
+};
+#define BANDERA__V1__BUDGET_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__budget_request__descriptor) \
+    , {0,NULL} }
+
+
+/*
+ * The budgets of an organization on each node.
+ */
+struct  Bandera__V1__BudgetResponse
+{
+  ProtobufCMessage base;
+  /*
+   * Its flags, segments, companies and other objects, as estimated from their sizes.
+   */
+  Bandera__V1__ByteBudget *memory;
+  /*
+   * Its history and usage, as the answering node last counted them.
+   */
+  Bandera__V1__ByteBudget *disk;
+};
+#define BANDERA__V1__BUDGET_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__budget_response__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * A budget and its use.
+ */
+struct  Bandera__V1__ByteBudget
+{
+  ProtobufCMessage base;
+  uint64_t used_bytes;
+  /*
+   * The organization's quota, or the default.
+   */
+  uint64_t budget_bytes;
+};
+#define BANDERA__V1__BYTE_BUDGET__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__byte_budget__descriptor) \
+    , 0, 0 }
+
 
 /*
  * Requests a page of the ranking of organizations.
@@ -130,7 +186,7 @@ struct  Bandera__V1__OpenWork
    */
   uint64_t other_alerts;
   /*
-   * Quotas of flags or companies that are used to 90 % or more.
+   * Quotas of flags, companies, memory or disk space that are used to 90 % or more.
    */
   uint64_t tight_quotas;
   /*
@@ -170,10 +226,14 @@ struct  Bandera__V1__RankedOrganization
    * The maximum number of companies. 0 = no quota.
    */
   uint64_t company_quota;
+  /*
+   * Absent if the node runs an earlier release.
+   */
+  Bandera__V1__BudgetResponse *budget;
 };
 #define BANDERA__V1__RANKED_ORGANIZATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__ranked_organization__descriptor) \
-    , {0,NULL}, {0,NULL}, NULL, {0,NULL}, 0, 0, 0, 0 }
+    , {0,NULL}, {0,NULL}, NULL, {0,NULL}, 0, 0, 0, 0, NULL }
 
 
 /*
@@ -351,7 +411,7 @@ struct  Bandera__V1__HealthFinding
   ProtobufCMessage base;
   /*
    * The check: `connection`, `leader`, `nodes`, `disks`, `clocks`, `certificates`, `notifications`, `links`,
-   * `timing`, `backups` or `group`.
+   * `timing`, `backups`, `group`, `events` or `memory`.
    */
   ProtobufCBinaryData name;
   /*
@@ -368,6 +428,63 @@ struct  Bandera__V1__HealthFinding
     , {0,NULL}, BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_UNSPECIFIED, {0,NULL} }
 
 
+/* Bandera__V1__BudgetRequest methods */
+void   bandera__v1__budget_request__init
+                     (Bandera__V1__BudgetRequest         *message);
+size_t bandera__v1__budget_request__get_packed_size
+                     (const Bandera__V1__BudgetRequest   *message);
+size_t bandera__v1__budget_request__pack
+                     (const Bandera__V1__BudgetRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__budget_request__pack_to_buffer
+                     (const Bandera__V1__BudgetRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__BudgetRequest *
+       bandera__v1__budget_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__budget_request__free_unpacked
+                     (Bandera__V1__BudgetRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__BudgetResponse methods */
+void   bandera__v1__budget_response__init
+                     (Bandera__V1__BudgetResponse         *message);
+size_t bandera__v1__budget_response__get_packed_size
+                     (const Bandera__V1__BudgetResponse   *message);
+size_t bandera__v1__budget_response__pack
+                     (const Bandera__V1__BudgetResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__budget_response__pack_to_buffer
+                     (const Bandera__V1__BudgetResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__BudgetResponse *
+       bandera__v1__budget_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__budget_response__free_unpacked
+                     (Bandera__V1__BudgetResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ByteBudget methods */
+void   bandera__v1__byte_budget__init
+                     (Bandera__V1__ByteBudget         *message);
+size_t bandera__v1__byte_budget__get_packed_size
+                     (const Bandera__V1__ByteBudget   *message);
+size_t bandera__v1__byte_budget__pack
+                     (const Bandera__V1__ByteBudget   *message,
+                      uint8_t             *out);
+size_t bandera__v1__byte_budget__pack_to_buffer
+                     (const Bandera__V1__ByteBudget   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ByteBudget *
+       bandera__v1__byte_budget__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__byte_budget__free_unpacked
+                     (Bandera__V1__ByteBudget *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__RankOrganizationsRequest methods */
 void   bandera__v1__rank_organizations_request__init
                      (Bandera__V1__RankOrganizationsRequest         *message);
@@ -617,6 +734,15 @@ void   bandera__v1__health_finding__free_unpacked
                       ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
+typedef void (*Bandera__V1__BudgetRequest_Closure)
+                 (const Bandera__V1__BudgetRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__BudgetResponse_Closure)
+                 (const Bandera__V1__BudgetResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ByteBudget_Closure)
+                 (const Bandera__V1__ByteBudget *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__RankOrganizationsRequest_Closure)
                  (const Bandera__V1__RankOrganizationsRequest *message,
                   void *closure_data);
@@ -667,6 +793,10 @@ struct Bandera__V1__Platform_Service
                              const Bandera__V1__RankOrganizationsRequest *input,
                              Bandera__V1__RankOrganizationsResponse_Closure closure,
                              void *closure_data);
+  void (*get_budget)(Bandera__V1__Platform_Service *service,
+                     const Bandera__V1__BudgetRequest *input,
+                     Bandera__V1__BudgetResponse_Closure closure,
+                     void *closure_data);
 };
 typedef void (*Bandera__V1__Platform_ServiceDestroy)(Bandera__V1__Platform_Service *);
 void bandera__v1__platform__init (Bandera__V1__Platform_Service *service,
@@ -675,15 +805,23 @@ void bandera__v1__platform__init (Bandera__V1__Platform_Service *service,
     { &bandera__v1__platform__descriptor, protobuf_c_service_invoke_internal, NULL }
 #define BANDERA__V1__PLATFORM__INIT(function_prefix__) \
     { BANDERA__V1__PLATFORM__BASE_INIT,\
-      function_prefix__ ## rank_organizations  }
+      function_prefix__ ## rank_organizations,\
+      function_prefix__ ## get_budget  }
 void bandera__v1__platform__rank_organizations(ProtobufCService *service,
                                                const Bandera__V1__RankOrganizationsRequest *input,
                                                Bandera__V1__RankOrganizationsResponse_Closure closure,
                                                void *closure_data);
+void bandera__v1__platform__get_budget(ProtobufCService *service,
+                                       const Bandera__V1__BudgetRequest *input,
+                                       Bandera__V1__BudgetResponse_Closure closure,
+                                       void *closure_data);
 
 /* --- descriptors --- */
 
 extern const ProtobufCEnumDescriptor    bandera__v1__health_level__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__budget_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__budget_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__byte_budget__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__rank_organizations_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__rank_organizations_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__open_work__descriptor;

@@ -617,10 +617,14 @@ struct  Bandera__Peer__V1__Vitals
    * The version of its program. Empty = not said.
    */
   ProtobufCBinaryData version;
+  /*
+   * Whether it is near its limit of memory.
+   */
+  protobuf_c_boolean is_memory_low;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL} }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, 0 }
 
 
 /*

@@ -1,0 +1,21 @@
+/// The limits of the bytes that an organization keeps, and of those that a node holds.
+///
+/// The node that receives a write checks them, so nodes need not agree on them.
+package enum BudgetLimits {
+    /// The budget of memory without a quota.
+    package static let memoryBytesDefault = 1_000_000_000
+    /// The budget of disk space without a quota.
+    package static let diskBytesDefault = 10_000_000_000
+    /// The largest quota.
+    package static let quotaBytesMax = 1_000_000_000_000_000
+    /// The length of a quota as text.
+    package static let sizeTextBytesMax = 24
+    /// The memory beyond its budget that an organization has for changes that take some, but give nobody anything new.
+    ///
+    /// These are overrides that turn a flag off, and proposals and schedules that add nothing when they run.
+    package static let reserveBytes = 64_000_000
+    /// The share of a node's limit, of memory or of a snapshot, at which it rejects growth.
+    package static let fullPercent = 85
+    /// The share of its memory below which it accepts growth again.
+    package static let relievedPercent = 80
+}

@@ -1,0 +1,171 @@
+package import BanderaClientProtocol
+package import BanderaWire
+package import FlagStore
+package import Flags
+internal import Synchronization
+
+/// What a write or a change set adds to the memory of an organization.
+package struct Growth: Sendable {
+    let organization: String
+    /// 0 or less if it adds nothing.
+    let bytes: Int
+
+    /// - Parameters:
+    ///   - bytes: the sum of `FlagStore.growth(by:)`.
+    ///   - waits: whether it is proposed or scheduled, and so takes memory until it runs.
+    package init(_ bytes: Int, waits: Bool, of organization: String, in store: FlagStore) {
+        self.organization = organization
+        let lacksReserve =
+            waits && store.waitingBytes(of: organization) >= BudgetLimits.reserveBytes
+        self.bytes = lacksReserve ? max(bytes, 1) : bytes
+    }
+
+    /// The growth by a single write.
+    package init(by write: WriteRequest, in store: FlagStore) {
+        self.init(
+            store.growth(by: write.command),
+            waits: write.isProposal,
+            of: write.command.organization,
+            in: store
+        )
+    }
+}
+
+/// Rejects growth beyond an organization's budgets or the limits of the nodes, before the log.
+///
+/// Whatever does not grow always passes, so no budget prevents a rollback or a deletion.
+package final class Admission: Sendable {
+    /// Counts admitted growth as used, until it is released: keep it until the write has its result.
+    package final class Reservation: Sendable {
+        private let growth: Growth
+        private let admission: Admission
+
+        fileprivate init(_ growth: Growth, of admission: Admission) {
+            self.growth = growth
+            self.admission = admission
+        }
+
+        deinit {
+            let (organization, bytes) = (self.growth.organization, self.growth.bytes)
+            self.admission.state.withLock { state in
+                let rest = state.reserved[organization, default: 0] - bytes
+                state.reserved[organization] = rest > 0 ? rest : nil
+            }
+        }
+    }
+
+    /// The limit that rejects growth.
+    package enum Cause: String, Sendable, CaseIterable {
+        case memoryBudget = "memory_budget"
+        case diskBudget = "disk_budget"
+        case nodeMemory = "node_memory"
+        case recordStore = "record_store"
+    }
+
+    /// What the node has measured.
+    package struct Readings: Sendable {
+        /// The history and usage of each organization.
+        package var diskBytes: [String: Int] = [:]
+        /// Whether this node is near its limit of memory.
+        package var isMemoryLow = false
+        /// Whether another voter is; it must hold the same data.
+        package var isPeerMemoryLow = false
+        /// Whether the record store is near the size that a snapshot may have.
+        package var isRecordStoreFull = false
+    }
+
+    private struct State {
+        var readings = Readings()
+        var reserved: [String: Int] = [:]
+        var refusals: [Cause: Int] = [:]
+    }
+
+    private let state = Mutex(State())
+
+    package init() {}
+
+    package var readings: Readings { self.state.withLock { $0.readings } }
+
+    /// The number of rejected changes, with dry runs.
+    package var refusals: [Cause: Int] { self.state.withLock { $0.refusals } }
+
+    /// Takes new measurements.
+    package func note(_ change: (inout Readings) -> Void) {
+        self.state.withLock { change(&$0.readings) }
+    }
+
+    /// The budgets of an organization, and their use.
+    package func budget(of organization: String, in store: FlagStore) -> BudgetResponse {
+        let quotas = store.quotas(of: organization) ?? Quotas()
+        return BudgetResponse(
+            memory: ByteBudget(
+                usedBytes: UInt64(store.memoryBytes(of: organization)),
+                budgetBytes: UInt64(quotas.memoryBytes)
+            ),
+            disk: ByteBudget(
+                usedBytes: UInt64(self.readings.diskBytes[organization] ?? 0),
+                budgetBytes: UInt64(quotas.diskBytes)
+            )
+        )
+    }
+
+    /// Whether an organization has used up its budget of disk space.
+    package func lacksDisk(_ organization: String, in store: FlagStore) -> Bool {
+        let budget = (store.quotas(of: organization) ?? Quotas()).diskBytes
+        return self.readings.diskBytes[organization] ?? 0 >= budget
+    }
+
+    /// Throws unless there is room for the growth; a dry run drops the reservation at once.
+    @discardableResult
+    package func admit(_ growth: Growth, in store: FlagStore) throws(Status) -> Reservation? {
+        guard growth.bytes > 0 else { return nil }
+        let budget = self.budget(of: growth.organization, in: store)
+        let refusal = self.state.withLock { state -> Refusal? in
+            var memory = budget.memory
+            memory.usedBytes += UInt64(state.reserved[growth.organization] ?? 0)
+            guard let cause = state.readings.obstacle(to: growth, memory, budget.disk) else {
+                state.reserved[growth.organization, default: 0] += growth.bytes
+                return nil
+            }
+            state.refusals[cause, default: 0] += 1
+            return Refusal(cause, growth, memory, budget.disk)
+        }
+        if let refusal { throw Status(refusal) }
+        return Reservation(growth, of: self)
+    }
+}
+
+extension Admission.Readings {
+    fileprivate func obstacle(
+        to growth: Growth,
+        _ memory: ByteBudget,
+        _ disk: ByteBudget
+    ) -> Admission.Cause? {
+        if memory.usedBytes + UInt64(growth.bytes) > memory.budgetBytes { return .memoryBudget }
+        if disk.usedBytes >= disk.budgetBytes { return .diskBudget }
+        if self.isMemoryLow || self.isPeerMemoryLow { return .nodeMemory }
+        return self.isRecordStoreFull ? .recordStore : nil
+    }
+}
+
+extension Refusal {
+    fileprivate init(
+        _ cause: Admission.Cause,
+        _ growth: Growth,
+        _ memory: ByteBudget,
+        _ disk: ByteBudget
+    ) {
+        let name = growth.organization
+        switch cause {
+        case .memoryBudget:
+            self.init(
+                code: .quotaExceeded,
+                message: .memoryBudgetUsed(name, memory.used, memory.budget, ByteSize(growth.bytes))
+            )
+        case .diskBudget:
+            self.init(code: .quotaExceeded, message: .diskBudgetUsed(name, disk.used, disk.budget))
+        case .nodeMemory: self.init(code: .limitExceeded, message: .nodeMemoryLow)
+        case .recordStore: self.init(code: .limitExceeded, message: .recordStoreFull)
+        }
+    }
+}
