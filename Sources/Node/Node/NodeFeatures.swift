@@ -21,7 +21,7 @@ final class NodeFeatures: Sendable {
     let measurement: MeasurementFeature
     let notifications: NotificationsFeature
     let relays = RelayRegistry()
-    let admission = Admission()
+    let admission = GrowthAdmission()
     let threadWatch: ThreadWatch
     let all: [any Feature]
     let methods: MethodTable

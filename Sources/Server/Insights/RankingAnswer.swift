@@ -22,7 +22,10 @@ extension RankOrganizationsRequest: ServedRequest {
         return try await context.compute(for: "") { self.ranking(in: store, admission) }
     }
 
-    private func ranking(in store: FlagStore, _ admission: Admission) -> RankOrganizationsResponse {
+    private func ranking(
+        in store: FlagStore,
+        _ admission: GrowthAdmission
+    ) -> RankOrganizationsResponse {
         let search = TextSearch(self.search)
         let environments = Dictionary(grouping: store.environments().map(\.id), by: \.organization)
         let rows = store.organizations.filter {

@@ -190,12 +190,12 @@ extension VirtualCluster {
 
 // MARK: Nodes
 
-/// Sets the memory that a node reads from now on.
-package func setMemory(_ use: MemoryUse, of id: UInt64 = 1) {
-    self.memory.byNode.withLock { $0[id] = use }
-}
-
 extension VirtualCluster {
+    /// Sets the memory that a node reads from now on.
+    package func setMemory(_ use: MemoryUse, of id: UInt64) {
+        self.memory.byNode.withLock { $0[id] = use }
+    }
+
     /// The nodes that reach no other; clients still reach them.
     package var isolated: Set<UInt64> {
         get { self.network.isolated }

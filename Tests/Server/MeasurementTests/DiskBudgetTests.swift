@@ -9,7 +9,7 @@ struct DiskBudgetTests {
     @Test func usageAboveTheBudgetLosesOnlyItsDetail() throws {
         var cluster = EventCluster { $0.audience = Audience(plans: ["PREMIUM"]) }
         cluster.startRelease()
-        let admission = Admission()
+        let admission = GrowthAdmission()
         admission.note { $0.diskBytes["acme"] = BudgetLimits.diskBytesDefault }
         var batcher = EventBatcher(EventQueue(), node: 1, isPublic: false, admission: admission)
         cluster.batchers[0] = batcher

@@ -31,6 +31,8 @@ extension ClientLoop {
         call.isStale = false
         let packed = prepared.completed?.encode() ?? packed
         call.userState = self.submit(write, packed: packed, as: caller, for: call) { result in
+            // It holds the write's room in the budget.
+            defer { extendLifetime(prepared) }
             switch result {
             case .success(.done(let revision)):
                 self.metrics.count { $0.writesApplied += 1 }

@@ -35,7 +35,7 @@ package final class ConsensusLoop {
         let clients: [ClientPort]
         let metrics: NodeMetrics
         let clientLevels: ClientLevels
-        let admission: Admission
+        let admission: GrowthAdmission
         let uptimeFile: UptimeFile
         /// Writes small files that consensus does not wait for.
         let marks: JobThread

@@ -8,14 +8,14 @@ internal import Logging
 internal import Service
 internal import Synchronization
 
-/// Measures for the `Admission`: the node's memory, and the record store by organization and as a whole.
+/// Measures for the `GrowthAdmission`: the node's memory, and the record store by organization and as a whole.
 final class CapacityWatch: Feature {
-    private let admission: Admission
+    private let admission: GrowthAdmission
     private let memory: @Sendable () -> MemoryUse?
     /// Of all organizations, at the last survey.
     private let budgets = Mutex<[BudgetResponse]>([])
 
-    init(_ admission: Admission, memory: @escaping @Sendable () -> MemoryUse?) {
+    init(_ admission: GrowthAdmission, memory: @escaping @Sendable () -> MemoryUse?) {
         self.admission = admission
         self.memory = memory
     }
@@ -119,7 +119,7 @@ final class CapacityWatch: Feature {
             "bandera_growth_rejections_total",
             "Changes and dry runs that were rejected because they add data.",
             by: "cause",
-            Admission.Cause.allCases.map { ($0.rawValue, Double(refusals[$0] ?? 0)) }
+            GrowthAdmission.Cause.allCases.map { ($0.rawValue, Double(refusals[$0] ?? 0)) }
         )
         text.add(
             "bandera_memory_low",

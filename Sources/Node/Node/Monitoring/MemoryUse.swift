@@ -43,5 +43,9 @@ package struct MemoryUse: Sendable, Equatable {
     }
 
     /// Returns freed memory to the system; until then, removed data counts as used.
-    static func release() { malloc_trim(0) }
+    static func release() {
+        // The module Glibc lacks malloc.h.
+        guard let symbol = unsafe dlsym(nil, "malloc_trim") else { return }
+        _ = unsafe unsafeBitCast(symbol, to: (@convention(c) (Int) -> Int32).self)(0)
+    }
 }

@@ -16,7 +16,7 @@ package struct PreparedWrite: Sendable {
     fileprivate let replayedThrough: Revision
     fileprivate let growth: Growth
     /// Its room in the organization's budget, until the write has its result.
-    fileprivate var reservation: Admission.Reservation?
+    fileprivate var reservation: GrowthAdmission.Reservation?
 
     /// The answer after the commit.
     package func answer(at revision: Revision) -> WriteResponse {

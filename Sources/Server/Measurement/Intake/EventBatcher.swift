@@ -29,7 +29,7 @@ package struct EventBatcher: Sendable {
     /// The events of this node's committed entries that were not counted.
     package private(set) var uncounted: [EventCount] = []
     private let isPublic: Bool
-    private let admission: Admission
+    private let admission: GrowthAdmission
     private let keep: @Sendable ([EventChange]) -> Void
     /// Between entries: the part of a very large report that did not fit into one.
     private var sums: EventDraft.Sums
@@ -49,7 +49,7 @@ package struct EventBatcher: Sendable {
         _ queue: EventQueue,
         node: UInt64,
         isPublic: Bool,
-        admission: Admission = Admission(),
+        admission: GrowthAdmission = GrowthAdmission(),
         keep: @escaping @Sendable ([EventChange]) -> Void = { _ in }
     ) {
         self.keep = keep

@@ -46,7 +46,7 @@ package final class UsageCounter: Sendable {
         region: String,
         loopCount: Int,
         keeper: EventKeeper,
-        admission: Admission
+        admission: GrowthAdmission
     ) {
         self.keeper = keeper
         self.node = node

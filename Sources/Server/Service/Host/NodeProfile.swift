@@ -15,7 +15,7 @@ package final class NodeProfile: Sendable {
     /// Finds a time zone by its IANA name.
     package let timeZone: @Sendable (String) -> TimeZoneRules?
     package let logger: Logger
-    package let admission: Admission
+    package let admission: GrowthAdmission
     private let allowsDrills: Bool
 
     let computations = ConcurrencyLimit(
@@ -35,7 +35,7 @@ package final class NodeProfile: Sendable {
         local: Member,
         access: AccessPolicy,
         clientLevels: ClientLevels,
-        admission: Admission = Admission(),
+        admission: GrowthAdmission = GrowthAdmission(),
         allowsDrills: Bool = false,
         timeZone: @escaping @Sendable (String) -> TimeZoneRules? = { _ in nil },
         logger: Logger

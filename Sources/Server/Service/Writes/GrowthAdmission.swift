@@ -1,7 +1,7 @@
 package import BanderaClientProtocol
 package import BanderaWire
 package import FlagStore
-package import Flags
+internal import Flags
 internal import Synchronization
 
 /// What a write or a change set adds to the memory of an organization.
@@ -34,13 +34,13 @@ package struct Growth: Sendable {
 /// Rejects growth beyond an organization's budgets or the limits of the nodes, before the log.
 ///
 /// Whatever does not grow always passes, so no budget prevents a rollback or a deletion.
-package final class Admission: Sendable {
+package final class GrowthAdmission: Sendable {
     /// Counts admitted growth as used, until it is released: keep it until the write has its result.
     package final class Reservation: Sendable {
         private let growth: Growth
-        private let admission: Admission
+        private let admission: GrowthAdmission
 
-        fileprivate init(_ growth: Growth, of admission: Admission) {
+        fileprivate init(_ growth: Growth, of admission: GrowthAdmission) {
             self.growth = growth
             self.admission = admission
         }
@@ -135,12 +135,12 @@ package final class Admission: Sendable {
     }
 }
 
-extension Admission.Readings {
+extension GrowthAdmission.Readings {
     fileprivate func obstacle(
         to growth: Growth,
         _ memory: ByteBudget,
         _ disk: ByteBudget
-    ) -> Admission.Cause? {
+    ) -> GrowthAdmission.Cause? {
         if memory.usedBytes + UInt64(growth.bytes) > memory.budgetBytes { return .memoryBudget }
         if disk.usedBytes >= disk.budgetBytes { return .diskBudget }
         if self.isMemoryLow || self.isPeerMemoryLow { return .nodeMemory }
@@ -150,7 +150,7 @@ extension Admission.Readings {
 
 extension Refusal {
     fileprivate init(
-        _ cause: Admission.Cause,
+        _ cause: GrowthAdmission.Cause,
         _ growth: Growth,
         _ memory: ByteBudget,
         _ disk: ByteBudget
