@@ -71,7 +71,7 @@ struct BudgetTests {
         #expect(budget["memory"]["budget_bytes"] == 500_000_000)
         #expect(budget["disk"]["budget_bytes"] == 10_000_000_000)
         #expect(try admin.output("overview --by-organization").contains("kB / 500 MB"))
-        let page = try owner.visitor().page("\(Visitor.home)/organizations")
+        let page = try owner.visitor().page("organizations")
         #expect(page.text.contains("kB / 500 MB"))
     }
 

@@ -4,7 +4,9 @@ package import Flags
 ///
 /// No command reads these figures: the node that receives a write does, before the log.
 extension FlagStore {
-    /// The estimated bytes that an organization keeps in memory. It takes one step for each environment.
+    /// The estimated bytes that an organization keeps in memory.
+    ///
+    /// It takes one step for each environment.
     package func memoryBytes(of organization: String) -> Int {
         var bytes = self.waitingBytes(of: organization) + self.tokens.weight(of: organization)
         for kind in self.resources.values { bytes += kind[organization]?.weight ?? 0 }

@@ -32,7 +32,9 @@ package struct SharedLimit: Sendable {
 }
 
 extension FlagStore {
-    /// The units of the open experiments. It takes one step for each experiment.
+    /// The units of the open experiments.
+    ///
+    /// It takes one step for each experiment.
     package var units: SharedLimit {
         var units = SharedLimit(
             total: self.limits.unitsMax,
