@@ -69,7 +69,7 @@ extension FlagStore {
         case .updateFlag(_, _, let patch):
             work += Self.work(
                 of: patch.rules?.map(\.clauses) ?? [],
-                listing: (patch.targets ?? []).reduce(patch.overrides?.count ?? 0) {
+                listing: (patch.targets ?? []).reduce(0) {
                     $0 + $1.values.count
                 }
             )

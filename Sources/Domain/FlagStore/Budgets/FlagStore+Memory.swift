@@ -26,7 +26,7 @@ extension FlagStore {
 
     /// About the bytes that a command would add to its organization; negative if it frees some.
     ///
-    /// It is 0 for what must always be possible: rollbacks, turning off, and managing access. Of an existing
+    /// It is 0 for what must always be possible: emergency rollbacks, turning off, and managing access. Of an existing
     /// object, only the lists count, so a longer name is no growth.
     package func growth(by command: Command) -> Int {
         switch command {
@@ -59,11 +59,15 @@ extension FlagStore {
             let before = definition.listWeight
             patch.fill(&definition)
             return definition.listWeight - before
+        case .restoreFlag(let environment, let key, let definition, _):
+            guard !self.hasReserve(environment.organization), let old = self.flag(environment, key)
+            else { return 0 }
+            return definition.listWeight - old.flag.definition.listWeight
         case .setOverride(let environment, let key, let override):
             return self.growth(by: [override], of: key, in: environment)
         case .startRelease(_, _, let plan): return Weights.record + plan.packedWeight
         case .tenancy(let command): return self.growth(by: command.kind)
-        case .openSession, .archiveFlag, .restoreFlag, .emergencyRollback, .removeOverride,
+        case .openSession, .archiveFlag, .emergencyRollback, .removeOverride,
             .removePlan, .putMember, .removeMember, .createToken, .revokeToken, .controlRelease,
             .acknowledgeAlert, .recordSchedule, .advanceRelease, .recordUsage, .cluster:
             return 0
@@ -98,13 +102,16 @@ extension FlagStore {
         }
         let known = Set(flag.targeting.overrides.map(subject))
         let added = overrides.filter { !known.contains(subject($0)) }
-        // Without a ceiling, such overrides could fill every flag.
-        let organization = environment.organization
-        let budget = self.quotas(of: organization)?.memoryBytes ?? 0
         let turnsOff =
             added.allSatisfy { $0.variation == flag.offVariation }
-            && self.memoryBytes(of: organization) < budget + BudgetLimits.reserveBytes
+            && self.hasReserve(environment.organization)
         return turnsOff ? 0 : added.packedWeight
+    }
+
+    /// Without this ceiling, earlier revisions and overrides that turn a flag off could fill every flag.
+    private func hasReserve(_ organization: String) -> Bool {
+        let budget = self.quotas(of: organization)?.memoryBytes ?? 0
+        return self.memoryBytes(of: organization) < budget + BudgetLimits.reserveBytes
     }
 }
 

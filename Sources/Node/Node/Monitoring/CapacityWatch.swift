@@ -31,12 +31,8 @@ final class CapacityWatch: Feature {
     }
 
     private func watchMemory(on host: any FeatureHost) async {
-        var (wasLow, releaseDue) = (false, Duration.zero)
+        var wasLow = false
         await host.runtime.every(NodeLimits.capacityInterval) {
-            if wasLow, host.runtime.uptime >= releaseDue {
-                MemoryUse.release()
-                releaseDue = host.runtime.uptime + NodeLimits.capacitySurveyInterval
-            }
             guard let use = self.memory() else { return }
             let threshold = wasLow ? BudgetLimits.relievedPercent : BudgetLimits.fullPercent
             let isLow = use.percent >= threshold

@@ -41,11 +41,4 @@ package struct MemoryUse: Sendable, Equatable {
         guard pages.count > 5 else { return nil }
         return (pages[1] * Int(getpagesize()), pages[5] * Int(getpagesize()))
     }
-
-    /// Returns freed memory to the system; until then, removed data counts as used.
-    static func release() {
-        // The module Glibc lacks malloc.h.
-        guard let symbol = unsafe dlsym(nil, "malloc_trim") else { return }
-        _ = unsafe unsafeBitCast(symbol, to: (@convention(c) (Int) -> Int32).self)(0)
-    }
 }
