@@ -101,6 +101,8 @@ package enum NodeLimits {
     static let recordReaders = LedgerLimits().readersMax - 1
     /// The bytes that a piece of an answer needs beside its data.
     static let transferOverheadBytes = 64
+    /// The data of such a piece, which an event loop copies several times.
+    static let transferPieceBytesMax = 2 << 20
     /// Reads for charts, and updates of open pages, that one organization runs at once: a reader
     /// stays free for others.
     static let pageReadsPerOrganizationMax = max(1, Self.recordReaders - 1)

@@ -31,19 +31,15 @@ package struct ChangesFeature: Feature {
 
     package func addMethods(to methods: inout MethodTable) {
         methods.add(WriteRequest.self) { try await self.answer($0, in: $1) }
-        methods.add(ChangeRequest.self, readsState: false) { try await self.answer($0, in: $1) }
-        methods.add(PromoteRequest.self, readsState: false) { try await self.answer($0, in: $1) }
-        methods.add(CloneFlagRequest.self, readsState: false) { try await self.answer($0, in: $1) }
-        methods.add(SwitchFlagRequest.self, readsState: false) { try await self.answer($0, in: $1) }
-        methods.add(EditSegmentRequest.self, readsState: false) {
-            try await self.answer($0, in: $1)
-        }
-        methods.add(UndoRequest.self, readsState: false) { try await self.answer($0, in: $1) }
-        methods.add(ResubmitRequest.self, readsState: false) { try await self.answer($0, in: $1) }
-        methods.add(RetryReleaseRequest.self, readsState: false) {
-            try await self.answer($0, in: $1)
-        }
-        methods.add(ApplyRequest.self, readsState: false) { try await self.answer($0, in: $1) }
+        methods.addSet(ChangeRequest.self) { try await self.answer($0, in: $1) }
+        methods.addSet(PromoteRequest.self) { try await self.answer($0, in: $1) }
+        methods.addSet(CloneFlagRequest.self) { try await self.answer($0, in: $1) }
+        methods.addSet(SwitchFlagRequest.self) { try await self.answer($0, in: $1) }
+        methods.addSet(EditSegmentRequest.self) { try await self.answer($0, in: $1) }
+        methods.addSet(UndoRequest.self) { try await self.answer($0, in: $1) }
+        methods.addSet(ResubmitRequest.self) { try await self.answer($0, in: $1) }
+        methods.addSet(RetryReleaseRequest.self) { try await self.answer($0, in: $1) }
+        methods.addSet(ApplyRequest.self) { try await self.answer($0, in: $1) }
         methods.add(ExportRequest.self, readsState: false)
         methods.add(CompareRequest.self)
         methods.add(ChangeSetsRequest.self)
@@ -57,5 +53,19 @@ package struct ChangesFeature: Feature {
         methods.add(SaveReleasePlanRequest.self)
         methods.add(RemoveReleasePlanRequest.self)
         methods.add(PreviewReleaseRequest.self)
+    }
+}
+
+extension MethodTable {
+    /// Registers a method that makes a change set. It leaves the event loop: even freeing a large plan takes long.
+    fileprivate mutating func addSet<Request: MethodRequest>(
+        _ type: Request.Type,
+        _ answer: @escaping @Sendable (Request, ServiceContext) async throws -> Request.Answer
+    ) where Request.Answer: Sendable {
+        self.add(type, readsState: false) { request, context in
+            try await withTaskExecutorPreference(context.host.runtime.executor) {
+                try await answer(request, context)
+            }
+        }
     }
 }

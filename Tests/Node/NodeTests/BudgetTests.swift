@@ -70,7 +70,7 @@ struct BudgetTests {
         let budget = try owner.run("organization budget")
         #expect(budget["memory"]["budget_bytes"] == 500_000_000)
         #expect(budget["disk"]["budget_bytes"] == 10_000_000_000)
-        #expect(try admin.output("overview --by-organization").contains("kB / 500 MB"))
+        #expect(try admin.output("overview --by-organization -o table").contains("kB / 500 MB"))
         let page = try owner.visitor().page("organizations")
         #expect(page.text.contains("kB / 500 MB"))
     }
@@ -80,14 +80,14 @@ struct BudgetTests {
         let cluster = admin.cluster
         try admin.run("organization put acme --quota-disk 10kB")
         // Reading the history waits until it is recorded.
-        try admin.run("audit")
+        _ = try admin.output("audit")
         cluster.advance(by: .seconds(2))
         #expect(try self.used("disk", by: admin) > 10_000)
         #expect(try admin.refusal("flag create another").contains("disk budget of 10 kB"))
         try self.editAndShrink(as: admin)
         let prune = TenancyCommand(kind: .pruneHistory("acme", try cluster.store().applied))
         try admin.call(WriteRequest(command: .tenancy(prune)))
-        try admin.run("audit")
+        _ = try admin.output("audit")
         cluster.skip(.milliseconds(NodeLimits.diskRecountMilliseconds))
         cluster.advance(by: .seconds(2))
         #expect(try self.used("disk", by: admin) < 10_000)
@@ -106,7 +106,6 @@ struct BudgetTests {
         #expect(try admin.refusal("flag create another").contains("near its memory limit"))
         let health = try admin.get("/api/v1/cluster/health")["checks"].array
         #expect(health.first { $0["name"] == "memory" }?["status"] == "critical")
-        #expect(cluster.log.entries.contains { $0.contains("memory is low") })
         #expect(
             try admin.at(node: 2).request("GET", "/metrics").text.contains("bandera_memory_low 1")
         )

@@ -328,7 +328,7 @@ import TimeZones
             logEntries: 0
         )
         let document = ClusterRendering.document(status)
-        #expect(document.rendered(.table).hasSuffix(" never\n"))
+        #expect(document.rendered(.table).hasSuffix(" never  -\n"))
         // Programs that read the number must still find one, and a large one.
         #expect(document.json.contains(#""last_heard_ms":18446744073709551615,"heard":false"#))
     }

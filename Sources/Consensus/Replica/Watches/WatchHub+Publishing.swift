@@ -16,26 +16,29 @@ extension WatchHub {
             "publication \(self.store.applied) is older than \(before.applied)"
         )
         if publication.isReplaced { self.startAgain() }
-        guard let first = publication.changes.first, let last = publication.changes.last else {
-            return
-        }
-        let isOneEnvironment = publication.changes.allSatisfy {
-            $0.environment == first.environment
-        }
-        if isOneEnvironment { self.lastChanged[first.environment] = last.revision }
-        for change in publication.changes {
-            self.recent.append(change)
-            if !isOneEnvironment { self.lastChanged[change.environment] = change.revision }
-            if change.isUrgent { self.begin(measuring: change) }
-        }
-        // Every watch catches up by itself.
-        if publication.isReplaced { return }
-        if isOneEnvironment {
-            return self.fanOut(publication.changes, of: first.environment, before)
+        // By runs of one environment: hashing the names for each change of a large set would hold up the loop.
+        var watched: [EnvironmentID: [Change]] = [:]
+        var rest = publication.changes[...]
+        while let environment = rest.first?.environment {
+            let run = rest.prefix { $0.environment == environment }
+            rest = rest.dropFirst(run.count)
+            self.lastChanged[environment] = run.last?.revision
+            for change in run {
+                self.recent.append(change)
+                if change.isUrgent { self.begin(measuring: change) }
+            }
+            // Every watch catches up by itself.
+            guard !publication.isReplaced else { continue }
+            self.snapshots.forgetLatest(of: environment)
+            guard self.slots[environment] != nil || !self.values.slots(of: environment).isEmpty
+            else { continue }
+            if run.count == publication.changes.count {
+                return self.fanOut(publication.changes, of: environment, before)
+            }
+            watched[environment, default: []] += run
         }
         // The order of environments does not matter to any watcher; sorting keeps runs equal.
-        let groups = Dictionary(grouping: publication.changes, by: \.environment)
-        for (environment, own) in groups.sorted(by: { $0.key < $1.key }) {
+        for (environment, own) in watched.sorted(by: { $0.key < $1.key }) {
             self.fanOut(own, of: environment, before)
         }
     }
@@ -90,9 +93,7 @@ extension WatchHub {
         of environment: EnvironmentID,
         _ before: FlagStore
     ) {
-        self.snapshots.forgetLatest(of: environment)
         let hasValues = !self.values.slots(of: environment).isEmpty
-        guard hasValues || self.slots[environment] != nil else { return }
         let news = ChangeLot(
             changes: changes,
             before: hasValues ? before.view(of: environment) : nil,

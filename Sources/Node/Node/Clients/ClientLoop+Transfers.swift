@@ -14,7 +14,10 @@ extension ClientLoop {
     ) throws(Status) {
         call.isStale = false
         let transfers = self.services.transfers
-        let pieceBytes = call.answerBytesMax - NodeLimits.transferOverheadBytes
+        let pieceBytes = min(
+            call.answerBytesMax - NodeLimits.transferOverheadBytes,
+            NodeLimits.transferPieceBytesMax
+        )
         switch try transfers.take(piece, from: caller, pieceBytes: pieceBytes, now: self.now) {
         case .reply(let reply): call.answer(reply)
         case .call(let body):
