@@ -36,7 +36,7 @@ enum LedgerSchema {
         path: String
     ) throws {
         let (version, owner) = try Self.state(database, path: path)
-        guard try Self.version(ofTablesIn: database, path: path).number == version.number else {
+        guard try Self.version(ofTablesIn: database, path: path).tables == version.tables else {
             throw Self.otherTables(path)
         }
         guard owner == identity else {
@@ -113,7 +113,7 @@ enum LedgerSchema {
         return (version, owner)
     }
 
-    /// The version whose tables the file has, word for word, and nothing else.
+    /// The first version whose tables the file has, word for word, and nothing else.
     ///
     /// A trigger or a view would run SQL that somebody else wrote.
     static func version(

@@ -43,6 +43,13 @@ struct LedgerVersion: Sendable {
             tables: LedgerTables.version3 + LedgerVersion4.addedTables,
             migrate: { try $0.execute(sql: LedgerVersion4.addedTables) }
         ),
+        // The same tables. Earlier releases would take the new members of documents for damage.
+        LedgerVersion(
+            number: 5,
+            format: FormatLevel.fourth,
+            tables: LedgerTables.version3 + LedgerVersion4.addedTables,
+            migrate: { _ in }
+        ),
     ]
 
     /// The version of ledgers in a cluster of the format level.

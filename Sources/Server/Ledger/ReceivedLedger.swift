@@ -20,7 +20,7 @@ struct ReceivedLedger {
             let report = try database.value(String.self, sql: "PRAGMA integrity_check(1)")
             guard report == "ok" else { throw self.refusal(report ?? "the integrity check failed") }
             let (version, owner) = try LedgerSchema.state(database, path: self.path)
-            guard version.number == tables.number, version.format > 0 else {
+            guard version.tables == tables.tables, version.format > 0 else {
                 throw self.refusal(
                     "it has schema \(version.number), but the tables of schema \(tables.number)"
                 )
