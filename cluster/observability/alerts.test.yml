@@ -610,7 +610,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera, instance: a}
             exp_annotations:
-              summary: "a uses more than 80% of its memory limit."
+              summary: "a is near its memory limit."
               description: "The kernel kills the process at the limit, and all nodes hold the same data. Raise the limit."
               runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderamemoryhigh"
 

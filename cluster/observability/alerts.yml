@@ -297,12 +297,12 @@ groups:
           runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderafrequentstalls"
 
       - alert: BanderaMemoryHigh
-        expr: process_resident_memory_bytes / bandera_memory_limit_bytes > 0.8
+        expr: process_resident_memory_bytes / bandera_memory_limit_bytes > 0.8 or bandera_memory_low * 1 > 0
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} uses more than 80% of its memory limit."
+          summary: "{{ $labels.instance }} is near its memory limit."
           description: "The kernel kills the process at the limit, and all nodes hold the same data. Raise the limit."
           runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderamemoryhigh"
 

@@ -34,8 +34,7 @@ final class CapacityWatch: Feature {
         var wasLow = false
         await host.runtime.every(NodeLimits.capacityInterval) {
             guard let use = self.memory() else { return }
-            let threshold = wasLow ? BudgetLimits.relievedPercent : BudgetLimits.fullPercent
-            let isLow = use.percent >= threshold
+            let isLow = use.isLow(wasLow: wasLow)
             guard isLow != exchange(&wasLow, with: isLow) else { return }
             self.admission.note { $0.isMemoryLow = isLow }
             host.node.logger.log(

@@ -1,3 +1,4 @@
+internal import Flags
 internal import Glibc
 
 /// The memory that a process uses, and the limit at which it ends.
@@ -10,7 +11,19 @@ package struct MemoryUse: Sendable, Equatable {
         self.limitBytes = limitBytes
     }
 
-    var percent: Int { self.usedBytes / max(1, self.limitBytes / 100) }
+    private var freeBytes: Int { self.limitBytes - self.usedBytes }
+
+    /// Whether the node must reject growth; it goes on doing so until it has clearly more room.
+    func isLow(wasLow: Bool) -> Bool {
+        let onePercent = self.limitBytes / 100
+        let room = max(
+            onePercent * (100 - BudgetLimits.fullPercent),
+            min(BudgetLimits.requestBytesMax, self.limitBytes / 2)
+        )
+        let relief =
+            wasLow ? onePercent * (BudgetLimits.fullPercent - BudgetLimits.relievedPercent) : 0
+        return self.freeBytes <= room + relief
+    }
 
     /// The limit of resident memory: that of the container, or else the machine's.
     static var residentLimitBytes: Int {
@@ -23,10 +36,25 @@ package struct MemoryUse: Sendable, Equatable {
         guard let (resident, data) = Self.processBytes() else { return nil }
         var limit = rlimit()
         let isKnown = unsafe getrlimit(__rlimit_resource_t(RLIMIT_DATA.rawValue), &limit) == 0
-        return [
-            MemoryUse(usedBytes: resident, limitBytes: Self.residentLimitBytes),
-            MemoryUse(usedBytes: data, limitBytes: isKnown ? Int(clamping: limit.rlim_cur) : .max),
-        ].max { $0.percent < $1.percent }
+        let ofMachine = MemoryUse(usedBytes: resident, limitBytes: Self.residentLimitBytes)
+        guard isKnown, let dataLimit = Int(exactly: limit.rlim_cur) else { return ofMachine }
+        let ofData = MemoryUse(usedBytes: data - Self.retainedBytes(), limitBytes: dataLimit)
+        return ofData.freeBytes < ofMachine.freeBytes ? ofData : ofMachine
+    }
+
+    /// The addresses that jemalloc keeps after it has returned their memory, and uses before it asks for more.
+    private static func retainedBytes() -> Int {
+        typealias Control =
+            @convention(c) (
+                UnsafePointer<CChar>, UnsafeMutablePointer<Int>?, UnsafeMutablePointer<Int>?,
+                UnsafeMutablePointer<Int>?, Int
+            ) -> Int32
+        guard let symbol = unsafe dlsym(nil, "mallctl") else { return 0 }
+        let control = unsafe unsafeBitCast(symbol, to: Control.self)
+        var (epoch, bytes, size) = (1, 0, MemoryLayout<Int>.size)
+        // Writing the epoch refreshes the statistics.
+        _ = unsafe control("epoch", nil, nil, &epoch, size)
+        return unsafe control("stats.retained", &bytes, &size, nil, 0) == 0 ? bytes : 0
     }
 
     /// The sizes from `/proc/self/statm`.
