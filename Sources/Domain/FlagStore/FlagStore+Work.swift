@@ -5,7 +5,7 @@ extension FlagStore {
     private static let workPerPart = 20_000
     private static let workPerByte = 10
     private static let workPerClause = 5_000
-    private static let workPerListedValue = 200
+    private static let workPerListedValue = 800
     private static let workPerSearchedValue = 40
     /// What the commands of all other organizations may have to wait for.
     private static let lightWorkMax = 10_000_000

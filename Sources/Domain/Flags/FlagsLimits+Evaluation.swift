@@ -10,7 +10,9 @@ extension FlagsLimits {
     public static let patternsMax = 256
     /// The work of compiling the regular expressions of one change, in about nanoseconds.
     static let patternWorkMax = 25_000_000
-    /// The same for each further change of a change set.
+    /// The changes of a change set that each bring this much to its budget.
+    static let patternChangesMax = 40
+    /// What each further change brings.
     static let patternWorkPerChange = 100_000
     /// The work of all evaluations of one request to a node, in about nanoseconds.
     package static let requestWorkMax = 2_000_000_000

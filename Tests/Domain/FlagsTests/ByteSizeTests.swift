@@ -5,7 +5,8 @@ struct ByteSizeTests {
     @Test func sizesAreReadAsPeopleTypeThem() {
         let sizes = [
             "500MB": 500_000_000, "1.5 gb": 1_500_000_000, "2GiB": 2 << 30, "64kB": 64_000,
-            "123": 123, "7 B": 7, "1000TB": BudgetLimits.quotaBytesMax,
+            "2G": 2_000_000_000, "512Mi": 512 << 20, "123": 123, "7 B": 7,
+            "1000TB": BudgetLimits.quotaBytesMax,
         ]
         for (text, bytes) in sizes { #expect(ByteSize(parsing: text)?.bytes == bytes, "\(text)") }
     }

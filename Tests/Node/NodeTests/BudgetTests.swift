@@ -29,6 +29,7 @@ struct BudgetTests {
     /// Everything here must work whatever limit is reached.
     private func editAndShrink(as user: User) throws {
         try user.updateFlag("checkout", ["name": "A longer name", "rollout_percentage": 50])
+        try user.run("flag off checkout --user bob")
         try user.run("flag emergency-rollback checkout --reason incident")
         try user.updateFlag("checkout", ["enabled": false])
         try user.send("PUT", self.path("big") + "?at=1d", self.segment(900))
@@ -48,6 +49,19 @@ struct BudgetTests {
         try self.editAndShrink(as: admin)
         let other = try admin.createOrganization("globex")
         try admin.createFlag("checkout", in: other)
+    }
+
+    @Test func switchingAndRollingBackUseNoMemory() throws {
+        let admin = try self.start()
+        func use() throws -> Int {
+            try admin.run("flag on checkout")
+            try admin.run("flag off checkout")
+            return try self.used("memory", by: admin)
+        }
+        let before = try use()
+        for _ in 0..<5 { #expect(try use() == before) }
+        for _ in 0..<5 { try admin.run("flag emergency-rollback checkout --reason incident") }
+        #expect(try self.used("memory", by: admin) < before + 500)
     }
 
     @Test func concurrentWritesDoNotOvershoot() throws {
@@ -94,6 +108,13 @@ struct BudgetTests {
         try admin.createFlag("another")
     }
 
+    @Test func aSmallNodeKeepsRoomForOneLargeRequest() throws {
+        let admin = try self.start()
+        admin.cluster.setMemory(MemoryUse(usedBytes: 400 << 20, limitBytes: 540 << 20), of: 1)
+        admin.cluster.advance(by: .seconds(3))
+        #expect(try admin.refusal("flag create another").contains("near its memory limit"))
+    }
+
     @Test func noNodeAcceptsGrowthWhileOneLacksMemory() throws {
         let cluster = try VirtualCluster(nodes: 3)
         let admin = try self.start(on: cluster).at(node: 1)
@@ -101,7 +122,7 @@ struct BudgetTests {
             try admin.request("POST", "\(Acme.flags)?dry_run=true", ["key": "another"]).status
                 == 200
         }
-        cluster.setMemory(MemoryUse(usedBytes: 900, limitBytes: 1_000), of: 2)
+        cluster.setMemory(MemoryUse(usedBytes: 900 << 22, limitBytes: 1_000 << 22), of: 2)
         cluster.advance(by: .seconds(3))
         #expect(try admin.refusal("flag create another").contains("near its memory limit"))
         let health = try admin.get("/api/v1/cluster/health")["checks"].array
@@ -110,10 +131,10 @@ struct BudgetTests {
             try admin.at(node: 2).request("GET", "/metrics").text.contains("bandera_memory_low 1")
         )
         try self.editAndShrink(as: admin.at(node: 2))
-        cluster.setMemory(MemoryUse(usedBytes: 820, limitBytes: 1_000), of: 2)
+        cluster.setMemory(MemoryUse(usedBytes: 820 << 22, limitBytes: 1_000 << 22), of: 2)
         cluster.advance(by: .seconds(3))
         #expect(try !createsFlags())
-        cluster.setMemory(MemoryUse(usedBytes: 700, limitBytes: 1_000), of: 2)
+        cluster.setMemory(MemoryUse(usedBytes: 700 << 22, limitBytes: 1_000 << 22), of: 2)
         cluster.advance(by: .seconds(3))
         #expect(try createsFlags())
     }

@@ -46,8 +46,11 @@ struct WorkBudgetTests {
     }
 
     @Test func theChangesOfASetShareOneBudget() throws {
-        let flags: [JSON] = (0..<8).map {
-            ["key": JSON(stringLiteral: "f\($0)"), "rules": self.rules([self.wide])]
+        let flags: [JSON] = (0..<2).map {
+            [
+                "key": JSON(stringLiteral: "f\($0)"),
+                "rules": self.rules((0..<6).map { self.wide + "\($0)" }),
+            ]
         }
         let file: JSON = ["environment": "acme/production", "flags": JSON(flags)]
         let path = try self.admin.cluster.write(file.description, to: "flags.json")

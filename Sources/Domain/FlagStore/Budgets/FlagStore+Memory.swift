@@ -115,6 +115,18 @@ extension FlagStore {
     }
 }
 
+extension Command {
+    /// Whether it can add a large row to the history, or a long text to memory, although it is no growth.
+    package var isEdit: Bool {
+        switch self {
+        case .putSegment, .putCompany, .putPlan: true
+        case .updateFlag(_, _, let patch):
+            !patch.fields.isSubset(of: [.enabled, .status, .rollout])
+        default: false
+        }
+    }
+}
+
 extension FlagDefinition {
     /// The weight of the parts that can be large.
     fileprivate var listWeight: Int {

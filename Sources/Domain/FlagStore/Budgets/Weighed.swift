@@ -36,12 +36,17 @@ extension Weighed where Self: Packed {
 }
 
 extension AccessToken: Weighed {}
-extension Alert: Weighed {}
 extension CodeScan: Weighed {}
 extension Company: Weighed {}
 extension Plan: Weighed {}
 extension Resource: Weighed {}
 extension TeamMember: Weighed {}
+
+// Alerts and finished change sets count for nothing: they are small, only the last ones are kept, and no tenant can
+// remove them to get below its budget.
+extension Alert: Weighed {
+    var weight: Int { 0 }
+}
 
 extension Targeting {
     var patternWeight: Int { self.rules.reduce(0) { $0 + Weights.ofPatterns(in: $1.clauses) } }
@@ -97,6 +102,6 @@ extension StoredChangeSet: Weighed {
     var weight: Int {
         let parts =
             Weights.perWaitingByte * Int(clamping: self.set.bytes) + Weights.record * self.set.count
-        return self.set.packedWeight + (self.set.isFinished ? 0 : parts)
+        return self.set.isFinished ? 0 : self.set.packedWeight + parts
     }
 }

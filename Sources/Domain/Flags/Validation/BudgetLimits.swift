@@ -10,12 +10,14 @@ package enum BudgetLimits {
     package static let quotaBytesMax = 1_000_000_000_000_000
     /// The length of a quota as text.
     package static let sizeTextBytesMax = 24
-    /// The memory beyond its budget that an organization has for changes that take some, but give nobody anything new.
+    /// The bytes beyond each budget that an organization has for changes that take some, but add no object.
     ///
-    /// These are overrides that turn a flag off, and proposals and schedules that add nothing when they run.
+    /// These are edits, earlier revisions, turning a flag off for some users, and proposals and schedules of them.
     package static let reserveBytes = 64_000_000
     /// The share of a node's limit, of memory or of a snapshot, at which it rejects growth.
     package static let fullPercent = 85
+    /// The memory that a node keeps free at least: a list of 90,000 UUIDs takes 125 MB while it is written.
+    package static let requestBytesMax = 160 << 20
     /// The share of its memory below which it accepts growth again.
     package static let relievedPercent = 80
 }

@@ -20,7 +20,8 @@ package struct PatternBudget {
     /// - Parameter changes: the number of changes in the request.
     package init(changes: Int = 1) {
         self.remaining =
-            FlagsLimits.patternWorkMax + max(0, changes - 1) * FlagsLimits.patternWorkPerChange
+            min(max(1, changes), FlagsLimits.patternChangesMax) * FlagsLimits.patternWorkMax
+            + max(0, changes - 1) * FlagsLimits.patternWorkPerChange
         self.isSingle = changes <= 1
     }
 

@@ -6,7 +6,7 @@ package struct ByteSize: Hashable, Sendable, CustomStringConvertible {
 
     package init(_ bytes: some BinaryInteger) { self.bytes = Int(clamping: bytes) }
 
-    /// Reads `500MB`, `1.5 GB`, `2GiB` or a number of bytes, in any letter case; `nil` for any other text.
+    /// Reads `500MB`, `1.5 GB`, `2GiB`, `512Mi` or a number of bytes, in any letter case; `nil` for any other text.
     package init?(parsing text: String) {
         guard text.utf8.count <= BudgetLimits.sizeTextBytesMax else { return nil }
         let digits = text.prefix { $0.isASCII && ($0.isNumber || $0 == ".") }
@@ -15,8 +15,9 @@ package struct ByteSize: Hashable, Sendable, CustomStringConvertible {
         var (decimal, binary) = (1.0, 1.0)
         for prefix in Self.prefixes {
             (decimal, binary) = (decimal * 1_000, binary * 1_024)
-            factors[prefix.lowercased() + "b"] = decimal
-            factors[prefix.lowercased() + "ib"] = binary
+            for (suffix, factor) in [("", decimal), ("b", decimal), ("i", binary), ("ib", binary)] {
+                factors[prefix.lowercased() + suffix] = factor
+            }
         }
         guard let number = Double(digits), let factor = factors[unit],
             number * factor <= Double(BudgetLimits.quotaBytesMax)

@@ -76,9 +76,9 @@ extension Phrase {
     )
     static let costlyPatterns = Phrase(
         en:
-            "the regular expressions of this request take too long to compile, from \"{0}\" on: use fewer, repeat less, and do not ignore case with a wide range of characters",
+            "the regular expressions of this request take too long to compile, from \"{0}\" on: send fewer at once, repeat less, and do not ignore case with a wide range of characters",
         es:
-            "las expresiones regulares de esta solicitud tardan demasiado en compilarse, a partir de «{0}»: usa menos, repite menos y no ignores mayúsculas con un rango amplio de caracteres"
+            "las expresiones regulares de esta solicitud tardan demasiado en compilarse, a partir de «{0}»: envía menos a la vez, repite menos y no ignores mayúsculas con un rango amplio de caracteres"
     )
     static let thePattern = Phrase(en: "the pattern", es: "la expresión")
     static let noPrerequisite = Phrase(

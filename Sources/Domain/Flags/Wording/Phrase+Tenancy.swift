@@ -83,7 +83,7 @@ extension Phrase {
     package static let companies = Phrase(en: "companies", es: "empresas")
     static let regions = Phrase(en: "regions", es: "regiones")
     static let invalidSize = Phrase(
-        en: "the quota '{0}' is not a size of at most 1000TB: write it like 500MB or 2GiB",
-        es: "la cuota '{0}' no es un tamaño de hasta 1000TB: escríbela como 500MB o 2GiB"
+        en: "the quota '{0}' is not a size: write it like 500MB, 1.5GB or 2GiB, up to 1000TB",
+        es: "la cuota '{0}' no es un tamaño: escríbela como 500MB, 1.5GB o 2GiB, hasta 1000TB"
     )
 }

@@ -97,6 +97,8 @@ package struct ChangeDraft: Sendable {
     package var sourceName = ""
     /// The proposal or schedule that the set replaces; needs format level 4.
     package var replaces = Revision.zero
+    /// Whether it only takes a feature from users; the rule that says so counts as no growth.
+    var turnsOff = false
 
     package init(_ writes: [WriteRequest], source: String = "") {
         self.writes = writes

@@ -42,6 +42,7 @@ extension ChangePlan {
         self.sourceName = draft.sourceName
         self.replaces = draft.replaces
         self.summary = draft.summary
+        self.turnsOff = draft.turnsOff
         self.conflicts = stopped
         self.at = schedule?.time
         self.warn(draft.warnings)

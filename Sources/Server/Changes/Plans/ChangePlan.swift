@@ -44,6 +44,8 @@ package struct ChangePlan: Sendable {
     package internal(set) var problem: Phrase?
     /// The bytes that the changes add to the organization's memory.
     private var addedBytes = 0
+    /// See `ChangeDraft.turnsOff`.
+    var turnsOff = false
     /// Empty once the plan is concluded.
     private(set) var effects: [Effect] = []
 
@@ -68,7 +70,8 @@ package struct ChangePlan: Sendable {
     /// What the changes add, as admission judges it.
     package func growth(isProposal: Bool) -> Growth {
         Growth(
-            self.addedBytes,
+            self.turnsOff ? 0 : self.addedBytes,
+            isEdit: self.writes.contains(where: \.command.isEdit),
             waits: isProposal || self.at != nil,
             of: self.organization,
             in: self.before

@@ -53,6 +53,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
             commands.map { WriteRequest(command: $0, basedOn: basis) },
             source: Self.source
         )
+        draft.turnsOff = !self.isOn
         draft.summary = wording.summary(of: wanted, isLater: self.terms.isLater)
         draft.warnings = wording.warnings(about: change, isOn: self.isOn, leaving: wanted)
         return draft

@@ -154,7 +154,7 @@ package final class ServiceContext: Sendable {
 
     /// Admits growth by the node's current state; keep the reservation until the commit has its result.
     package func admit(_ growth: Growth) async throws(Status) -> GrowthAdmission.Reservation? {
-        guard growth.bytes > 0 else { return nil }
+        guard growth.isLimited else { return nil }
         return try self.node.admission.admit(growth, in: try await self.host.state())
     }
 

@@ -9,11 +9,23 @@ package struct Growth: Sendable {
     let organization: String
     /// 0 or less if it adds nothing.
     let bytes: Int
+    /// Whether it needs the reserve even if it adds nothing; see `Command.isEdit`.
+    let isEdit: Bool
+
+    /// Whether a limit can reject it.
+    var isLimited: Bool { self.bytes > 0 || self.isEdit }
 
     /// - Parameters:
     ///   - bytes: the sum of `FlagStore.growth(by:)`.
     ///   - waits: whether it is proposed or scheduled, and so takes memory until it runs.
-    package init(_ bytes: Int, waits: Bool, of organization: String, in store: FlagStore) {
+    package init(
+        _ bytes: Int,
+        isEdit: Bool,
+        waits: Bool,
+        of organization: String,
+        in store: FlagStore
+    ) {
+        self.isEdit = isEdit
         self.organization = organization
         let lacksReserve =
             waits && store.waitingBytes(of: organization) >= BudgetLimits.reserveBytes
@@ -24,6 +36,7 @@ package struct Growth: Sendable {
     package init(by write: WriteRequest, in store: FlagStore) {
         self.init(
             store.growth(by: write.command),
+            isEdit: write.command.isEdit,
             waits: write.isProposal,
             of: write.command.organization,
             in: store
@@ -33,7 +46,7 @@ package struct Growth: Sendable {
 
 /// Rejects growth beyond an organization's budgets or the limits of the nodes, before the log.
 ///
-/// Whatever does not grow always passes, so no budget prevents a rollback or a deletion.
+/// No budget prevents an emergency rollback, turning a flag off, or a deletion.
 package final class GrowthAdmission: Sendable {
     /// Counts admitted growth as used, until it is released: keep it until the write has its result.
     package final class Reservation: Sendable {
@@ -118,20 +131,22 @@ package final class GrowthAdmission: Sendable {
     /// Throws unless there is room for the growth; a dry run drops the reservation at once.
     @discardableResult
     package func admit(_ growth: Growth, in store: FlagStore) throws(Status) -> Reservation? {
-        guard growth.bytes > 0 else { return nil }
+        guard growth.isLimited else { return nil }
         let budget = self.budget(of: growth.organization, in: store)
         let refusal = self.state.withLock { state -> Refusal? in
             var memory = budget.memory
             memory.usedBytes += UInt64(state.reserved[growth.organization] ?? 0)
             guard let cause = state.readings.obstacle(to: growth, memory, budget.disk) else {
-                state.reserved[growth.organization, default: 0] += growth.bytes
+                if growth.bytes > 0 {
+                    state.reserved[growth.organization, default: 0] += growth.bytes
+                }
                 return nil
             }
             state.refusals[cause, default: 0] += 1
             return Refusal(cause, growth, memory, budget.disk)
         }
         if let refusal { throw Status(refusal) }
-        return Reservation(growth, of: self)
+        return growth.bytes > 0 ? Reservation(growth, of: self) : nil
     }
 }
 
@@ -141,8 +156,13 @@ extension GrowthAdmission.Readings {
         _ memory: ByteBudget,
         _ disk: ByteBudget
     ) -> GrowthAdmission.Cause? {
-        if memory.usedBytes + UInt64(growth.bytes) > memory.budgetBytes { return .memoryBudget }
-        if disk.usedBytes >= disk.budgetBytes { return .diskBudget }
+        let reserve = growth.bytes > 0 ? 0 : UInt64(BudgetLimits.reserveBytes)
+        if growth.bytes >= 0, memory.usedBytes + UInt64(growth.bytes) > memory.budgetBytes + reserve
+        {
+            return .memoryBudget
+        }
+        if disk.usedBytes >= disk.budgetBytes + reserve { return .diskBudget }
+        guard growth.bytes > 0 else { return nil }
         if self.isMemoryLow || self.isPeerMemoryLow { return .nodeMemory }
         return self.isRecordStoreFull ? .recordStore : nil
     }
@@ -160,7 +180,12 @@ extension Refusal {
         case .memoryBudget:
             self.init(
                 code: .quotaExceeded,
-                message: .memoryBudgetUsed(name, memory.used, memory.budget, ByteSize(growth.bytes))
+                message: .memoryBudgetUsed(
+                    name,
+                    memory.used,
+                    memory.budget,
+                    ByteSize(max(1, growth.bytes))
+                )
             )
         case .diskBudget:
             self.init(code: .quotaExceeded, message: .diskBudgetUsed(name, disk.used, disk.budget))
