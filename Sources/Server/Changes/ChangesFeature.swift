@@ -57,7 +57,7 @@ package struct ChangesFeature: Feature {
 }
 
 extension MethodTable {
-    /// Registers a method that makes a change set. It leaves the event loop: even freeing a large plan takes long.
+    /// Registers a method that makes a change set; it leaves the event loop, because even freeing a large plan takes long.
     fileprivate mutating func addSet<Request: MethodRequest>(
         _ type: Request.Type,
         _ answer: @escaping @Sendable (Request, ServiceContext) async throws -> Request.Answer

@@ -345,7 +345,7 @@ def test_an_upgrade_can_be_taken_back_until_it_is_finalized(site):
     site.refused(f"bandera cluster finalize-upgrade --endpoints {HOST}:{PORT_BASE + 62}", "node 1 runs an earlier version")
     site.do("bandera cluster verify")
     site.restart(old, 2, 3)
-    site.do(f"{old} flag update new {PLACE} --description back", f"{old} history verify", f"{old} cluster verify")
+    site.do(f"{old} flag update new {PLACE} --description back", f"{old} history verify {PLACE}", f"{old} cluster verify")
 
     site.restart("bandera", 1, 2, 3)
     wait_until(lambda: (site.status()["finalizes_at"] or "") > first_end, PATIENCE)

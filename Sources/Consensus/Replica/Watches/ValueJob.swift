@@ -19,7 +19,7 @@ package struct ValueJob: Sendable {
     }
 }
 
-/// The watches that wait for a job. An organization has one job out at a time, so a closed watch leaves none behind.
+/// The watches that wait for a job; an organization has one out at a time, so a closed watch leaves none behind.
 struct ValueJobs: Sendable {
     fileprivate var count: UInt64 = 0
     /// For each organization with a job out, the watches behind it.

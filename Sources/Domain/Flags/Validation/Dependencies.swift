@@ -1,6 +1,5 @@
 extension [Clause] {
     /// The keys of the segments that clauses name, in order, perhaps repeated.
-    /// The keys of the segments that they name.
     package var segmentKeys: [String] {
         var keys: [String] = []
         for clause in self where clause.comparison == .segment {
