@@ -8,6 +8,7 @@ import shutil
 import signal
 import subprocess
 
+import requests
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 
@@ -41,6 +42,12 @@ class Node:
     def stop(self):
         self.process.terminate()
         self.process.wait()
+
+    def is_ready(self):
+        try:
+            return Client().get(f"http://{self.web}/readyz").ok
+        except requests.ConnectionError:
+            return False
 
     def logged(self, message, **fields):
         """The log events with this message and these fields."""
@@ -121,7 +128,11 @@ class Cluster:
     def wait_until_healthy(self):
         def is_healthy():
             status = self.http.get(f"{self.api}/cluster").json()
-            return status.get("leader") and all(node["health"] == "healthy" for node in status["nodes"])
+            if not status.get("leader") or any(node["health"] != "healthy" for node in status["nodes"]):
+                return False
+            # A healthy node may still be applying the entries from before its start.
+            members = {int(node["id"]) for node in status["nodes"]}
+            return all(node.is_ready() for node in self.nodes if node.number in members)
 
         wait_until(is_healthy, 60)
 

@@ -265,7 +265,6 @@ def test_the_next_leader_decides_once_and_a_restart_keeps_the_data(cluster):
     leader.start()
     eventually(lambda: leader.logged("node serves"))
     cluster.wait_until_healthy()
-    # A healthy node may still be applying the last entries of its log.
     eventually(lambda: measured.experiment() == before)
     eventually(lambda: cluster.run("cluster verify").returncode == 0)
     for flag in (queried, failing):
