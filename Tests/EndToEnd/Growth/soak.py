@@ -11,6 +11,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -107,6 +108,11 @@ class Team(Organization):
         page = random.choice(["flags", f"flags/{random.choice(FLAGS)}", "audit", "analytics", "alerts"])
         self.browser.get(f"http://{random.choice(self.nodes)}/panel/acme/production/{page}").raise_for_status()
 
+    def fill_caches(self, writes: int) -> None:
+        """The light load would take a day to fill them, and a leak could not be told from their growth."""
+        with ThreadPoolExecutor(8) as pool:
+            list(pool.map(lambda _: self.write(), range(writes)))
+
     def actions(self) -> list[Callable[[], None]]:
         """Each action, as often as its share of the load."""
         changes = {self.write: 10, self.roll_back: 1, self.start_sdk: 2}
@@ -166,6 +172,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="Tests/EndToEnd/Growth/run soak", description=__doc__)
     parser.add_argument("--minutes", type=int, choices=range(1, 10081), default=120, metavar="1..10080")
     parser.add_argument("--memory", type=int, default=256, metavar="MIB", help="the limit of each process (256)")
+    parser.add_argument("--warm-up", type=int, default=40_000, metavar="WRITES", help="writes before the first sample (40000)")
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
     with contextlib.ExitStack() as stack:
@@ -184,6 +191,7 @@ def main() -> None:
         with inside(groups[-1]):
             team.relay.start()
         servers = dict(zip(names, [*cluster.nodes, team.relay]))
+        team.fill_caches(options.warm_up)
         first_term = term(cluster)
         samples = soak(team, servers, options.minutes)
         for name, server in servers.items():
