@@ -190,6 +190,26 @@ struct WatchHubTests {
         #expect(sink.revisions(slot) == [tenant.store.applied.rawValue])
     }
 
+    @Test func recentChangesAreBoundedByTheirBytes() throws {
+        var tenant = Tenant()
+        let changes = (0..<100).flatMap { _ in tenant.change("a").changes }
+        let last = try #require(changes.last)
+        var recent = RecentChanges(
+            after: .zero,
+            bytesMax: changes.suffix(10).reduce(0) { $0 + $1.memoryBytes }
+        )
+        for change in changes { recent.append(change) }
+        #expect(
+            recent.all(last.environment, after: changes[89].revision, max: 100)
+                == Array(changes[90...])
+        )
+        #expect(recent.all(last.environment, after: changes[88].revision, max: 100) == nil)
+
+        var tiny = RecentChanges(after: .zero, bytesMax: 1)
+        for change in changes { tiny.append(change) }
+        #expect(tiny.count == 0 && tiny.floor == last.revision)
+    }
+
     @Test("After a snapshot every watch that is behind it is told to resync")
     func aReplacedStateMakesEveryWatchStartAgain() {
         var tenant = Tenant()

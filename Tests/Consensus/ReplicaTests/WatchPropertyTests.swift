@@ -59,7 +59,11 @@ private struct RandomWatches {
         _ = self.tenant.apply(.putOrganization(Organization(id: "globex", name: "Globex")))
         _ = self.tenant.apply(.putEnvironment(Environment(id: Self.places[2], name: "P")))
         let turnWork = 1 << Int(self.random.next(in: 0...9))
-        self.hub = WatchHub(store: self.tenant.store, turnWork: turnWork)
+        self.hub = WatchHub(
+            store: self.tenant.store,
+            recentBytesMax: 1 << Int(self.random.next(in: 9...24)),
+            turnWork: turnWork
+        )
     }
 
     private mutating func pick<Element>(_ elements: [Element]) -> Element? {

@@ -1,35 +1,44 @@
+internal import FlagStore
 internal import Flags
 
 /// The latest changes of all environments, in order of revision, up to a bound.
 ///
 /// Invariant: every change with a revision above `floor` is here.
 struct RecentChanges: Sendable {
-    private var ring: [Change] = []
-    /// Where the oldest change stands in `ring` once it is full.
+    /// The changes from `start` on, oldest first. The places before it are empty.
+    private var changes: [(change: Change, bytes: Int)?] = []
     private var start = 0
-    private let capacity: Int
+    /// Each change keeps a whole flag or segment alive, so a bound of their number would not bound memory.
+    let bytesMax: Int
+    private var bytes = 0
     private(set) var floor: Revision
 
-    init(after floor: Revision, capacity: Int) {
-        precondition(capacity > 0, "a ring needs room, got \(capacity)")
+    init(after floor: Revision, bytesMax: Int) {
         self.floor = floor
-        self.capacity = capacity
+        self.bytesMax = bytesMax
     }
 
-    var count: Int { self.ring.count }
+    var count: Int { self.changes.count - self.start }
 
     /// Changes MUST arrive in ascending order of revision.
     mutating func append(_ change: Change) {
-        if let last = self.last {
+        if let last = self.changes.last??.change.revision {
             precondition(last < change.revision, "change \(change.revision) arrived after \(last)")
         }
-        guard self.ring.count == self.capacity else {
-            self.ring.append(change)
-            return
+        let bytes = change.memoryBytes
+        self.changes.append((change, bytes))
+        self.bytes += bytes
+        while self.bytes > self.bytesMax || self.count > ReplicaLimits.recentChangesMax,
+            let oldest = self.changes[self.start].take()
+        {
+            self.floor = oldest.change.revision
+            self.bytes -= oldest.bytes
+            self.start += 1
         }
-        self.floor = self.ring[self.start].revision
-        self.ring[self.start] = change
-        self.start = (self.start + 1) % self.capacity
+        if self.start > self.count / 4 {
+            self.changes.removeFirst(self.start)
+            self.start = 0
+        }
     }
 
     /// The latest state of each flag of `environment` that changed after `revision`, in order of
@@ -81,19 +90,13 @@ struct RecentChanges: Sendable {
         after revision: Revision,
         _ visit: (Change) -> Bool
     ) {
-        var position = self.ring.count
-        while position > 0 {
-            position -= 1
-            let change = self.ring[(self.start + position) % self.ring.count]
-            guard change.revision > revision else { return }
+        for position in (self.start..<self.changes.count).reversed() {
+            guard let change = self.changes[position]?.change, change.revision > revision else {
+                return
+            }
             guard change.environment == environment else { continue }
             guard visit(change) else { return }
         }
-    }
-
-    private var last: Revision? {
-        guard !self.ring.isEmpty else { return nil }
-        return self.ring[(self.start + self.ring.count - 1) % self.ring.count].revision
     }
 }
 

@@ -58,10 +58,7 @@ extension WatchHub {
         self.startedAt = revision
         self.lastChanged = [:]
         self.lastUrgent = [:]
-        self.recent = RecentChanges(
-            after: revision,
-            capacity: ReplicaLimits.recentChangesMax
-        )
+        self.recent = RecentChanges(after: revision, bytesMax: self.recent.bytesMax)
         self.fanOuts = [:]
         self.queue.removeFanOuts()
         self.snapshots.forgetLatest()

@@ -43,15 +43,18 @@ package struct WatchHub<Frame> {
     /// How much one turn does, in units of `WatchWork`, but for the piece that it ends with.
     private let turnWork: Int
 
-    /// - Parameter turnWork: how much one turn does, in units of about a microsecond.
-    package init(store: FlagStore, turnWork: Int = ReplicaLimits.turnWork) {
+    /// - Parameters:
+    ///   - recentBytesMax: the memory for changes that are kept for watches that resume or fell behind.
+    ///   - turnWork: how much one turn does, in units of about a microsecond.
+    package init(
+        store: FlagStore,
+        recentBytesMax: Int = .max,
+        turnWork: Int = ReplicaLimits.turnWork
+    ) {
         self.store = store
         self.turnWork = turnWork
         self.startedAt = store.applied
-        self.recent = RecentChanges(
-            after: store.applied,
-            capacity: ReplicaLimits.recentChangesMax
-        )
+        self.recent = RecentChanges(after: store.applied, bytesMax: recentBytesMax)
     }
 
     /// The number of watches.

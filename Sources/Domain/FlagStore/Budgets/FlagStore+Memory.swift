@@ -127,6 +127,17 @@ extension Command {
     }
 }
 
+extension Change {
+    /// The estimated bytes that it keeps in memory after its flag or segment has changed again.
+    package var memoryBytes: Int {
+        switch self.item {
+        case .flag(let flag): Weights.record + flag.packedWeight
+        case .segment(let segment): Weights.record + segment.definition.packedWeight
+        case .segmentRemoved: Weights.record
+        }
+    }
+}
+
 extension FlagDefinition {
     /// The weight of the parts that can be large.
     fileprivate var listWeight: Int {

@@ -83,7 +83,7 @@ package struct ContainerLimits: Sendable, Equatable {
         min(max((self.millicores ?? 0) / 2_000, 1), Self.clientThreadsMax)
     }
 
-    /// The size of the log's cache, and of each page cache of the record store.
+    /// The size of the log's cache, of the recent changes for watches, and of each page cache of the record store.
     package var cacheBytes: Int {
         min(max((self.memoryBytes ?? .max) / 32, Self.cacheBytesMin), Self.cacheBytesMax)
     }

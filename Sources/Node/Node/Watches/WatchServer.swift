@@ -40,7 +40,7 @@ package final class WatchServer {
         metrics: ClientMetrics,
         levels: ClientLevels
     ) {
-        self.hub = WatchHub(store: store)
+        self.hub = WatchHub(store: store, recentBytesMax: ContainerLimits.current.cacheBytes)
         self.shared = SharedStore(store.guardingEarly)
         self.eventLoop = eventLoop
         self.ring = ring
