@@ -28,14 +28,6 @@ struct LoggedWrite: Sendable {
         return level
     }
 
-    /// The number of parts of the change set that it submits; they are tried even if the set will wait.
-    var submittedParts: Int {
-        guard case .tenancy(let command) = self.request.command,
-            case .submitChanges(let submission) = command.kind
-        else { return 0 }
-        return Int(submission.portion.offset) + submission.portion.parts.count
-    }
-
     func name(at revision: Revision) -> EntryName {
         EntryName(revision: revision, command: self.request.command, actor: self.command.actor)
     }

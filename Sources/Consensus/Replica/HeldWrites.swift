@@ -25,10 +25,9 @@ struct HeldWrites: Sendable {
     private(set) var announced: Announced?
     /// Rollbacks that are not heavy themselves.
     private var urgent: [Write] = []
-    /// All others, oldest first.
+    /// All others, in the order of their turns.
     private var queue: [Write] = []
     private var bytes = 0
-    private var lastOrganization = ""
 
     var isEmpty: Bool { self.announced == nil && self.urgent.isEmpty && self.queue.isEmpty }
 
@@ -41,12 +40,13 @@ struct HeldWrites: Sendable {
     /// The heavy write to announce next; organizations take turns.
     var nextHeavy: Forward? { self.placeOfNextHeavy.map { self.queue[$0].forward } }
 
+    /// A restore goes first only within the turn of its organization.
     private var placeOfNextHeavy: Int? {
-        self.queue.firstIndex { $0.forward.isHeavy && $0.isUrgent }
-            ?? self.queue.firstIndex {
-                $0.forward.isHeavy && $0.organization != self.lastOrganization
-            }
-            ?? self.queue.firstIndex { $0.forward.isHeavy }
+        guard let first = self.queue.firstIndex(where: \.forward.isHeavy) else { return nil }
+        let organization = self.queue[first].organization
+        return self.queue.firstIndex {
+            $0.forward.isHeavy && $0.isUrgent && $0.organization == organization
+        } ?? first
     }
 
     mutating func hold(_ write: Write) {
@@ -61,8 +61,6 @@ struct HeldWrites: Sendable {
         self.announced = Announced(write: write, index: index, since: now)
     }
 
-    mutating func removeNextHeavy() -> Write? { self.placeOfNextHeavy.map { self.remove(at: $0) } }
-
     mutating func notePrepared(_ index: LogIndex, on peer: NodeID) {
         if self.announced?.index == index { self.announced?.prepared.insert(peer) }
     }
@@ -73,9 +71,14 @@ struct HeldWrites: Sendable {
         self.announced?.deadline = now + (now.rawValue - announced.since.rawValue)
     }
 
-    /// Notes that the announced write was appended.
-    mutating func finishAnnounced() {
-        self.lastOrganization = self.announced.take()?.write.organization ?? ""
+    /// Notes that the announced write was appended, or `nextHeavy` without an announcement.
+    ///
+    /// The other writes of its organization go to the end.
+    mutating func endTurn() {
+        guard let write = self.announced.take()?.write ?? self.removeNextHeavy() else { return }
+        self.queue =
+            self.queue.filter { $0.organization != write.organization }
+            + self.queue.filter { $0.organization == write.organization }
     }
 
     /// Puts the announced write back, if the log has gone on without it or a rollback may go first.
@@ -113,7 +116,7 @@ struct HeldWrites: Sendable {
         return isTaking
     }
 
-    /// Removes the newest writes that exceed the limits.
+    /// Removes the last writes that exceed the limits.
     mutating func removeExcess() -> [Forward] {
         var excess: [Forward] = []
         while self.queue.count > ReplicaLimits.pendingProposalsMax
@@ -127,6 +130,10 @@ struct HeldWrites: Sendable {
     mutating func removeAll() -> [Forward] {
         defer { self = HeldWrites() }
         return (self.urgent + (self.announced.map { [$0.write] } ?? []) + self.queue).map(\.forward)
+    }
+
+    private mutating func removeNextHeavy() -> Write? {
+        self.placeOfNextHeavy.map { self.remove(at: $0) }
     }
 
     private mutating func remove(at place: Int) -> Write {

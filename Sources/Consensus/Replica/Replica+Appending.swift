@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Flags
 internal import PeerProtocol
 internal import Raft
@@ -7,28 +8,27 @@ internal import Raft
 extension Replica {
     /// Appends writes, or holds them while a heavy one is prepared; returns why it does neither.
     mutating func offer(_ writes: [Forward], now: Tick) -> ProposalResult? {
-        let partsMin = self.configuration.applyJobPartsMin
-        let isHeavy = { (write: Forward) in write.isHeavy || write.reserved + 1 >= partsMin }
-        guard self.isAppending, !self.held.isEmpty || writes.contains(where: isHeavy) else {
+        guard self.isAppending, !self.held.isEmpty || writes.contains(where: \.isHeavy) else {
             return self.append(writes, now: now)
         }
-        for var write in writes {
-            write.isHeavy = isHeavy(write)
-            let command = self.command(in: write)
-            self.held.hold(
-                HeldWrites.Write(
-                    forward: write,
-                    organization: command?.organization ?? "",
-                    isUrgent: command?.isUrgent == true
-                )
-            )
-        }
+        for write in writes { self.held.hold(self.labelled(write)) }
         return nil
     }
 
-    /// The command of a write; `nil` if this build does not know it.
-    func command(in write: Forward) -> Command? {
-        LoggedWrite(write.payload, format: FormatLevel.newest, using: self.arena)?.request.command
+    /// A write with its organization and urgency.
+    ///
+    /// Decoding a large request would delay rollbacks, so it counts for the organization of its caller, and is not urgent.
+    func labelled(_ write: Forward) -> HeldWrites.Write {
+        let logged = try? LogCommand.decode(write.payload, using: self.arena)
+        var command: Command?
+        if let request = logged?.request, request.count <= ReplicaLimits.inspectedBytesMax {
+            command = try? WriteRequest.decode(request, using: self.arena).command
+        }
+        return HeldWrites.Write(
+            forward: write,
+            organization: command?.organization ?? logged?.organization ?? "",
+            isUrgent: command?.isUrgent == true
+        )
     }
 
     /// Gives held writes back to their nodes, if this one will not append them.
@@ -45,7 +45,7 @@ extension Replica {
         self.held.interrupt(logEndingAt: self.raft.last.index)
         if let write = self.held.announced?.write.forward {
             guard self.isPrepared(now), self.append([write], now: now) == nil else { return }
-            self.held.finishAnnounced()
+            self.held.endTurn()
         }
         var held = HeldWrites()
         swap(&held, &self.held)
@@ -55,7 +55,7 @@ extension Replica {
             let write = held.nextHeavy
         else { return }
         guard let announcement = Announcement(of: write) else {
-            if self.append([write], now: now) == nil { _ = held.removeNextHeavy() }
+            if self.append([write], now: now) == nil { held.endTurn() }
             return
         }
         if case .appended(let index, _) = self.raft.propose([announcement.payload], now: now) {

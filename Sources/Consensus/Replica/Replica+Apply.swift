@@ -85,9 +85,8 @@ extension Replica {
             return
         }
         self.configuration.willApply?(write.name(at: revision))
-        guard
-            max(write.submittedParts, Int(self.reserved) + 1) < self.configuration.applyJobPartsMin
-        else {
+        // Earlier releases neither announce a heavy write, nor mark one that they forward.
+        guard !self.configuration.isHeavy(self.store.work(applying: write.request.command)) else {
             return self.jobs.start(write, at: revision, on: self.store)
         }
         let applied = self.store.apply(write, at: revision)

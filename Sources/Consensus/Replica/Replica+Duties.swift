@@ -51,7 +51,7 @@ extension Replica {
                 proposal: self.proposalID(CallID(Duties.proposal)),
                 payload: self.dutyPayload(command, time: time),
                 reserved: self.store.revisionsToReserve(for: command),
-                isHeavy: self.store.isHeavy(command)
+                isHeavy: self.configuration.isHeavy(self.store.work(applying: command))
             )
         }
         _ = self.offer(writes, now: now)

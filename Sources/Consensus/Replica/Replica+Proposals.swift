@@ -19,8 +19,8 @@ package struct Submission: Sendable {
     package let time: Timestamp?
     /// The number of revisions to reserve before it: see `FlagStore.revisionsToReserve`.
     package let reserved: Int
-    /// See `FlagStore.isHeavy`.
-    package let isHeavy: Bool
+    /// See `FlagStore.work(applying:)`.
+    package let work: Int
 
     package init(
         call: CallID,
@@ -30,9 +30,9 @@ package struct Submission: Sendable {
         isUrgent: Bool = false,
         time: Timestamp? = nil,
         reserved: Int = 0,
-        isHeavy: Bool = false
+        work: Int = 0
     ) {
-        self.isHeavy = isHeavy
+        self.work = work
         self.reserved = reserved
         self.call = call
         self.payload = payload
@@ -74,7 +74,7 @@ extension Replica {
             isUrgent: submission.isUrgent,
             time: submission.time,
             reserved: submission.reserved,
-            isHeavy: submission.isHeavy,
+            isHeavy: self.configuration.isHeavy(submission.work),
             acceptedAt: now
         )
         self.shares.add(size, of: organization)
@@ -184,9 +184,10 @@ extension Replica {
             self.propose(forwards, now: now)
             return
         }
-        let urgent = forwards.filter { self.command(in: $0)?.isUrgent == true }
+        let writes = forwards.map { self.labelled($0) }
+        let urgent = writes.filter(\.isUrgent).map(\.forward)
         if !urgent.isEmpty { self.propose(urgent, now: now) }
-        let others = forwards.filter { self.command(in: $0)?.isUrgent != true }
+        let others = writes.filter { !$0.isUrgent }.map(\.forward)
         self.refuse(others, leader: nil, overloaded: true, now: now)
     }
 

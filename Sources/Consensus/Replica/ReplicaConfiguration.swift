@@ -26,8 +26,8 @@ package struct ReplicaConfiguration: Sendable {
     package var webURL = ""
     /// How much of the log is kept for followers that are behind.
     package var compaction = CompactionPolicy()
-    /// The number of parts from which a change set is applied on another thread.
-    package var applyJobPartsMin = ReplicaLimits.applyJobPartsMin
+    /// The work from which a write is heavy.
+    package var heavyWorkMin = FlagsLimits.heavyWorkMin
     /// Sees each command before it is applied, and `nil` afterwards, so that a crash can name it.
     package var willApply: (@Sendable (EntryName?) -> Void)?
     /// How many bytes of snapshots this node sends at most, in all.
@@ -78,4 +78,9 @@ package struct CompactionPolicy: Hashable, Sendable {
         self.stepEntries = stepEntries
         self.stepBytes = stepBytes
     }
+}
+
+extension ReplicaConfiguration {
+    /// Whether a write of this work is announced, and applied on another thread; nodes need not agree.
+    func isHeavy(_ work: Int) -> Bool { work >= self.heavyWorkMin }
 }

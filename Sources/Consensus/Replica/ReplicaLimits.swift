@@ -28,8 +28,8 @@ package enum ReplicaLimits {
     /// Writes that are proposed at once, and their bytes unless a single one is larger.
     package static let proposalLotMax = 4_096
     package static let proposalLotBytesMax = 4 << 20
-    /// A change set with this many parts takes some milliseconds, and is applied on another thread.
-    package static let applyJobPartsMin = 500
+    /// The largest request that a leader decodes to find its place among held writes; a portion of a change set fits.
+    package static let inspectedBytesMax = 256 << 10
     /// How often the rollbacks of one organization can go before the same heavy write, so that none can stop it.
     package static let interruptionsMax = 8
     /// How long writes rest after a node that was taken for the leader refused them.

@@ -2,21 +2,16 @@ package import Flags
 
 /// Estimates of the work of commands and explanations, in about nanoseconds.
 extension FlagStore {
-    private static let workPerPart = 20_000
+    /// The least work of a part of a change set.
+    package static let workPerPart = 20_000
     private static let workPerByte = 10
     private static let workPerClause = 5_000
     private static let workPerListedValue = 800
     private static let workPerSearchedValue = 40
-    /// What the commands of all other organizations may have to wait for.
-    private static let lightWorkMax = 10_000_000
 
-    /// Whether applying a command can take so long that no rollback should wait behind it.
-    ///
-    /// Only the order of the log follows from it, so nodes need not agree.
-    package func isHeavy(_ command: Command) -> Bool {
-        guard case .tenancy(let tenancy) = command else {
-            return self.work(changing: command) > Self.lightWorkMax
-        }
+    /// The work of applying a command; that of a change set is counted only until it is heavy.
+    package func work(applying command: Command) -> Int {
+        guard case .tenancy(let tenancy) = command else { return self.work(changing: command) }
         var set: StoredChangeSet?
         var last: ChangeSetPortion?
         switch tenancy.kind {
@@ -29,17 +24,17 @@ extension FlagStore {
         case .removeEnvironment, .removeOrganization, .erasePerson:
             let tenant = self.tenants[command.organization]
             let objects = (tenant?.flagCount ?? 0) + (tenant?.companies.count ?? 0)
-            return objects * Self.workPerPart > Self.lightWorkMax
-        default: return false
+            return objects * Self.workPerPart
+        default: return 0
         }
         // The node that asks may not have applied the staged portions yet.
         let count = last.map { Int($0.offset) + $0.parts.count } ?? set?.set.count ?? 0
         var work = count * Self.workPerPart + Int(set?.set.bytes ?? 0) * Self.workPerByte
         for part in ((set?.portions ?? []) + [last?.parts ?? []]).joined() {
-            guard work <= Self.lightWorkMax else { break }
+            guard work < FlagsLimits.heavyWorkMin else { break }
             work += self.work(changing: part.command)
         }
-        return work > Self.lightWorkMax
+        return work
     }
 
     /// What an explanation takes beyond the evaluation: it searches the lists of segments for similar values.
@@ -61,7 +56,7 @@ extension FlagStore {
     }
 
     /// The work of a change of a flag or a segment, which checks and compiles all its rules and lists; 0 for other commands.
-    package func work(changing command: Command) -> Int {
+    private func work(changing command: Command) -> Int {
         var work = self.flag(changedBy: command).map { Self.work(of: $0.flag.targeting) } ?? 0
         switch command {
         case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):

@@ -18,6 +18,8 @@ extension FlagsLimits {
     package static let requestWorkMax = 2_000_000_000
     /// The same on an event loop, which all organizations share.
     package static let loopWorkMax = 1_000_000
+    /// The work of applying a write from which no rollback should wait behind it.
+    package static let heavyWorkMin = 10_000_000
     /// The maximum size of an attribute for a substring search, in UTF-8 bytes.
     public static let searchedBytesMax = 8_192
     /// The product of a text's bytes and a program's instructions that costs one step.

@@ -29,6 +29,7 @@ struct RelayHost: FeatureHost {
 
     func commit(
         _ write: WriteRequest,
+        work: Int?,
         as caller: Caller,
         claim: KeyClaim?
     ) throws(Status) -> Outcome { throw .notOnRelay }

@@ -95,7 +95,7 @@ extension SimulatedNode {
         configuration.adaptsTiming = plan.core.adaptsTiming
         configuration.startNumber = self.starts
         // Nodes must agree, whichever thread applies a set.
-        if self.starts % 3 != 0 { configuration.applyJobPartsMin = 2 }
+        if self.starts % 3 != 0 { configuration.heavyWorkMin = 2 * FlagStore.workPerPart }
         configuration.compaction = plan.parameters.snapshots.compaction
         configuration.snapshotBytesPerSecond = plan.parameters.snapshots.bytesPerSecond
         configuration.partialSnapshot = self.incoming.map {

@@ -153,6 +153,7 @@ extension SimulatedWorld {
             authority: .platform,
             request: request.encode(using: self.arena)
         )
+        let store = node.replica?.storeInPlace()
         return .write(
             Submission(
                 call: CallID(call),
@@ -160,7 +161,9 @@ extension SimulatedWorld {
                 isRepeatable: isRepeatable || request.session != .zero,
                 isUrgent: request.command.isUrgent,
                 time: time,
-                reserved: node.replica?.storeInPlace().revisionsToReserve(for: request.command) ?? 0
+                reserved: store?.revisionsToReserve(for: request.command) ?? 0,
+                // Some come as from an earlier release, and are not announced.
+                work: call % 4 == 0 ? 0 : store?.work(applying: request.command) ?? 0
             )
         )
     }

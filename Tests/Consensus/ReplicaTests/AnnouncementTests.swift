@@ -10,7 +10,13 @@ import Testing
 /// Heavy writes, which nodes prepare before the leader appends them.
 struct AnnouncementTests {
     private static let ids: ClosedRange<UInt64> = 1...3
-    private static let parts = ReplicaLimits.applyJobPartsMin
+    /// The fewest that make a set heavy.
+    private static let parts = 500
+    private static let costly = Clause(
+        attribute: "a",
+        .matches,
+        (0..<2).map { .string("(?i)[\u{100}-\u{10FFFF}]\($0)") }
+    )
     private let cluster = TestCluster(voters: 3)
 
     init() {
@@ -35,7 +41,9 @@ struct AnnouncementTests {
         at id: UInt64 = 2,
         of name: String = "greedy",
         _ prefix: String = "f"
-    ) -> CallID {
+    ) -> CallID { self.write(self.set(of: name, prefix), at: id) }
+
+    private func set(of name: String, _ prefix: String) -> Command {
         let parts = (0..<Self.parts).map {
             ChangePart(
                 .createFlag(Self.place(name), FlagDefinition(key: FlagKey("\(prefix)\($0)")))
@@ -45,7 +53,7 @@ struct AnnouncementTests {
             organization: name,
             portion: ChangeSetPortion(organization: name, parts: parts)
         )
-        return self.write(.tenancy(TenancyCommand(kind: .submitChanges(submission))), at: id)
+        return .tenancy(TenancyCommand(kind: .submitChanges(submission)))
     }
 
     private func write(_ command: Command, at id: UInt64 = 3) -> CallID {
@@ -64,6 +72,13 @@ struct AnnouncementTests {
 
     private func revision(_ call: CallID) -> Revision? {
         if case .judged(.done(let revision))? = self.cluster.result(call) { revision } else { nil }
+    }
+
+    /// Lets all calls end, and returns their places in the order of the log.
+    private func order(of calls: [CallID]) throws -> [Int] {
+        for _ in calls { self.performJobs() }
+        let revisions = try calls.map { try #require(self.revision($0)) }
+        return revisions.indices.sorted { revisions[$0] < revisions[$1] }
     }
 
     private func expectAgreement() {
@@ -133,9 +148,37 @@ struct AnnouncementTests {
             self.submitSet(of: "third"),
             self.write(.createFlag(Self.place("quiet"), FlagDefinition(key: FlagKey("new")))),
         ]
-        for _ in 0..<3 { self.performJobs() }
-        let revisions = try calls.map { try #require(self.revision($0)) }
-        #expect(revisions.indices.sorted { revisions[$0] < revisions[$1] } == [0, 4, 3, 1, 2])
+        #expect(try self.order(of: calls) == [0, 4, 3, 1, 2])
+    }
+
+    @Test func twoOrganizationsDoNotKeepAThirdWaiting() throws {
+        let calls = [
+            self.submitSet(), self.submitSet("g"), self.submitSet(of: "third"),
+            self.submitSet(of: "third", "g"), self.submitSet(of: "quiet"),
+        ]
+        #expect(try self.order(of: calls) == [0, 2, 4, 1, 3])
+    }
+
+    @Test func heavyRestoresTakeTurnsToo() throws {
+        var flag = FlagDefinition(key: FlagKey("pay"))
+        flag.targeting.rules = [Rule(id: "r", clauses: [Self.costly], serve: .variation("on"))]
+        let restore = Command.restoreFlag(Self.place("greedy"), flag.key, flag, from: Revision(4))
+        let calls = [
+            self.submitSet(), self.submitSet("g"), self.write(restore), self.submitSet(of: "third"),
+        ]
+        #expect(try self.order(of: calls) == [0, 3, 2, 1])
+    }
+
+    @Test func aLargeRestoreWaitsLikeOtherWrites() throws {
+        var flag = FlagDefinition(key: FlagKey("pay"))
+        flag.description = String(repeating: "d", count: ReplicaLimits.inspectedBytesMax)
+        let set = self.submitSet()
+        let restore = self.write(
+            .restoreFlag(Self.place("quiet"), flag.key, flag, from: Revision(7))
+        )
+        #expect(self.cluster.result(restore) == nil)
+        self.performJobs()
+        #expect(self.revision(set) != nil && self.cluster.result(restore) != nil)
     }
 
     @Test func heldWritesReachTheNextLeader() {
@@ -143,6 +186,16 @@ struct AnnouncementTests {
         self.cluster.lead(2)
         for _ in 0..<3 { self.performJobs() }
         #expect(calls.allSatisfy { self.revision($0) != nil })
+        self.expectAgreement()
+    }
+
+    @Test func aSetThatAnEarlierReleaseForwardsIsAppliedByAJob() {
+        let request = WriteRequest(command: self.set(of: "greedy", "f"))
+        let set = self.cluster.write(2, request, estimatesWork: false)
+        self.cluster.run(1_000)
+        #expect(self.cluster.result(set) == nil)
+        self.performJobs()
+        #expect(self.revision(set) != nil)
         self.expectAgreement()
     }
 
@@ -155,23 +208,19 @@ struct AnnouncementTests {
             )
         }
         let store = self.cluster.replica(1).store
-        #expect(store.isHeavy(segment(rules: 200)) && !store.isHeavy(segment(rules: 2)))
+        #expect(store.work(applying: segment(rules: 200)) >= FlagsLimits.heavyWorkMin)
+        #expect(store.work(applying: segment(rules: 2)) < FlagsLimits.heavyWorkMin)
     }
 
     @Test func costlyPatternsAreHeavyUntilTheyAreStored() throws {
         var flag = FlagDefinition(key: FlagKey("wide"))
-        let clause = Clause(
-            attribute: "a",
-            .matches,
-            (0..<2).map { .string("(?i)[\u{100}-\u{10FFFF}]\($0)") }
-        )
-        flag.targeting.rules = [Rule(id: "r", clauses: [clause], serve: .variation("on"))]
+        flag.targeting.rules = [Rule(id: "r", clauses: [Self.costly], serve: .variation("on"))]
         let create = self.write(.createFlag(Self.place("greedy"), flag))
         #expect(self.cluster.result(create) == nil)
         self.performJobs()
         #expect(self.revision(create) != nil)
         var patch = FlagPatch()
-        patch.rules = [Rule(id: "renamed", clauses: [clause], serve: .variation("on"))]
+        patch.rules = [Rule(id: "renamed", clauses: [Self.costly], serve: .variation("on"))]
         #expect(
             self.revision(self.write(.updateFlag(Self.place("greedy"), flag.key, patch))) != nil
         )

@@ -44,7 +44,12 @@ extension TestCluster {
     /// Writes as the shell does: with the cluster's time, or the node's own before it knows any;
     /// `ahead` of it by the clock of a node of an earlier version.
     @discardableResult
-    func write(_ id: UInt64, _ request: WriteRequest, ahead: Int64 = 0) -> CallID {
+    func write(
+        _ id: UInt64,
+        _ request: WriteRequest,
+        ahead: Int64 = 0,
+        estimatesWork: Bool = true
+    ) -> CallID {
         let call = self.call()
         let time =
             self.replica(id).clock.time(at: self.now) ?? self.wallTime(of: NodeID(id))
@@ -65,7 +70,7 @@ extension TestCluster {
             isUrgent: request.command.isUrgent,
             time: ahead == 0 ? time : nil,
             reserved: self.replica(id).store.revisionsToReserve(for: request.command),
-            isHeavy: self.replica(id).store.isHeavy(request.command)
+            work: estimatesWork ? self.replica(id).store.work(applying: request.command) : 0
         )
         self.input(id) { $0.submit(submission, now: self.now) }
         return call

@@ -30,7 +30,13 @@ extension ClientLoop {
         }
         call.isStale = false
         let packed = prepared.completed?.encode() ?? packed
-        call.userState = self.submit(write, packed: packed, as: caller, for: call) { result in
+        call.userState = self.submit(
+            write,
+            packed: packed,
+            work: prepared.work,
+            as: caller,
+            for: call
+        ) { result in
             // It holds the write's room in the budget.
             defer { extendLifetime(prepared) }
             switch result {
@@ -74,10 +80,13 @@ extension ClientLoop {
 
     /// Hands a write to the consensus loop.
     ///
-    /// - Parameter packed: the request as it goes into the log.
+    /// - Parameters:
+    ///   - packed: the request as it goes into the log.
+    ///   - work: that of applying it, if it is estimated already.
     func submit(
         _ write: WriteRequest,
         packed: [UInt8],
+        work: Int? = nil,
         as caller: Caller,
         claim: KeyClaim? = nil,
         for call: (any ServiceCall)?,
@@ -120,7 +129,7 @@ extension ClientLoop {
                     isProposal: write.isProposal,
                     by: caller.actor
                 ),
-                isHeavy: self.store.isHeavy(write.command)
+                work: work ?? self.store.work(applying: write.command)
             )
             return .submit(submission)
         }

@@ -44,11 +44,19 @@ struct NodeHost: FeatureHost {
 
     func commit(
         _ write: WriteRequest,
+        work: Int?,
         as caller: Caller,
         claim: KeyClaim?
     ) async throws(Status) -> Outcome {
         try await self.ask { loop, call, promise in
-            loop.submit(write, packed: write.encode(), as: caller, claim: claim, for: call) {
+            loop.submit(
+                write,
+                packed: write.encode(),
+                work: work,
+                as: caller,
+                claim: claim,
+                for: call
+            ) {
                 promise.resolve($0)
             }
         }

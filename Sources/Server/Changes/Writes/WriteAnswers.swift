@@ -12,6 +12,8 @@ package struct PreparedWrite: Sendable {
     package let completed: WriteRequest?
     /// The answer as planned.
     package let answer: WriteResponse
+    /// See `FlagStore.work(applying:)`.
+    package let work: Int
     /// A result up to this revision is that of an earlier write with the same sequence number.
     fileprivate let replayedThrough: Revision
     fileprivate let growth: Growth
@@ -44,11 +46,13 @@ extension ChangesFeature {
         }
         guard !write.isDryRun, write.command.queries.isEmpty,
             context.store.changeSet(approvedBy: write.command) == nil,
-            !write.needsForecast(in: context.store), !write.isCostly(in: context.store)
+            !write.needsForecast(in: context.store), !write.command.hasPatterns
         else { return nil }
+        let work = context.store.work(applying: write.command)
+        guard work <= FlagsLimits.loopWorkMax else { return nil }
         try self.validate(write, in: context.store)
         let completed = try write.completed(on: context.store)
-        var prepared = try self.plan(write, completed: completed, in: context)
+        var prepared = try self.plan(write, completed: completed, work: work, in: context)
         prepared.reservation = try context.node.admission.admit(prepared.growth, in: context.store)
         return prepared
     }
@@ -67,14 +71,24 @@ extension ChangesFeature {
             now: context.host.now,
             on: context.node
         )
+        let work = store.work(applying: write.command)
         let plan = { @Sendable () throws(Status) in
-            try self.plan(request, completed: write, queryWarnings: warnings, in: planning)
+            try self.plan(
+                request,
+                completed: write,
+                work: work,
+                queryWarnings: warnings,
+                in: planning
+            )
         }
         let prepared: PreparedWrite
         // Trying a change set can take long.
         if let set = store.changeSet(approvedBy: write.command) {
             prepared = try await context.compute(for: set.organization, plan)
-        } else if write.needsForecast(in: store) || write.isCostly(in: store) {
+        } else if write.needsForecast(in: store) || work > FlagsLimits.loopWorkMax
+            || write.command.hasPatterns
+        {
+            // The warnings about expressions compile the stored ones too.
             prepared = try await context.host.compute(write.workload, plan)
         } else {
             prepared = try plan()
@@ -82,7 +96,7 @@ extension ChangesFeature {
         let reservation = try await context.admit(prepared.growth)
         defer { extendLifetime(reservation) }
         guard !write.isDryRun else { return prepared.answer }
-        let revision = try await context.commit(write, answer: prepared.answer)
+        let revision = try await context.commit(write, work: work, answer: prepared.answer)
         return prepared.answer(at: revision)
     }
 
@@ -111,7 +125,7 @@ extension ChangesFeature {
         let complete = { @Sendable [flag] () throws(Status) in
             try write.completed(on: context.store, restoring: flag) ?? write
         }
-        guard write.isCostly(in: context.store) || flag?.targeting.rules.hasPatterns == true else {
+        guard write.command.hasPatterns || flag?.targeting.rules.hasPatterns == true else {
             return try complete()
         }
         return try await context.host.compute(write.workload, complete)
@@ -121,6 +135,7 @@ extension ChangesFeature {
     private func plan(
         _ request: WriteRequest,
         completed: WriteRequest?,
+        work: Int,
         queryWarnings: [Phrase] = [],
         in context: PlanningContext
     ) throws(Status) -> PreparedWrite {
@@ -164,6 +179,7 @@ extension ChangesFeature {
         return PreparedWrite(
             completed: completed,
             answer: answer,
+            work: work,
             replayedThrough: canReplay ? context.store.applied : .zero,
             growth: Growth(by: write, in: context.store)
         )
@@ -237,10 +253,5 @@ extension WriteRequest {
     fileprivate var workload: Workload {
         let organization = self.command.organization
         return self.command.isUrgent ? .rollback(of: organization) : .query(of: organization)
-    }
-
-    /// Whether checking it takes too long for an event loop; the warnings about expressions compile the stored ones too.
-    fileprivate func isCostly(in store: FlagStore) -> Bool {
-        self.command.hasPatterns || store.work(changing: self.command) > FlagsLimits.loopWorkMax
     }
 }

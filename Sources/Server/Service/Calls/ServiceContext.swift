@@ -160,14 +160,17 @@ package final class ServiceContext: Sendable {
 
     /// Commits a write in the caller's name, and returns its revision.
     ///
-    /// - Parameter answer: the answer as planned, which is kept with the call's idempotency key; `nil` if another write follows.
+    /// - Parameters:
+    ///   - work: that of applying it, if it is estimated already.
+    ///   - answer: the answer as planned, which is kept with the call's idempotency key; `nil` if another write follows.
     package func commit(
         _ write: WriteRequest,
+        work: Int? = nil,
         answer: (any WireMessage)?
     ) async throws(Status) -> Revision {
         self.progress.withLock { $0 = Progress(hasSubmitted: true) }
         let claim = answer.flatMap { self.key?.claim(answer: $0) }
-        switch try await self.host.commit(write, as: self.caller, claim: claim) {
+        switch try await self.host.commit(write, work: work, as: self.caller, claim: claim) {
         case .done(let revision): return revision
         case .refused(let refusal):
             let store = try await self.host.state()

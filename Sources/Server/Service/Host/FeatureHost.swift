@@ -21,9 +21,11 @@ package protocol FeatureHost: Sendable {
 
     /// Replicates a write, and returns the state machine's result once `state()` contains it.
     ///
+    /// - Parameter work: that of applying it, if it is estimated already.
     /// - Throws: if the write was not logged; with the code `unknown` or `cancelled`, it may have been.
     func commit(
         _ write: WriteRequest,
+        work: Int?,
         as caller: Caller,
         claim: KeyClaim?
     ) async throws(Status) -> Outcome
@@ -63,7 +65,12 @@ extension FeatureHost {
         _ write: WriteRequest,
         as caller: Caller? = nil
     ) async throws(Status) -> Outcome {
-        try await self.commit(write, as: caller ?? Caller(node: self.node.id), claim: nil)
+        try await self.commit(
+            write,
+            work: nil,
+            as: caller ?? Caller(node: self.node.id),
+            claim: nil
+        )
     }
 }
 
