@@ -41,7 +41,7 @@ struct MemoryTests {
         var log = Log.prepared(isCurrent: true)
         let removal = Command.removeSegment(Log.production, key: "s")
         for command in [self.segment(100), self.segment(300), self.segment(10), removal] {
-            let expected = log.store.memoryBytes(of: "acme") + log.store.growth(by: command)
+            let expected = log.store.memoryBytes(of: "acme") + log.store.growth(by: command).bytes
             log.apply(command)
             #expect(log.store.memoryBytes(of: "acme") == expected)
         }
@@ -53,9 +53,10 @@ struct MemoryTests {
             let override = Override(level: .company, subject: "c1", variation: variation)
             return .setOverride(Log.production, Log.checkout, override)
         }
-        #expect(log.store.growth(by: override("on")) > 0)
-        #expect(log.store.growth(by: override("off")) == 0)
+        #expect(log.store.growth(by: override("on")).bytes > 0)
+        let off = log.store.growth(by: override("off"))
+        #expect(off.bytes == 0 && off.spareBytes > 0)
         log.apply(override("off"))
-        #expect(log.store.growth(by: override("on")) == 0)
+        #expect(!log.store.growth(by: override("on")).isLimited)
     }
 }

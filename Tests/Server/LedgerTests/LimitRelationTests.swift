@@ -17,14 +17,14 @@ struct LimitRelationTests {
 
     @Test func aFewOrganizationsCannotFillASnapshot() {
         let company = Company(new: "c", of: "o")
-        let smallestRow = FlagStore().growth(by: .putCompany(company))
+        let smallestRow = FlagStore().growth(by: .putCompany(company)).bytes
         #expect(10 * BudgetLimits.memoryBytesDefault / smallestRow < self.ledger.stateRowsMax)
         #expect(UInt64(100 * BudgetLimits.diskBytesDefault) < self.ledger.snapshotBytesMax)
     }
 
     @Test func theDefaultBudgetHoldsTheLargestChangeSetAndTheMostCompanies() {
         let name = String(repeating: "c", count: FlagsLimits.tenantBytesMax)
-        let company = FlagStore().growth(by: .putCompany(Company(new: name, of: name)))
+        let company = FlagStore().growth(by: .putCompany(Company(new: name, of: name))).bytes
         let bytes =
             FlagsLimits.companiesPerOrganizationMax * company + 3 * Int(ChangeSetLimits.bytesMax)
         #expect(bytes < BudgetLimits.memoryBytesDefault)

@@ -1,4 +1,3 @@
-import BanderaClientProtocol
 import BanderaWire
 import FlagStore
 import Flags
@@ -19,7 +18,7 @@ struct GrowthAdmissionTests {
         func admitted(beyondBudget bytes: Int) -> [Bool] {
             admission.note { $0.diskBytes["acme"] = BudgetLimits.diskBytesDefault + bytes }
             return commands.map { command in
-                let growth = Growth(by: WriteRequest(command: command), in: store)
+                let growth = store.growth(by: command)
                 guard case .success = Result(catching: { try admission.admit(growth, in: store) })
                 else { return false }
                 return true

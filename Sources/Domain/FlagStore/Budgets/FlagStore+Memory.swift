@@ -24,11 +24,21 @@ extension FlagStore {
             + (self.tenants[organization]?.proposals.weight ?? 0)
     }
 
-    /// About the bytes that a command would add to its organization; negative if it frees some.
+    /// About what a command would add to its organization.
     ///
-    /// It is 0 for what must always be possible: emergency rollbacks, turning off, and managing access. Of an existing
+    /// It is nothing for what must always be possible: emergency rollbacks, turning off, and managing access. Of an existing
     /// object, only the lists count, so a longer name is no growth.
-    package func growth(by command: Command) -> Int {
+    package func growth(by command: Command) -> Growth {
+        var growth = Growth(of: command.organization)
+        var isSpare = false
+        growth.bytes = self.bytes(addedBy: command, &isSpare)
+        growth.isEdit = command.isEdit
+        if isSpare { growth.spare() }
+        return growth
+    }
+
+    /// - Parameter isSpare: is set if the bytes may use the reserve.
+    private func bytes(addedBy command: Command, _ isSpare: inout Bool) -> Int {
         switch command {
         case .putOrganization(let organization):
             return self.tenants[organization.id] == nil ? Weights.organization : 0
@@ -60,13 +70,13 @@ extension FlagStore {
             patch.fill(&definition)
             return definition.listWeight - before
         case .restoreFlag(let environment, let key, let definition, _):
-            guard !self.hasReserve(environment.organization), let old = self.flag(environment, key)
-            else { return 0 }
+            guard let old = self.flag(environment, key) else { return 0 }
+            isSpare = true
             return definition.listWeight - old.flag.definition.listWeight
         case .setOverride(let environment, let key, let override):
-            return self.growth(by: [override], of: key, in: environment)
+            return self.bytes(addedBy: [override], to: key, in: environment, &isSpare)
         case .startRelease(_, _, let plan): return Weights.record + plan.packedWeight
-        case .tenancy(let command): return self.growth(by: command.kind)
+        case .tenancy(let command): return self.bytes(addedBy: command.kind, &isSpare)
         case .openSession, .archiveFlag, .emergencyRollback, .removeOverride,
             .removePlan, .putMember, .removeMember, .createToken, .revokeToken, .controlRelease,
             .acknowledgeAlert, .recordSchedule, .advanceRelease, .recordUsage, .cluster:
@@ -74,11 +84,11 @@ extension FlagStore {
         }
     }
 
-    private func growth(by kind: TenancyCommand.Kind) -> Int {
+    private func bytes(addedBy kind: TenancyCommand.Kind, _ isSpare: inout Bool) -> Int {
         switch kind {
         case .deleteFlag(let environment, let key): -(self.flag(environment, key)?.weight ?? 0)
         case .changeOverrides(let environment, let key, _, let set):
-            self.growth(by: set, of: key, in: environment)
+            self.bytes(addedBy: set, to: key, in: environment, &isSpare)
         case .startExperiment(_, _, let plan): Weights.record + plan.packedWeight
         case .putCodeScan(let scan):
             scan.weight - (self.states[scan.environment]?.codeScans[scan.repository]?.weight ?? 0)
@@ -91,10 +101,11 @@ extension FlagStore {
         }
     }
 
-    private func growth(
-        by overrides: [Override],
-        of key: FlagKey,
-        in environment: EnvironmentID
+    private func bytes(
+        addedBy overrides: [Override],
+        to key: FlagKey,
+        in environment: EnvironmentID,
+        _ isSpare: inout Bool
     ) -> Int {
         guard let flag = self.flag(environment, key)?.flag else { return 0 }
         let subject = { (one: Override) in
@@ -102,22 +113,13 @@ extension FlagStore {
         }
         let known = Set(flag.targeting.overrides.map(subject))
         let added = overrides.filter { !known.contains(subject($0)) }
-        let turnsOff =
-            added.allSatisfy { $0.variation == flag.offVariation }
-            && self.hasReserve(environment.organization)
-        return turnsOff ? 0 : added.packedWeight
-    }
-
-    /// Without this ceiling, earlier revisions and overrides that turn a flag off could fill every flag.
-    private func hasReserve(_ organization: String) -> Bool {
-        let budget = self.quotas(of: organization)?.memoryBytes ?? 0
-        return self.memoryBytes(of: organization) < budget + BudgetLimits.reserveBytes
+        isSpare = added.allSatisfy { $0.variation == flag.offVariation }
+        return added.packedWeight
     }
 }
 
 extension Command {
-    /// Whether it can add a large row to the history, or a long text to memory, although it is no growth.
-    package var isEdit: Bool {
+    fileprivate var isEdit: Bool {
         switch self {
         case .putSegment, .putCompany, .putPlan: true
         case .updateFlag(_, _, let patch):

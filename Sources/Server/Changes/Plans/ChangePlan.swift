@@ -42,8 +42,8 @@ package struct ChangePlan: Sendable {
     private var approverWarnings: [Phrase] = []
     /// The refusal that a waiting change would meet now.
     package internal(set) var problem: Phrase?
-    /// The bytes that the changes add to the organization's memory.
-    private var addedBytes = 0
+    /// The sum of the growth by each change.
+    private var added: Growth
     /// See `ChangeDraft.turnsOff`.
     var turnsOff = false
     /// Empty once the plan is concluded.
@@ -54,6 +54,7 @@ package struct ChangePlan: Sendable {
         self.organization = organization
         self.outlook = outlook
         self.after = outlook.store
+        self.added = Growth(of: organization)
     }
 
     package var before: FlagStore { self.outlook.store }
@@ -69,13 +70,10 @@ package struct ChangePlan: Sendable {
 
     /// What the changes add, as admission judges it.
     package func growth(isProposal: Bool) -> Growth {
-        Growth(
-            self.turnsOff ? 0 : self.addedBytes,
-            isEdit: self.writes.contains(where: \.command.isEdit),
-            waits: isProposal || self.at != nil,
-            of: self.organization,
-            in: self.before
-        )
+        var growth = self.added
+        growth.waits = isProposal || self.at != nil
+        if self.turnsOff { growth.spare() }
+        return growth
     }
 
     /// The number of approvals that it requires.
@@ -128,7 +126,7 @@ extension ChangePlan {
             let warnings = write.warnings(on: store, at: self.at ?? context.now, in: context)
             self.warn(isOneOfMany ? warnings.map { .aboutObject(write.part.phrase, $0) } : warnings)
         }
-        self.addedBytes += store.growth(by: write.command)
+        self.added.add(store.growth(by: write.command))
         return store.rights(for: write.part)
     }
 

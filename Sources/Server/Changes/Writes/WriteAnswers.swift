@@ -154,6 +154,7 @@ extension ChangesFeature {
         var context = context
         context.signals = self.measurement.signals
         var warnings: [Phrase]
+        var growth: Growth
         var impact: ChangeImpact?
         let mayAffectUsers = write.command.mayAffectUsers
         // Only the log refuses a write: this node's state can be behind it.
@@ -161,6 +162,7 @@ extension ChangesFeature {
             let plan = try? ChangePlan(writes: [write], in: context)
         {
             warnings = plan.warnings
+            growth = plan.growth(isProposal: write.isProposal)
             if write.isDryRun || mayAffectUsers || plan.impact.affectsUsers { impact = plan.impact }
             if write.isDryRun {
                 answer.rights = plan.requiredRights
@@ -168,6 +170,8 @@ extension ChangesFeature {
             }
         } else {
             warnings = write.warnings(on: context.store, at: context.now, in: context)
+            growth = context.store.growth(by: write.command)
+            growth.waits = write.isProposal
         }
         if impact == nil, !mayAffectUsers {
             impact = context.store.impact(ofValuesIn: write.command, at: context.now)
@@ -181,7 +185,7 @@ extension ChangesFeature {
             answer: answer,
             work: work,
             replayedThrough: canReplay ? context.store.applied : .zero,
-            growth: Growth(by: write, in: context.store)
+            growth: growth
         )
     }
 }

@@ -4,46 +4,6 @@ package import FlagStore
 internal import Flags
 internal import Synchronization
 
-/// What a write or a change set adds to the memory of an organization.
-package struct Growth: Sendable {
-    let organization: String
-    /// 0 or less if it adds nothing.
-    let bytes: Int
-    /// Whether it needs the reserve even if it adds nothing; see `Command.isEdit`.
-    let isEdit: Bool
-
-    /// Whether a limit can reject it.
-    var isLimited: Bool { self.bytes > 0 || self.isEdit }
-
-    /// - Parameters:
-    ///   - bytes: the sum of `FlagStore.growth(by:)`.
-    ///   - waits: whether it is proposed or scheduled, and so takes memory until it runs.
-    package init(
-        _ bytes: Int,
-        isEdit: Bool,
-        waits: Bool,
-        of organization: String,
-        in store: FlagStore
-    ) {
-        self.isEdit = isEdit
-        self.organization = organization
-        let lacksReserve =
-            waits && store.waitingBytes(of: organization) >= BudgetLimits.reserveBytes
-        self.bytes = lacksReserve ? max(bytes, 1) : bytes
-    }
-
-    /// The growth by a single write.
-    package init(by write: WriteRequest, in store: FlagStore) {
-        self.init(
-            store.growth(by: write.command),
-            isEdit: write.command.isEdit,
-            waits: write.isProposal,
-            of: write.command.organization,
-            in: store
-        )
-    }
-}
-
 /// Rejects growth beyond an organization's budgets or the limits of the nodes, before the log.
 ///
 /// No budget prevents an emergency rollback, turning a flag off, or a deletion.
@@ -132,11 +92,22 @@ package final class GrowthAdmission: Sendable {
     @discardableResult
     package func admit(_ growth: Growth, in store: FlagStore) throws(Status) -> Reservation? {
         guard growth.isLimited else { return nil }
+        let needsBudget =
+            growth.bytes > 0
+            || growth.waits
+                && store.waitingBytes(of: growth.organization) >= BudgetLimits.reserveBytes
         let budget = self.budget(of: growth.organization, in: store)
         let refusal = self.state.withLock { state -> Refusal? in
             var memory = budget.memory
             memory.usedBytes += UInt64(state.reserved[growth.organization] ?? 0)
-            guard let cause = state.readings.obstacle(to: growth, memory, budget.disk) else {
+            guard
+                let cause = state.readings.obstacle(
+                    to: growth,
+                    needsBudget: needsBudget,
+                    memory,
+                    budget.disk
+                )
+            else {
                 if growth.bytes > 0 {
                     state.reserved[growth.organization, default: 0] += growth.bytes
                 }
@@ -151,18 +122,22 @@ package final class GrowthAdmission: Sendable {
 }
 
 extension GrowthAdmission.Readings {
+    /// - Parameter needsBudget: whether it must fit without the reserve.
     fileprivate func obstacle(
         to growth: Growth,
+        needsBudget: Bool,
         _ memory: ByteBudget,
         _ disk: ByteBudget
     ) -> GrowthAdmission.Cause? {
-        let reserve = growth.bytes > 0 ? 0 : UInt64(BudgetLimits.reserveBytes)
-        if growth.bytes >= 0, memory.usedBytes + UInt64(growth.bytes) > memory.budgetBytes + reserve
-        {
+        let (room, all) = (
+            memory.budget.bytes - memory.used.bytes, growth.bytes + growth.spareBytes
+        )
+        let reserve = BudgetLimits.reserveBytes
+        if needsBudget && max(1, growth.bytes) > room || all >= 0 && all > room + reserve {
             return .memoryBudget
         }
-        if disk.usedBytes >= disk.budgetBytes + reserve { return .diskBudget }
-        guard growth.bytes > 0 else { return nil }
+        if disk.used.bytes >= disk.budget.bytes + (needsBudget ? 0 : reserve) { return .diskBudget }
+        guard needsBudget else { return nil }
         if self.isMemoryLow || self.isPeerMemoryLow { return .nodeMemory }
         return self.isRecordStoreFull ? .recordStore : nil
     }
@@ -184,7 +159,7 @@ extension Refusal {
                     name,
                     memory.used,
                     memory.budget,
-                    ByteSize(max(1, growth.bytes))
+                    ByteSize(max(1, growth.bytes + growth.spareBytes))
                 )
             )
         case .diskBudget:
