@@ -5,8 +5,8 @@ internal import Flags
 extension ClusterRendering {
     static func lines(_ disks: [UInt64: DiskUseResponse]) -> [String] {
         disks.sorted { $0.key < $1.key }.map { id, disk in
-            "Disk of node \(id): log \(self.size(disk.logBytes)), record store "
-                + "\(self.size(disk.recordsBytes)), \(self.size(disk.freeBytes)) free."
+            "Disk of node \(id): log \(ByteSize(disk.logBytes)), record store "
+                + "\(ByteSize(disk.recordsBytes)), \(ByteSize(disk.freeBytes)) free."
         }
     }
 
@@ -22,11 +22,5 @@ extension ClusterRendering {
             json.endObject()
         }
         json.endArray()
-    }
-
-    private static func size(_ bytes: UInt64) -> String {
-        let (shift, unit) = bytes < 1 << 30 ? (20, "MiB") : (30, "GiB")
-        let tenths = ((bytes >> (shift - 10)) * 10 + 512) / 1_024
-        return "\(tenths / 10).\(tenths % 10) \(unit)"
     }
 }
