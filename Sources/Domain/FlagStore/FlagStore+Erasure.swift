@@ -101,7 +101,7 @@ extension FlagStore {
             portion.parts = parts
             for index in parts.indices { person.erase(&portion.parts[index].command) }
             guard portion.parts != parts else { continue }
-            stored.portions[index] = portion.parts
+            stored.replacePortion(at: index, with: portion.parts)
             effects.append(.changeSetPortion(portion, of: stored.set.id))
         }
         if !effects.isEmpty { self.changeSets.replaceParts(of: stored) }

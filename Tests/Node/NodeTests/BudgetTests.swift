@@ -75,6 +75,24 @@ struct BudgetTests {
         #expect(try self.used("memory", by: admin) <= budget)
     }
 
+    @Test func schedulesDoNotOvershootTogether() throws {
+        let admin = try self.start()
+        let before = try self.used("memory", by: admin)
+        try admin.run("organization put acme --quota-memory \(before + 100_000)")
+        func file(_ prefix: String) throws -> String {
+            let flags: [JSON] = (0..<20).map { ["key": JSON(stringLiteral: "\(prefix)\($0)")] }
+            let file: JSON = ["environment": "acme/production", "flags": JSON(flags)]
+            return try admin.cluster.write(file.description, to: "\(prefix).json")
+        }
+        for prefix in ["a", "b"] { try admin.run("apply --at 1d -f", try file(prefix)) }
+        #expect(try admin.refusal("apply --at 1d -f", try file("c")).contains("memory budget"))
+        let waiting = try self.used("memory", by: admin)
+        admin.cluster.skip(.seconds(86_400))
+        admin.cluster.advance(by: .seconds(3))
+        #expect(try !admin.lacksFlag("b0"))
+        #expect(try self.used("memory", by: admin) <= waiting)
+    }
+
     @Test func everybodySeesTheBudgetsAndOnlyOperatorsSetThem() throws {
         let admin = try self.start()
         let owner = try admin.createToken("owner", role: "organization_admin")

@@ -63,7 +63,7 @@ extension FlagStore {
             return -(self.states[environment]?.segments[key]?.weight ?? 0)
         case .createFlag(let environment, let definition):
             guard self.flag(environment, definition.key) == nil else { return 0 }
-            return definition.packedWeight + definition.targeting.patternWeight
+            return Weights.record + definition.packedWeight + definition.targeting.patternWeight
         case .updateFlag(let environment, let key, let patch):
             guard var definition = self.flag(environment, key)?.flag.definition else { return 0 }
             let before = definition.listWeight
@@ -119,6 +119,24 @@ extension FlagStore {
 }
 
 extension Command {
+    private static let emptyStore = FlagStore()
+
+    /// The most bytes that it adds, whatever the state is by then.
+    var addedBytesMax: Int {
+        switch self {
+        case .updateFlag(_, let key, let patch):
+            var definition = FlagDefinition(key: key)
+            patch.fill(&definition)
+            return definition.listWeight
+        case .restoreFlag(_, _, let definition, _): return definition.listWeight
+        case .setOverride(_, _, let override): return [override].packedWeight
+        case .tenancy(let command):
+            if case .changeOverrides(_, _, _, let set) = command.kind { return set.packedWeight }
+        default: break
+        }
+        return Self.emptyStore.growth(by: self).bytes
+    }
+
     fileprivate var isEdit: Bool {
         switch self {
         case .putSegment, .putCompany, .putPlan: true

@@ -98,10 +98,12 @@ extension StoredExperiment: Weighed {
 }
 
 extension StoredChangeSet: Weighed {
-    /// From its summary, because a large set is stored again for each portion.
+    /// At least what it will add, because nothing refuses it when it runs.
+    ///
+    /// It is found from sums, because a large set is stored again for each portion.
     var weight: Int {
         let parts =
             Weights.perWaitingByte * Int(clamping: self.set.bytes) + Weights.record * self.set.count
-        return self.set.isFinished ? 0 : self.set.packedWeight + parts
+        return self.set.isFinished ? 0 : self.set.packedWeight + max(parts, self.addedBytesMax)
     }
 }

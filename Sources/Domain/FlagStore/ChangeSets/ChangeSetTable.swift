@@ -4,15 +4,28 @@ package import Flags
 package struct StoredChangeSet: Hashable, Sendable {
     package var set: ChangeSet
     /// The parts as they came in log entries; empty once the set is finished.
-    package var portions: [[ChangePart]]
+    package private(set) var portions: [[ChangePart]] = []
+    /// The most bytes that the parts add to memory when they run.
+    private(set) var addedBytesMax = 0
 
     package init(_ set: ChangeSet, portions: [[ChangePart]] = []) {
         self.set = set
-        self.portions = portions
+        for parts in portions { self.append(parts) }
     }
 
     /// All parts, in order.
     package var parts: FlattenSequence<[[ChangePart]]> { self.portions.joined() }
+
+    mutating func append(_ parts: [ChangePart]) {
+        self.portions.append([])
+        self.replacePortion(at: self.portions.count - 1, with: parts)
+    }
+
+    mutating func replacePortion(at index: Int, with parts: [ChangePart]) {
+        for part in self.portions[index] { self.addedBytesMax -= part.command.addedBytesMax }
+        for part in parts { self.addedBytesMax += part.command.addedBytesMax }
+        self.portions[index] = parts
+    }
 }
 
 /// The change sets of all organizations, and when the leader must look at them.

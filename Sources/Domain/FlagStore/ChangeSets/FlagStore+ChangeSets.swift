@@ -262,7 +262,7 @@ extension FlagStore {
         guard stored.set.state == .staging, stored.set.author == stamp.actor,
             stored.set.count == portion.offset, !portion.parts.isEmpty
         else { throw Refusal(code: .stale, message: .stagingLost) }
-        stored.portions.append(portion.parts)
+        stored.append(portion.parts)
         stored.set.summarize(portion.parts)
         stored.set.bytes += UInt64(portion.bytes)
         stored.set.revision = stamp.revision

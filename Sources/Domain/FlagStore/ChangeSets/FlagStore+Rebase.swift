@@ -44,7 +44,7 @@ extension FlagStore {
                     portion.parts.append(part)
                 }
                 guard portion.parts != parts else { continue }
-                stored.portions[index] = portion.parts
+                stored.replacePortion(at: index, with: portion.parts)
                 stored.set.bytes = UInt64(bytes)
                 rewritten.append(.changeSetPortion(portion, of: id))
             }
