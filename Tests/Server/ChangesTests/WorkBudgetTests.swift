@@ -45,6 +45,19 @@ struct WorkBudgetTests {
         #expect(try self.admin.send("GET", "\(Acme.flags)/f").description.contains("renamed"))
     }
 
+    @Test func aFlagAboveTheBudgetCanBeClonedAndBroughtBack() throws {
+        let patterns = (0..<8).map { self.wide + "\($0)" }
+        try self.admin.createFlag("f", ["rules": self.rules(Array(patterns[..<4]))])
+        try self.admin.updateFlag("f", ["rules": self.rules(patterns)])
+        try self.admin.run("flag clone f copy")
+        try self.admin.updateFlag("f", ["rules": self.rules(["other"])])
+        try self.admin.run("undo --yes")
+        for key in ["f", "copy"] {
+            let flag = try self.admin.send("GET", "\(Acme.flags)/\(key)")
+            #expect(flag.description.contains("]7"), "\(key)")
+        }
+    }
+
     @Test func theChangesOfASetShareOneBudget() throws {
         let flags: [JSON] = (0..<2).map {
             [

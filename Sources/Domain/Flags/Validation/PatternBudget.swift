@@ -17,6 +17,13 @@ package struct PatternBudget {
         return budget
     }
 
+    /// For one object that was accepted once, and returns or is copied.
+    package static var unlimited: PatternBudget {
+        var budget = PatternBudget()
+        budget.remaining = .max
+        return budget
+    }
+
     /// - Parameter changes: the number of changes in the request.
     package init(changes: Int = 1) {
         self.remaining =
@@ -31,7 +38,7 @@ package struct PatternBudget {
         besides known: CompiledPatterns = CompiledPatterns()
     ) throws(FlagsError) {
         // An earlier revision was accepted once, and may be needed in an emergency.
-        if case .restoreFlag = command, self.isSingle { self.remaining = .max }
+        if case .restoreFlag = command, self.isSingle { self = .unlimited }
         if case .putSegment(_, let segment) = command { try self.check(segment, besides: known) }
         try self.check(command.flagRules, besides: known)
     }

@@ -99,6 +99,8 @@ package struct ChangeDraft: Sendable {
     package var replaces = Revision.zero
     /// Whether it only takes a feature from users; the rule that says so counts as no growth.
     var turnsOff = false
+    /// Whether it only restores or copies one stored object, whose regular expressions need no budget.
+    var repeatsOneObject = false
 
     package init(_ writes: [WriteRequest], source: String = "") {
         self.writes = writes

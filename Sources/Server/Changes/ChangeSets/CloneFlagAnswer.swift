@@ -34,6 +34,7 @@ extension CloneFlagRequest: ChangeSetRequest {
                 WriteRequest(command: .createFlag(environment, copy), choosesClientSide: true)
             )
         }
+        draft.repeatsOneObject = draft.writes.count == 1
         return draft
     }
 }

@@ -41,6 +41,7 @@ extension UndoRequest: ChangeSetRequest {
         var draft = ChangeDraft(undoing.writes, source: Self.source)
         draft.warnings = undoing.warnings
         draft.undoes = id
+        draft.repeatsOneObject = changes.count == 1
         if changes.count == 1, let (place, flag, wanted) = undoing.reverted,
             let view = context.store.view(of: place)
         {

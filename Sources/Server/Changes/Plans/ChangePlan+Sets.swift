@@ -51,7 +51,7 @@ extension ChangePlan {
         let stamp = context.store.proposing(with: asking)
         var run = ChangeSetRun(draft.writes.count, of: organization, on: self.before, stamp)
         var changed: Set<ChangedObject> = []
-        var patterns = PatternBudget(changes: writes.count)
+        var patterns = draft.repeatsOneObject ? .unlimited : PatternBudget(changes: writes.count)
         for (write, count) in writes {
             var write = try self.complete(write, for: run, &patterns, in: context)
             // Neither its own earlier parts are changes by somebody else, nor the schedules on which a file was planned.
