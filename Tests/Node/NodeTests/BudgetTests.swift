@@ -51,6 +51,26 @@ struct BudgetTests {
         try admin.createFlag("checkout", in: other)
     }
 
+    @Test func changesNearABudgetHaveAWarning() throws {
+        let admin = try self.start()
+        func isWarned(_ query: String) throws -> Bool {
+            try admin.send("PUT", self.path("more") + query, self.segment(10)).description
+                .contains("of its memory budget")
+        }
+        let used = try self.used("memory", by: admin)
+        try admin.run("organization put acme --quota-memory \(used * 10 / 8)")
+        #expect(try !isWarned("?dry_run=true"))
+        try admin.run("organization put acme --quota-memory \(used * 11 / 10)")
+        for query in ["?dry_run=true", "?at=1d&dry_run=true", ""] {
+            #expect(try isWarned(query), "\(query)")
+        }
+        try admin.run("organization put acme --quota-memory 10kB")
+        let edit = try admin.updateFlag("checkout", ["name": "Another name"])
+        #expect(edit.description.contains("memory budget of 10 kB"))
+        let off = try admin.updateFlag("checkout", ["enabled": false])
+        #expect(!off.description.contains("budget"))
+    }
+
     @Test func switchingAndRollingBackUseNoMemory() throws {
         let admin = try self.start()
         func use() throws -> Int {

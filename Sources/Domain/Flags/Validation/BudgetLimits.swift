@@ -14,6 +14,8 @@ package enum BudgetLimits {
     ///
     /// These are edits, earlier revisions, turning a flag off for some users, and proposals and schedules of them.
     package static let reserveBytes = 64_000_000
+    /// The share of a budget from which changes get a warning.
+    package static let warningPercent = 90
     /// The share of a node's limit, of memory or of a snapshot, at which it rejects growth.
     package static let fullPercent = 85
     /// The memory that a node keeps free at least: a list of 90,000 UUIDs takes 125 MB while it is written.

@@ -86,10 +86,9 @@ extension ChangePlan {
                 try context.store.checkSubmission(of: self.parts, at: at, in: home, stamp)
             }
         }
-        try context.node.admission.admit(
-            self.growth(isProposal: terms.isProposal),
-            in: context.store
-        )
+        let growth = self.growth(isProposal: terms.isProposal)
+        try context.node.admission.admit(growth, in: context.store)
+        self.budgetWarnings = context.node.admission.warnings(about: growth, in: context.store)
         if self.effects.isEmpty, self.followsSchedules { self.warn([.alreadySoThen]) }
         if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
             self.warn([.tokenExpiresFirst(context.scheduledTime(expiry, of: organization))])

@@ -66,6 +66,10 @@ extension ChangePlan {
             proposer: isProposed ? context.caller.actor : nil,
             in: context
         )
+        self.budgetWarnings = context.node.admission.warnings(
+            about: self.growth(isProposal: isProposed),
+            in: context.store
+        )
         if isProposed { self.checkApprovers(in: context) }
     }
 }

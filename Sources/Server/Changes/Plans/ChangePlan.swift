@@ -40,6 +40,8 @@ package struct ChangePlan: Sendable {
     package internal(set) var conflicts: [Phrase] = []
     /// The warning that too few members can approve.
     private var approverWarnings: [Phrase] = []
+    /// The warnings about budgets that are nearly used.
+    var budgetWarnings: [Phrase] = []
     /// The refusal that a waiting change would meet now.
     package internal(set) var problem: Phrase?
     /// The sum of the growth by each change.
@@ -61,7 +63,9 @@ package struct ChangePlan: Sendable {
 
     /// All warnings, as answers list them.
     package var warnings: [Phrase] {
-        let urgent = (self.conflicts + self.approverWarnings).prefix(ChangeLimits.planWarningsMax)
+        let urgent = (self.conflicts + self.approverWarnings + self.budgetWarnings).prefix(
+            ChangeLimits.planWarningsMax
+        )
         return Array(self.advice.prefix(ChangeLimits.planWarningsMax - urgent.count) + urgent)
     }
 

@@ -172,6 +172,7 @@ extension ChangesFeature {
             warnings = write.warnings(on: context.store, at: context.now, in: context)
             growth = context.store.growth(by: write.command)
             growth.waits = write.isProposal
+            warnings += context.node.admission.warnings(about: growth, in: context.store)
         }
         if impact == nil, !mayAffectUsers {
             impact = context.store.impact(ofValuesIn: write.command, at: context.now)

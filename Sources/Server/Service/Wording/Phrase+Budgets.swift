@@ -1,6 +1,6 @@
 internal import Flags
 
-/// Refusals of growth.
+/// Refusals of growth, and warnings before them.
 extension Phrase {
     static let memoryBudgetUsed = Phrase(
         en:
@@ -13,6 +13,18 @@ extension Phrase {
             "the history and usage of {0} take {1} of its disk budget of {2}, so it cannot add data: ask an operator to prune them, or to raise --quota-disk",
         es:
             "el historial y el uso de {0} ocupan {1} de su presupuesto de disco de {2}, así que no puede agregar datos: pide a un operador que los depure o que aumente --quota-disk"
+    )
+    static let memoryBudgetNear = Phrase(
+        en:
+            "{0} uses {1} of its memory budget of {2}; beyond it, changes that add data fail: remove segments, companies or archived flags, or ask an operator to raise --quota-memory",
+        es:
+            "{0} usa {1} de su presupuesto de memoria de {2}; al superarlo, fallan los cambios que agregan datos: elimina segmentos, empresas o flags archivados, o pide a un operador que aumente --quota-memory"
+    )
+    static let diskBudgetNear = Phrase(
+        en:
+            "the history and usage of {0} take {1} of its disk budget of {2}; beyond it, changes that add data fail: ask an operator to prune them, or to raise --quota-disk",
+        es:
+            "el historial y el uso de {0} ocupan {1} de su presupuesto de disco de {2}; al superarlo, fallan los cambios que agregan datos: pide a un operador que los depure o que aumente --quota-disk"
     )
     static let nodeMemoryLow = Phrase(
         en:

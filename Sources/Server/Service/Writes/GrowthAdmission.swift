@@ -1,7 +1,7 @@
 package import BanderaClientProtocol
 package import BanderaWire
 package import FlagStore
-internal import Flags
+package import Flags
 internal import Synchronization
 
 /// Rejects growth beyond an organization's budgets or the limits of the nodes, before the log.
@@ -86,6 +86,20 @@ package final class GrowthAdmission: Sendable {
     package func lacksDisk(_ organization: String, in store: FlagStore) -> Bool {
         let budget = (store.quotas(of: organization) ?? Quotas()).diskBytes
         return self.readings.diskBytes[organization] ?? 0 >= budget
+    }
+
+    /// Warns of the budgets that are nearly used after a change, if they can reject such a change.
+    package func warnings(about growth: Growth, in store: FlagStore) -> [Phrase] {
+        guard growth.isLimited else { return [] }
+        var budget = self.budget(of: growth.organization, in: store)
+        budget.memory.usedBytes = UInt64(
+            clamping: budget.memory.used.bytes + growth.bytes + growth.spareBytes
+        )
+        return [(budget.memory, Phrase.memoryBudgetNear), (budget.disk, .diskBudgetNear)]
+            .compactMap { use, warning in
+                let isNear = 100 * use.used.bytes >= BudgetLimits.warningPercent * use.budget.bytes
+                return isNear ? warning(growth.organization, use.used, use.budget) : nil
+            }
     }
 
     /// Throws unless there is room for the growth; a dry run drops the reservation at once.
