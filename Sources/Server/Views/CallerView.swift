@@ -2,7 +2,6 @@ package import Accounts
 internal import Advice
 package import BanderaClientProtocol
 package import BanderaReleases
-package import BanderaUsage
 package import BanderaWire
 package import Changes
 package import FlagStore
@@ -34,6 +33,9 @@ package struct CallerView: Sendable {
 
     /// The cluster's format level.
     package var format: UInt32 { self.store.cluster.format }
+
+    /// Whether restoring a revision undoes the completion of a flag.
+    package var undoesCompletion: Bool { self.store.undoesCompletion }
 
     /// The fingerprints of the identity providers, by organization.
     var providers: [String: String] { self.node.access.providers }
@@ -291,40 +293,6 @@ extension CallerView {
     }
 }
 
-// MARK: Flags and segments
-
-extension CallerView {
-    package func view(of environment: EnvironmentID) -> EnvironmentView? {
-        self.store(.readFlags, in: environment)?.view(of: environment)
-    }
-
-    package func flag(_ environment: EnvironmentID, _ key: FlagKey) -> Flag? {
-        self.store(.readFlags, in: environment)?.flag(environment, key)?.flag
-    }
-
-    package func flags(affectedBy changes: [Change], in environment: EnvironmentID) -> [FlagKey] {
-        self.store(.readFlags, in: environment)?.flags(affectedBy: changes, in: environment) ?? []
-    }
-
-    /// The other flags that require a flag, directly or not.
-    package func dependents(of key: FlagKey, in environment: EnvironmentID) -> [FlagKey] {
-        let store = self.store(.readFlags, in: environment)
-        return (store?.flags(reachedFrom: [.flag(key.rawValue)], in: environment) ?? [])
-            .filter { $0 != key }
-    }
-
-    /// Whether restoring a revision undoes the completion of a flag.
-    package var undoesCompletion: Bool { self.store.undoesCompletion }
-
-    package func segments(in environment: EnvironmentID) -> [Segment] {
-        self.view(of: environment)?.segments() ?? []
-    }
-
-    package func segment(_ environment: EnvironmentID, _ key: String) -> Segment? {
-        self.store(.readFlags, in: environment)?.segment(environment, key)
-    }
-}
-
 // MARK: Releases, experiments and alerts
 
 extension CallerView {
@@ -365,39 +333,5 @@ extension CallerView {
         self.store.alert(id).flatMap {
             self.caller.authority.permits(.readReleases, in: $0.environment) ? $0 : nil
         }
-    }
-}
-
-// MARK: Usage
-
-extension CallerView {
-    package func totals(_ environment: EnvironmentID, _ key: FlagKey) -> UsageTotals? {
-        self.store(.readUsage, in: environment)?.totals(environment, key)
-    }
-
-    /// Whether an application has evaluated any flag of an environment.
-    package func hasEvaluations(in environment: EnvironmentID) -> Bool {
-        guard let store = self.store(.readUsage, in: environment) else { return false }
-        return store.view(of: environment)?.unsortedFlags.contains {
-            store.totals(environment, $0.flag.key)?.evaluations ?? 0 > 0
-        } ?? false
-    }
-
-    /// The metrics of a flag without the estimates of users, which are most of their cost.
-    package func eventMetrics(_ environment: EnvironmentID, _ key: FlagKey) -> FeatureMetrics? {
-        guard let store = self.store(.readUsage, in: environment),
-            var totals = store.totals(environment, key),
-            let flag = store.flag(environment, key)?.flag
-        else { return nil }
-        for index in totals.variations.indices { totals.variations[index].registers = [] }
-        return FeatureMetrics(totals, of: flag)
-    }
-
-    package func uncountedEvents(in environment: EnvironmentID) -> [EventCount] {
-        self.store(.readUsage, in: environment)?.uncountedEvents(in: environment) ?? []
-    }
-
-    package func codeScans(in environment: EnvironmentID) -> [CodeScan] {
-        self.store(.readUsage, in: environment)?.codeScans(in: environment) ?? []
     }
 }

@@ -1,4 +1,4 @@
-package import BanderaClientProtocol
+internal import BanderaClientProtocol
 internal import BanderaCrypto
 internal import BanderaTLS
 package import BanderaWire
@@ -6,13 +6,11 @@ internal import Doors
 package import FlagStore
 package import Flags
 internal import FoundationEssentials
-internal import Gateway
 internal import Ledger
 package import LocalCluster
 internal import Logging
 internal import NIOCore
 internal import NIOEmbedded
-internal import NIOHTTP1
 package import Node
 internal import RaftStorage
 internal import Relay
@@ -53,7 +51,7 @@ package final class VirtualCluster {
     var relays: [VirtualRelay] = []
     /// Their last timers and connections outlive them on the shared event loop.
     var stoppedRelays: [RelayCore] = []
-    private let runtime = VirtualRuntime()
+    let runtime = VirtualRuntime()
     private let network: VirtualNetwork
     private let wallClock: WallClock
     private let memory = MemoryReadings()
@@ -312,70 +310,6 @@ extension VirtualCluster {
             throw Status(code: .unavailable, message: "the node does not run")
         }
         return node
-    }
-}
-
-// MARK: Doors
-
-extension VirtualCluster {
-    /// The methods of a node, for the holder of a token.
-    package func endpoint(
-        token: String = operatorToken,
-        at id: UInt64? = nil
-    ) throws -> VirtualEndpoint {
-        VirtualEndpoint(node: try self.node(id), credentials: Credentials(token: Array(token.utf8)))
-    }
-
-    /// Calls a method; throws its `Status` if it fails.
-    @discardableResult
-    package func call<Request: MethodRequest>(
-        _ request: Request,
-        token: String = operatorToken,
-        at id: UInt64? = nil
-    ) throws -> Request.Answer where Request.Answer: Sendable {
-        let endpoint = try self.endpoint(token: token, at: id)
-        return try self.run { try await endpoint.call(request) }
-    }
-
-    /// Sends an HTTP request without waiting, for streams and for calls at the same time.
-    package func open(
-        _ method: String,
-        _ path: String,
-        headers: [String: String] = [:],
-        body: [UInt8] = [],
-        at id: UInt64? = nil,
-        via relay: VirtualRelay? = nil
-    ) throws -> VirtualConnection {
-        var head = HTTPRequestHead(
-            version: .http1_1,
-            method: HTTPMethod(rawValue: method),
-            uri: path
-        )
-        head.headers = ["host": Self.host, "content-length": "\(body.count)"]
-        for (name, value) in headers { head.headers.replaceOrAdd(name: name, value: value) }
-        let loop = self.runtime.loop
-        guard let relay else {
-            return try VirtualConnection(
-                to: self.node(id).gateway(on: loop),
-                on: loop,
-                head,
-                body: body
-            )
-        }
-        guard let doors = relay.core?.doors.value else {
-            throw Status(code: .unavailable, message: "the relay does not run")
-        }
-        let gateway = GatewayLoop(eventLoop: loop, service: doors.web, proxy: ReverseProxy())
-        return try VirtualConnection(to: gateway, on: loop, head, body: body)
-    }
-
-    /// Waits for the whole response of a connection.
-    package func response(of connection: VirtualConnection) throws -> VirtualResponse {
-        let response = try self.runtime.advance(within: Self.patience) {
-            try connection.response().flatMap { $0.isComplete ? $0 : nil }
-        }
-        guard let response else { throw Timeout(awaited: "an HTTP response") }
-        return response
     }
 }
 
