@@ -88,8 +88,7 @@ extension GreedyRun {
         try self.send("evaluate", ["slow"], body, cost: cost)
         try self.send("evaluate", ["slow"], body.setting("explain", to: true), cost: cost)
         try self.send("evaluateAll", [], body, cost: cost)
-        // A watch of values stays on its event loop, and yields between two flags.
-        try self.send("eventsForContext", [], body)
+        try self.send("eventsForContext", [], body, cost: cost)
     }
 
     private func growFlags() throws {
