@@ -5,6 +5,19 @@ import Service
 import Testing
 
 struct GrowthAdmissionTests {
+    @Test func turningOffCanBeProposedBeyondTheReserve() throws {
+        let place = EnvironmentID(organization: "acme", environment: "production")
+        let (admission, store) = (GrowthAdmission(), FlagStore())
+        admission.note { $0.diskBytes["acme"] = 2 * BudgetLimits.diskBytesDefault }
+        var off = FlagPatch()
+        off.enabled = false
+        var growth = store.growth(by: .updateFlag(place, FlagKey("pay"), off))
+        growth.waits = true
+        #expect(try admission.admit(growth, in: store) == nil)
+        let warnings = admission.warnings(about: growth, in: store)
+        #expect(warnings.count == 1 && warnings[0].english.contains("20 GB of its disk budget"))
+    }
+
     @Test func editsEndWithTheReserveOfDiskSpace() {
         let place = EnvironmentID(organization: "acme", environment: "production")
         let (admission, store, key) = (GrowthAdmission(), FlagStore(), FlagKey("pay"))

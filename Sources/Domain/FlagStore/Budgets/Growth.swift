@@ -6,17 +6,18 @@ package struct Growth: Sendable {
     /// The bytes of earlier revisions, and of turning a flag off for some users, which may use the reserve.
     package internal(set) var spareBytes = 0
     /// Whether it can add a large row to the history, or a long text to memory, although it is no growth.
-    package internal(set) var isEdit = false
+    var isEdit = false
     /// Whether it is proposed or scheduled, and so takes memory until it runs.
     package var waits = false
 
     /// No growth.
     package init(of organization: String) { self.organization = organization }
 
+    /// Whether it is possible only while the reserve beyond a budget has room.
+    package var needsReserve: Bool { self.spareBytes > 0 || self.isEdit }
+
     /// Whether a limit can reject it.
-    package var isLimited: Bool {
-        self.bytes > 0 || self.spareBytes > 0 || self.isEdit || self.waits
-    }
+    package var isLimited: Bool { self.bytes > 0 || self.needsReserve || self.waits }
 
     /// Adds the growth by another change.
     package mutating func add(_ other: Growth) {

@@ -3,7 +3,7 @@ package import BanderaClientProtocol
 internal import BanderaWire
 package import FlagStore
 package import Flags
-package import Service
+internal import Service
 
 /// The consequences of changes: their differences, effects on users, warnings, and required rights and approvals.
 ///

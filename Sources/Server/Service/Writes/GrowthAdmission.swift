@@ -105,11 +105,11 @@ package final class GrowthAdmission: Sendable {
     /// Throws unless there is room for the growth; a dry run drops the reservation at once.
     @discardableResult
     package func admit(_ growth: Growth, in store: FlagStore) throws(Status) -> Reservation? {
-        guard growth.isLimited else { return nil }
         let needsBudget =
             growth.bytes > 0
             || growth.waits
                 && store.waitingBytes(of: growth.organization) >= BudgetLimits.reserveBytes
+        guard needsBudget || growth.needsReserve else { return nil }
         let budget = self.budget(of: growth.organization, in: store)
         let refusal = self.state.withLock { state -> Refusal? in
             var memory = budget.memory
