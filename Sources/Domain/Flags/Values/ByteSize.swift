@@ -6,12 +6,12 @@ package struct ByteSize: Hashable, Sendable, CustomStringConvertible {
 
     package init(_ bytes: some BinaryInteger) { self.bytes = Int(clamping: bytes) }
 
-    /// Reads `500MB`, `1.5 GB`, `2GiB`, `512Mi` or a number of bytes, in any letter case; `nil` for any other text.
+    /// Reads `500MB`, `1.5 GB`, `2GiB`, `512Mi`, `7 B` or `0`, in any letter case; `nil` for any other text.
     package init?(parsing text: String) {
         guard text.utf8.count <= BudgetLimits.sizeTextBytesMax else { return nil }
         let digits = text.prefix { $0.isASCII && ($0.isNumber || $0 == ".") }
         let unit = text.dropFirst(digits.count).drop { $0 == " " }.lowercased()
-        var factors: [String: Double] = ["": 1, "b": 1]
+        var factors: [String: Double] = ["b": 1]
         var (decimal, binary) = (1.0, 1.0)
         for prefix in Self.prefixes {
             (decimal, binary) = (decimal * 1_000, binary * 1_024)
@@ -19,7 +19,7 @@ package struct ByteSize: Hashable, Sendable, CustomStringConvertible {
                 factors[prefix.lowercased() + suffix] = factor
             }
         }
-        guard let number = Double(digits), let factor = factors[unit],
+        guard let number = Double(digits), let factor = factors[text == "0" ? "b" : unit],
             number * factor <= Double(BudgetLimits.quotaBytesMax)
         else { return nil }
         self.bytes = Int((number * factor).rounded())

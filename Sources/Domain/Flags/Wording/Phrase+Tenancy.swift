@@ -83,7 +83,9 @@ extension Phrase {
     package static let companies = Phrase(en: "companies", es: "empresas")
     static let regions = Phrase(en: "regions", es: "regiones")
     static let invalidSize = Phrase(
-        en: "the quota '{0}' is not a size: write it like 500MB, 1.5GB or 2GiB, up to 1000TB",
-        es: "la cuota '{0}' no es un tamaño: escríbela como 500MB, 1.5GB o 2GiB, hasta 1000TB"
+        en:
+            "the quota '{0}' is not a size: write it with a unit, like 500MB, 1.5GB or 2GiB, up to 1000TB",
+        es:
+            "la cuota '{0}' no es un tamaño: escríbela con una unidad, como 500MB, 1.5GB o 2GiB, hasta 1000TB"
     )
 }
