@@ -72,6 +72,9 @@ extension Texts {
     static let nextUnavailable =
         "check --endpoints, and that a node is running there; 'bandera cluster status' lists the "
         + "nodes"
+    static let nextUnverified =
+        "start the node or repair its connection, and verify again; to replace a lost node, follow "
+        + "'bandera help cluster replace'"
     static let nextNoLeader =
         "a leader needs a majority of the nodes: 'bandera cluster status' shows which are missing; "
         + "if this region is cut off, run the command in another one"

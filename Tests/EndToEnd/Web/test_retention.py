@@ -3,6 +3,7 @@
 import hashlib
 import json
 import re
+import signal
 import sqlite3
 import subprocess
 from contextlib import closing
@@ -120,3 +121,18 @@ def test_nothing_is_deleted_by_mistake(cluster):
     assert cluster.run("history export").stdout == before
     edit(cluster, f"UPDATE release_history SET actor = 'eve' WHERE revision = {first}")
     refused(cluster, PRUNE, "was altered")
+
+
+def test_a_frozen_node_does_not_spoil_the_verification_of_the_others(tmp_path):
+    with Cluster(tmp_path, 3) as cluster:
+        start(cluster)
+        leader = cluster.json("cluster status")["leader"]
+        cluster.variables["BANDERA_ENDPOINTS"] = cluster.nodes[leader - 1].client
+        frozen = 2 if leader == 1 else 1
+        cluster.nodes[frozen - 1].process.send_signal(signal.SIGSTOP)
+        try:
+            result = cluster.run("history verify --timeout 4s -o json")
+        finally:
+            cluster.nodes[frozen - 1].process.send_signal(signal.SIGCONT)
+    assert result.returncode == 5 and f"node {frozen} did not verify" in result.stderr, result
+    assert [one["node"] for one in json.loads(result.stdout)["histories"] if not one["intact"]] == [frozen]

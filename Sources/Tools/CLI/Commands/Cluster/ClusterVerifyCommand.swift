@@ -56,8 +56,7 @@ struct ClusterVerifyCommand: AsyncParsableCommand {
                 next: verification.missing.allSatisfy { $0.node.health == .lagging }
                     ? "a lagging node must catch up first: verify again when 'bandera cluster "
                         + "status' shows it as healthy"
-                    : "start the node or repair its connection, and verify again; to replace a "
-                        + "lost node, follow 'bandera help cluster replace'"
+                    : Texts.nextUnverified
             )
         }
         return nil

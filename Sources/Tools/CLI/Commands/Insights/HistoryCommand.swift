@@ -172,12 +172,10 @@ struct HistoryCommand: AsyncParsableCommand {
                 // The first answer gives the revision for all nodes, and checks the caller's
                 // permissions.
                 let first = try await session.client.verifyHistory(of: organization)
-                var verdicts: [HistoryVerdict] = []
-                for node in nodes {
-                    verdicts.append(
-                        await Self.verdict(of: node, organization, first.revision, session)
-                    )
-                }
+                // All at once: a node that does not answer must not use up the time of the others.
+                let verdicts = await Concurrently.run(Array(nodes.indices), limit: nodes.count) {
+                    await Self.verdict(of: nodes[$0], organization, first.revision, session)
+                }.results.map(\.output)
                 session.answer(AuditRendering.document(verdicts))
                 if let failure = Self.failure(verdicts) { throw failure }
             }
@@ -273,7 +271,7 @@ struct HistoryCommand: AsyncParsableCommand {
                     .unavailable,
                     "\(Texts.nodes(missing)) did not verify the history; it is intact on the "
                         + "other nodes",
-                    next: Texts.nextUnavailable
+                    next: Texts.nextUnverified
                 )
             }
             return nil
