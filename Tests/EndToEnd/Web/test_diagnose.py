@@ -61,6 +61,11 @@ def test_one_endpoint_leads_to_all_nodes_and_no_tenant_is_named(cluster):
         assert secret not in text
     assert (cluster.folder / "out.json").stat().st_mode & 0o077 == 0
     assert cluster.run("cluster diagnose out.json").returncode == 2
+    assert cluster.run("cluster backup kept.backup").returncode == 0
+    backup = (cluster.folder / "kept.backup").read_bytes()
+    refusal = cluster.run("cluster diagnose kept.backup --force")
+    assert refusal.returncode == 2 and "not a diagnosis" in refusal.stderr
+    assert (cluster.folder / "kept.backup").read_bytes() == backup
 
     del cluster.variables["BANDERA_CERTIFICATE"], cluster.variables["BANDERA_KEY"]
     cluster.variables["BANDERA_TOKEN"] = shop.client("viewer").token

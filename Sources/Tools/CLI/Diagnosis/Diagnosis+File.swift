@@ -19,6 +19,14 @@ extension Diagnosis: JSONAnswer {
         json.endObject()
     }
 
+    /// Whether a file is empty, or begins as `write(to:)` begins a diagnosis.
+    static func mayReplace(_ path: String) -> Bool {
+        guard let start = Files.start(of: path, byteCount: 100) else { return false }
+        let text = String(decoding: start, as: UTF8.self).filter { !$0.isWhitespace }
+        return start.isEmpty
+            || text.hasPrefix(#"{"created_at":""#) && text.contains(#"","program":{"#)
+    }
+
     /// The gaps of all nodes.
     var missing: Value {
         .array(

@@ -14,6 +14,19 @@ enum Files {
         return try self.read(file, named: path, bytesMax: .max)
     }
 
+    /// The first bytes of a regular file; `nil` for anything else, or if it cannot be read.
+    static func start(of path: String, byteCount: Int) -> [UInt8]? {
+        // Opening a pipe would otherwise wait for its writer.
+        let file = unsafe open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)
+        guard file >= 0 else { return nil }
+        defer { close(file) }
+        var status = stat()
+        guard unsafe fstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
+            let bytes = try? self.read(file, named: path, bytesMax: byteCount)
+        else { return nil }
+        return Array(bytes.prefix(byteCount))
+    }
+
     /// Standard input in a message.
     static let inputName = "standard input"
 

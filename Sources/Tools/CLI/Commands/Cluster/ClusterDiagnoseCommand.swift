@@ -27,7 +27,7 @@ struct ClusterDiagnoseCommand: AsyncParsableCommand {
     )
     var file: String?
 
-    @ArgumentParser.Flag(help: "Replace the file if it exists.")
+    @ArgumentParser.Flag(help: "Replace the file if it is an earlier diagnosis.")
     var force = false
 
     @OptionGroup var connection: ConnectionOptions
@@ -39,11 +39,19 @@ struct ClusterDiagnoseCommand: AsyncParsableCommand {
         guard !["", "-"].contains(file) else {
             throw CommandFailure.usage("a diagnosis needs a file name, such as diagnosis.json")
         }
-        guard self.force || !Files.exist(file) else {
-            throw CommandFailure.usage(
-                "\(file) already exists",
-                next: "choose another name, or replace it with --force"
-            )
+        if Files.exist(file) {
+            guard Diagnosis.mayReplace(file) else {
+                throw CommandFailure.usage(
+                    "\(file) already exists, and is not a diagnosis",
+                    next: "choose another name"
+                )
+            }
+            guard self.force else {
+                throw CommandFailure.usage(
+                    "\(file) already exists",
+                    next: "choose another name, or replace it with --force"
+                )
+            }
         }
         try await ClusterSession.run(self.connection, doing: Self.what, limiting: .request) {
             session in
