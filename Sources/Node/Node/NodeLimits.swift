@@ -129,7 +129,7 @@ package enum NodeLimits {
     /// The size of those rows: about 20 ms of work.
     static let diskCountBytes = 4 << 20
     /// The pause between two counts of all rows, by the cluster's time.
-    package static let diskRecountMilliseconds: Int64 = 300_000
+    static let diskRecountMilliseconds: Int64 = 300_000
     /// How often it adds up the budgets, and measures the record store as a whole.
     static let capacitySurveyInterval = Duration.seconds(60)
     /// How long a scrape waits for other threads: half of the default timeout of Prometheus.

@@ -87,7 +87,7 @@ struct BudgetTests {
     @Test func concurrentWritesDoNotOvershoot() throws {
         let admin = try self.start(on: VirtualCluster(nodes: 3))
         let budget = try self.used("memory", by: admin) + 120_000
-        try admin.run("organization put acme --quota-memory \(budget)")
+        try admin.run("organization put acme --quota-memory \(budget)B")
         let body = self.segment(1_000).description
         let pending = try (0..<10).map { try admin.begin("PUT", self.path("s\($0)"), text: body) }
         let statuses = try pending.map { try $0.response().status }
@@ -118,6 +118,9 @@ struct BudgetTests {
         let owner = try admin.createToken("owner", role: "organization_admin")
         #expect(try owner.request("PUT", Acme.path, ["quotas": ["memory": "9GB"]]).status == 403)
         #expect(try admin.request("PUT", Acme.path, ["quotas": ["disk": "much"]]).status == 400)
+        for option in ["--quota-memory", "--quota-disk"] {
+            #expect(try admin.refusal("organization put acme \(option) 500").contains("like 500MB"))
+        }
         try admin.send("PUT", Acme.path, ["quotas": ["memory": "500MB"]])
         let budget = try owner.run("organization budget")
         #expect(budget["memory"]["budget_bytes"] == 500_000_000)
@@ -140,7 +143,6 @@ struct BudgetTests {
         let prune = TenancyCommand(kind: .pruneHistory("acme", try cluster.store().applied))
         try admin.call(WriteRequest(command: .tenancy(prune)))
         _ = try admin.output("audit")
-        cluster.skip(.milliseconds(NodeLimits.diskRecountMilliseconds))
         cluster.advance(by: .seconds(2))
         #expect(try self.used("disk", by: admin) < 10_000)
         try admin.createFlag("another")

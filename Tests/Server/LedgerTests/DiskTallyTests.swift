@@ -1,3 +1,4 @@
+import BanderaChecksum
 import FlagStore
 import Flags
 import Ledger
@@ -46,6 +47,31 @@ struct DiskTallyTests {
         let continued = try self.complete(first, in: ledger)
         #expect(continued.bytes["acme"] ?? 0 > first.bytes["acme"] ?? 0)
         #expect(try continued.bytes == self.complete(in: ledger).bytes)
+    }
+
+    @Test(arguments: [1, 1 << 30]) func aTallyFollowsPruning(bytesMax: Int) throws {
+        let ledger = try self.folder.open()
+        var wanderer = Wanderer(seed: 51)
+        wanderer.log.raiseFormat()
+        for _ in 0..<100 { wanderer.step() }
+        for _ in 0..<30 {
+            let batch = wanderer.usage()
+            wanderer.log.apply(.recordUsage(batch))
+        }
+        try wanderer.log.record(in: ledger)
+        var tally = try self.complete(in: ledger)
+        let (now, end) = (wanderer.log.store.time, wanderer.log.store.applied)
+        let hash = PortableSHA256.hash(try ledger.oldUsage(of: "acme", before: now).utf8.span).hex
+        for step: TenancyCommand.Kind in [
+            .pruneUsage("acme", now, hash), .pruneHistory("acme", end),
+        ] {
+            let before = tally.bytes["acme"] ?? 0
+            wanderer.log.prune(step)
+            try wanderer.log.record(in: ledger)
+            tally = try self.complete(tally, in: ledger, bytesMax: bytesMax)
+            #expect(tally.bytes["acme"] ?? 0 < before)
+            #expect(try tally.bytes == self.complete(in: ledger).bytes)
+        }
     }
 
     @Test func aLedgerKnowsHowNearItIsToTheLimitsOfASnapshot() throws {

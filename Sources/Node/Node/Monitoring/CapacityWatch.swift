@@ -47,7 +47,7 @@ final class CapacityWatch: Feature {
         }
     }
 
-    /// Follows new rows, and counts all rows again from time to time, so that every kind of deletion shows.
+    /// Follows new rows and pruning, and counts all rows again from time to time, so that every kind of deletion shows.
     private func countDisk(on host: any FeatureHost) async {
         var (tally, recount) = (DiskTally(), DiskTally?.none)
         var lastCount = (end: host.now, start: Revision.zero)
