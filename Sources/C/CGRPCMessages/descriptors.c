@@ -1092,19 +1092,19 @@ static const cgrpc_file files[] = {
         "\005table\030\002 \001(\015"
         "R\005table\022\031\012"
         "\010based_on\030\003 \001(\004R\007basedOn\022\030\012"
-        "\005marks\030\004 \003(\006B\002\020\001R\005marks:\000\042\225\001\012"
-        "\011Retention\022!\012"
+        "\005marks\030\004 \003(\006B\002\020\001R\005marks:\000\042\235\001\012"
+        "\011Retention\022#\012"
         "\014history_days\030\001 \001(\015"
-        "R\013historyDays\022#\012"
+        "B\000R\013historyDays\022%\012"
         "\015"
         "usage_minutes\030\002 \001(\015"
-        "R\014usageMinutes\022\037\012"
+        "B\000R\014usageMinutes\022!\012"
         "\013usage_hours\030\003 \001(\015"
-        "R\012"
-        "usageHours\022\035\012"
+        "B\000R\012"
+        "usageHours\022\037\012"
         "\012"
         "usage_days\030\004 \001(\015"
-        "R\011usageDays:\000\042:\012"
+        "B\000R\011usageDays:\000\042:\012"
         "\012"
         "EventCount\022\024\012"
         "\005cause\030\001 \001(\011R\005cause\022\024\012"
@@ -3122,7 +3122,7 @@ static const cgrpc_file files[] = {
         "$\012"
         "\004\004S\002\003\022\003\000\000\000\032\027 Where the key occurs.\012"
         "b\006proto3",
-        66027,
+        66035,
     },
     {
         "bandera/client/v1/sdk.proto",

@@ -27,6 +27,13 @@ extension Retention {
         }
     }
 
+    /// Whether it deletes rows that `other` keeps.
+    package func isShorter(than other: Retention) -> Bool {
+        func days(_ kept: Retention) -> UInt32 { kept.historyDays == 0 ? .max : kept.historyDays }
+        return days(self) < days(other)
+            || UsageResolution.allCases.contains { self.periods(of: $0) < other.periods(of: $0) }
+    }
+
     func validate() throws(FlagsError) {
         let daysMax = FlagStoreLimits.historyDaysMax
         guard self.historyDays <= daysMax else {

@@ -188,6 +188,7 @@ def visit_cluster(call):
     call("addNode", {"id": 2, "name": "second", "region": "MX", "zone": "a", "priority": 1} | addresses)
     call.read("status", "topology", "clusterHealth", "relays")
     call("removeNode", id=2)
+    call("setRetention", call("retention")["retention"] | {"history_days": 400})
     call("finalizeUpgrade", {"dry_run": True})
     call("replaceNode", {"to": 1}, **{"from": 2})
     call("promoteNode", id=1)

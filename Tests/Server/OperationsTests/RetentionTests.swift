@@ -30,6 +30,44 @@ import VirtualCluster
         #expect(try Self.history(of: "", admin).count { $0.kind == "retention" } == 2)
     }
 
+    @Test func onlyOperatorsReadAndSetItOverHTTP() throws {
+        let admin = try Acme.start()
+        let path = "/api/v1/cluster/retention"
+        func body(days: JSON) -> JSON {
+            ["history_days": 400, "usage_minutes": 10, "usage_hours": 24, "usage_days": days]
+        }
+        let owner = try admin.createToken("owner", role: "organization_admin")
+        #expect(try owner.request("GET", path).status == 403)
+        #expect(try owner.request("PUT", path, body(days: 30)).status == 403)
+        #expect(try admin.request("PUT", path, body(days: 0)).problem(400).contains("1 to 1827"))
+        #expect(try admin.request("PUT", path, ["usage_days": 30]).status == 400)
+        try admin.send("PUT", path + "?dry_run=true", body(days: 30))
+        #expect(try admin.call(RetentionRequest()).retention == .standard)
+        try admin.send("PUT", path, body(days: 30))
+        #expect(try admin.get(path)["retention"] == body(days: 30))
+    }
+
+    @Test func thePanelWarnsBeforeItGetsShorter() throws {
+        let admin = try Acme.start()
+        let owner = try admin.createToken("owner", role: "organization_admin").visitor()
+        #expect(try !owner.page("cluster").text.contains("do/retention"))
+        #expect(try owner.act("retention", ["usage_days": "30"]).status == 403)
+
+        let visitor = try admin.visitor()
+        #expect(try visitor.page("cluster").text.contains(#"name="usage_days" value="90""#))
+        func review(_ form: Visitor.Form) throws -> String {
+            try visitor.visit("\(Visitor.home)/do/retention", form).text
+        }
+        let longer = try review(["usage_days": "100"])
+        #expect(longer.contains("Days of usage per day") && !longer.contains("without an archive"))
+        #expect(try review(["history_days": "400"]).contains("without an archive"))
+        #expect(try review(["usage_days": "0"]).contains("from 1 to 1827"))
+        #expect(try visitor.act("retention", ["usage_days": "30"]).status == 200)
+        var expected = Retention.standard
+        expected.usageDays = 30
+        #expect(try admin.call(RetentionRequest()).retention == expected)
+    }
+
     @Test func theLeaderPrunesExpiredHistoryOnce() throws {
         let admin = try Acme.start()
         func pass(days: Int) {

@@ -30,6 +30,26 @@ struct UpgradeTests {
         #expect(try Self.health(admin) == nil)
     }
 
+    @Test func thePanelOffersToFinalizeOnlyWhileThatIsPossible() throws {
+        let admin = try Self.start(nodes: 3, upgrading: [1, 2]).at(node: 1)
+        let visitor = try admin.visitor()
+        func isOffered() throws -> Bool {
+            try visitor.page("cluster").text.contains("do/finalize-upgrade")
+        }
+        #expect(try !isOffered())
+        #expect(try visitor.act("finalize-upgrade", [:]).text.contains("3 runs an earlier version"))
+
+        try admin.cluster.restart(3)
+        try admin.cluster.wait(for: "node 3") { try admin.call(StatusRequest()).canFinalizeUpgrade }
+        #expect(try isOffered())
+        #expect(try visitor.page("cluster").text.contains("previous version cannot run"))
+        let owner = try admin.createToken("owner", role: "organization_admin").visitor()
+        #expect(try owner.act("finalize-upgrade", [:]).status == 403)
+        #expect(try visitor.act("finalize-upgrade", [:]).status == 200)
+        #expect(try admin.call(StatusRequest()).format == FormatLevel.newest)
+        #expect(try !isOffered())
+    }
+
     @Test func theLeaderFinalizesAtTheTimeThatTheStatusShows() throws {
         let admin = try Self.start()
         let status = try admin.call(StatusRequest())

@@ -8,6 +8,12 @@ extension StatusResponse {
     /// The format level, and the state of an unfinished upgrade.
     package var formatState: Phrase { self.upgradeState ?? .formatLevelIs(self.formatLevel) }
 
+    /// Whether an upgrade waits only for its finalization.
+    package var canFinalizeUpgrade: Bool {
+        (FormatLevel.immediateMax..<FormatLevel.newest).contains(self.formatLevel)
+            && self.nodes.obstacle(toFormat: FormatLevel.newest) == nil
+    }
+
     /// `nil` unless a node supports a higher format level than the cluster has.
     package var upgradeState: Phrase? {
         let (level, next) = (self.formatLevel, self.nodes.map(\.formatMax).max() ?? 0)

@@ -8,22 +8,22 @@ extension APIRoute {
         .rankOrganizations, .budget, .getFlag, .listFlags, .history, .evaluate, .evaluateAll,
         .segments, .getSegment, .rules, .staleFlags, .scanKeys, .codeScans, .codeReferences,
         .removalList, .audit, .auditPlatform, .callCounts, .callCountsPlatform, .verifyHistory,
-        .verifyHistoryPlatform, .status, .clusterHealth, .topology, .revocations, .finalizeUpgrade,
-        .listOrganizations, .getOrganization, .listEnvironments, .listPlans, .getPlan, .getCompany,
-        .getMember, .getToken, .listCompanies, .listMembers, .listTokens, .listTokensPlatform,
-        .whoAmI, .releases, .waitForRelease, .experiments, .proposals, .alerts, .alertsPlatform,
-        .queryUsage, .metrics, .overview, .overviewPlatform, .changeSets, .inbox, .notifications,
-        .channels, .putChannel, .removeChannel, .testChannel, .rawEvents, .exportEvents, .breakdown,
-        .eventSettings, .putEventSettings, .eraseEvents, .savedMetrics, .saveMetric, .removeMetric,
-        .invite, .withdrawInvitation, .accounts, .relays, .releasePlans, .fitReleasePlan,
-        .previewRelease, .saveReleasePlan, .removeReleasePlan, .putOrganization, .putEnvironment,
-        .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember, .removeMember,
-        .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
+        .verifyHistoryPlatform, .retention, .status, .clusterHealth, .topology, .revocations,
+        .finalizeUpgrade, .listOrganizations, .getOrganization, .listEnvironments, .listPlans,
+        .getPlan, .getCompany, .getMember, .getToken, .listCompanies, .listMembers, .listTokens,
+        .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .experiments, .proposals, .alerts,
+        .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform, .changeSets, .inbox,
+        .notifications, .channels, .putChannel, .removeChannel, .testChannel, .rawEvents,
+        .exportEvents, .breakdown, .eventSettings, .putEventSettings, .eraseEvents, .savedMetrics,
+        .saveMetric, .removeMetric, .invite, .withdrawInvitation, .accounts, .relays, .releasePlans,
+        .fitReleasePlan, .previewRelease, .saveReleasePlan, .removeReleasePlan, .putOrganization,
+        .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember,
+        .removeMember, .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
         .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
         .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
-        .erasePerson, .signOutMember, .putCodeScan, .removeCodeScan, .startExperiment,
-        .stopExperiment, .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode,
-        .replaceNode, .transferNode,
+        .erasePerson, .signOutMember, .putCodeScan, .removeCodeScan, .setRetention,
+        .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal, .addNode,
+        .promoteNode, .removeNode, .replaceNode, .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -457,6 +457,15 @@ extension APIRoute {
             ),
             MethodCall.verifyHistory
         )
+    }
+
+    private static let retention = APIRoute(
+        .get,
+        [.word("cluster"), .word("retention")],
+        body: .none,
+        names: ["at_least"]
+    ) { reader throws(FlagsError) in
+        .read(RetentionRequest(atLeast: try reader.revision("at_least")), MethodCall.retention)
     }
 
     private static let status = APIRoute(
@@ -1832,6 +1841,15 @@ extension APIRoute {
                 )
             )
         )
+    }
+
+    private static let setRetention = APIRoute(
+        .put,
+        [.word("cluster"), .word("retention")],
+        body: .members,
+        names: nil
+    ) { reader throws(FlagsError) in
+        .change(.tenancy(TenancyCommand(kind: .setRetention(try reader.all()))))
     }
 
     private static let startExperiment = APIRoute(

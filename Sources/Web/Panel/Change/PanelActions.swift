@@ -16,7 +16,7 @@ enum PanelActions {
             ReleaseRetryAction.self, FlagImportAction.self,
 
             // Monitoring.
-            TransferAction.self,
+            TransferAction.self, FinalizeUpgradeAction.self, RetentionAction.self,
             EventSettingsAction.self, EventEraseAction.self, MetricSaveAction.self,
             MetricRemoveAction.self,
 

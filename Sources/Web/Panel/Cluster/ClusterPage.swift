@@ -9,12 +9,17 @@ struct ClusterPage: PanelPage {
     private let cluster: ClusterView
     private let drills: DrillList
     private let relays: RelaysSection
+    /// `nil` unless the reader may see it.
+    private let retention: Retention?
 
     init(_ context: PanelContext) async throws {
         self.context = context
         self.cluster = try await ClusterView(context)
         self.drills = await DrillList(context)
         self.relays = await RelaysSection(context)
+        self.retention =
+            context.may(RetentionAction.right)
+            ? try? await context.ask(RetentionRequest()).retention : nil
     }
 
     var scripts: [String] { self.isOperator ? ["charts.js"] : [] }
@@ -44,10 +49,12 @@ struct ClusterPage: PanelPage {
             \(each: health.status.findings, self.notice)
             <section aria-labelledby="nodes"><h2 id="nodes">\(self.say("Nodes", "Nodos"))</h2>
             \(HTML.scrolling(self.say("Nodes", "Nodos"), table))
-            <p>\(health.status.formatState.text(in: self.format.language))</p></section>
+            <p>\(health.status.formatState.text(in: self.format.language))</p>
+            \(if: health.status.canFinalizeUpgrade, FinalizeUpgradeAction(context: self.context).control)</section>
             <div class="cols">\(PushChart(cluster: self.cluster).html)\(LeadershipSection(cluster: self.cluster).html)</div>
             <div class="cols">\(RegionUptimes(cluster: self.cluster).html)\(RegionsSection(cluster: self.cluster).html)</div>
             \(self.relays.html)
+            \(self.retention.map(RetentionAction(context: self.context).section) ?? "")
             \(self.drills.html)
             \(NetworkSection(cluster: self.cluster).html)
             \(if: self.isOperator, TransferAction(context: self.context).dialog(self.successors))

@@ -28,6 +28,7 @@ extension FieldWords {
         "hide_new_flags": (
             "Hide new flags from browsers and apps", "Ocultar los flags nuevos a navegadores y apps"
         ),
+        "history_days": ("Days of history", "Días de historial"),
         "host": ("Host", "Dominio"),
         "id": ("ID", "ID"),
         "included": ("Members", "Miembros"),
@@ -67,6 +68,9 @@ extension FieldWords {
         "targets": ("Individual users", "Usuarios individuales"),
         "temporary_until": ("Temporary until", "Temporal hasta"),
         "time_zone": ("Time zone", "Zona horaria"),
+        "usage_days": ("Days of usage per day", "Días de uso por día"),
+        "usage_hours": ("Hours of usage per hour", "Horas de uso por hora"),
+        "usage_minutes": ("Minutes of usage per minute", "Minutos de uso por minuto"),
         "variations": ("Variations", "Variaciones"),
         "watches": ("Subscribers", "Suscriptores"),
         "web_origins": ("Web origins", "Orígenes web"),

@@ -2,6 +2,7 @@ internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 
 /// The command `bandera cluster retention`.
@@ -74,12 +75,7 @@ struct ClusterRetentionCommand: AsyncParsableCommand {
     }
 
     private func confirm(from old: Retention, to new: Retention) throws {
-        func lengths(_ kept: Retention) -> [UInt32] {
-            let history = kept.historyDays == 0 ? .max : kept.historyDays
-            return [history, kept.usageMinutes, kept.usageHours, kept.usageDays]
-        }
-        guard !self.yes, Confirmation.isPossible, zip(lengths(new), lengths(old)).contains(where: <)
-        else { return }
+        guard !self.yes, Confirmation.isPossible, new.isShorter(than: old) else { return }
         Confirmation.show(Self.table(new).text + "\n")
         guard Confirmation.ask("Delete the older rows of all organizations?") else {
             throw CommandFailure(.failed, "the retention was not changed")
