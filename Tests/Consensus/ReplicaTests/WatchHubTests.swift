@@ -1,8 +1,9 @@
 import BanderaClientProtocol
 import FlagStore
 import Flags
-import Replica
 import Testing
+
+@testable import Replica
 
 /// The promises of a watch: ordered, unique, gap-free, resumable, bookmarkable.
 struct WatchHubTests {
