@@ -24,6 +24,26 @@ import Testing
         for (text, value) in cases { #expect(try JSONReader.value(text) == value, "\(text)") }
     }
 
+    @Test("Strings are read eight bytes at a time, and no position in them hides a byte")
+    func everyPositionInAString() throws {
+        func refusal(_ bytes: [UInt8]) -> String? {
+            #expect(throws: FlagsError.self) { try JSONReader.value(bytes) }?.message
+        }
+        let rest = String(repeating: "#", count: 9)
+        for count in 0...17 {
+            let plain = String(repeating: "]", count: count)
+            for (written, meant) in [("", ""), (#"\""#, "\""), (#"\\"#, "\\"), ("é", "é")] {
+                #expect(
+                    try JSONReader.value("[\"\(plain)\(written)\",\"\(rest)\"]")
+                        == .array([.string(plain + meant), .string(rest)])
+                )
+            }
+            let (head, tail) = (Array("\"\(plain)".utf8), Array("\(rest)\"".utf8))
+            #expect(refusal(head + [0x1F] + tail)?.contains("column \(count + 2):") == true)
+            #expect(refusal(head + [0xA2] + tail)?.contains("UTF-8") == true)
+        }
+    }
+
     @Test("Programs may send numbers that are rounded, people are told to quote them")
     func roundedNumbers() throws {
         let bytes = Array("[9007199254740993]".utf8)

@@ -293,8 +293,12 @@ package struct DocumentReader {
 
     /// What an array of documents stands for; nothing when it is missing.
     package func items<Item: Documented>(_ name: String) throws(FlagsError) -> [Item] {
+        let values = try self.values(name)
+        // Most are missing, and an array of an unknown type is costly to make and to grow.
+        guard !values.isEmpty else { return [] }
         var items: [Item] = []
-        for value in try self.values(name) {
+        items.reserveCapacity(values.count)
+        for value in values {
             items.append(
                 try self.within("\(name)[\(items.count)]") { () throws(FlagsError) in
                     try Item(document: value)

@@ -53,28 +53,32 @@ extension JSONReader {
         self.position += 1
         let start = self.position
         var isASCII = try self.skipPlain(from: open)
+        let text: String?
         if self.next == UInt8(ascii: "\"") {
-            let text = try self.text(self.bytes[start..<self.position], isASCII, from: open)
-            self.position += 1
-            return text
+            text = Self.text(self.bytes.span.extracting(start..<self.position), isASCII)
+        } else {
+            var content = Array(self.bytes[start..<self.position])
+            while self.next == UInt8(ascii: "\\") {
+                self.position += 1
+                try self.escape(into: &content)
+                let plain = self.position
+                isASCII = try self.skipPlain(from: open) && isASCII
+                content.append(contentsOf: self.bytes[plain..<self.position])
+            }
+            // What escapes stand for is valid by itself, and no part of it can complete what is not.
+            text = Self.text(content.span, isASCII)
         }
-        var content = Array(self.bytes[start..<self.position])
-        while self.next == UInt8(ascii: "\\") {
-            self.position += 1
-            try self.escape(into: &content)
-            let plain = self.position
-            isASCII = try self.skipPlain(from: open) && isASCII
-            content.append(contentsOf: self.bytes[plain..<self.position])
+        guard let text else {
+            self.position = open
+            throw self.failure(.invalidUTF8)
         }
-        // What escapes stand for is valid by itself, and no part of it can complete what is not.
-        let text = try self.text(content[...], isASCII, from: open)
         self.position += 1
         return text
     }
 
     /// Goes on to the next quote or backslash, and says whether all on the way was ASCII.
     private mutating func skipPlain(from open: Int) throws(FlagsError) -> Bool {
-        var index = self.position
+        var index = Self.skipWords(self.bytes.span, from: self.position)
         var bits: UInt8 = 0
         while index < self.bytes.count {
             let byte = self.bytes[index]
@@ -93,17 +97,30 @@ extension JSONReader {
         throw self.failure(.unterminatedString)
     }
 
-    private mutating func text(
-        _ content: ArraySlice<UInt8>,
-        _ isASCII: Bool,
-        from open: Int
-    ) throws(FlagsError) -> String {
-        if isASCII { return String(decoding: content, as: UTF8.self) }
-        guard let text = String(validating: content, as: UTF8.self) else {
-            self.position = open
-            throw self.failure(.invalidUTF8)
+    /// Skips printable ASCII but for quotes and backslashes, eight bytes at once; it may stop early.
+    private static func skipWords(_ bytes: Span<UInt8>, from start: Int) -> Int {
+        let ones: UInt64 = 0x0101_0101_0101_0101
+        var index = start
+        while bytes.count - index >= 8 {
+            // Each subtraction sets the high bit of the first byte that is too small for it.
+            let word = bytes.word(at: index).littleEndian
+            let controls = word &- ones * 0x20
+            let quotes = (word ^ (ones * UInt64(UInt8(ascii: "\"")))) &- ones
+            let backslashes = (word ^ (ones * UInt64(UInt8(ascii: "\\")))) &- ones
+            let others = (word | controls | quotes | backslashes) & (ones * 0x80)
+            if others != 0 { return index + others.trailingZeroBitCount / 8 }
+            index += 8
         }
-        return text
+        return index
+    }
+
+    /// The string of `content`; `nil` if it is not UTF-8.
+    private static func text(_ content: Span<UInt8>, _ isASCII: Bool) -> String? {
+        // A string is made from a collection, which a span is not. The buffer is only copied.
+        unsafe content.withUnsafeBufferPointer {
+            unsafe isASCII
+                ? String(decoding: $0, as: UTF8.self) : String(validating: $0, as: UTF8.self)
+        }
     }
 
     private mutating func escape(into content: inout [UInt8]) throws(FlagsError) {

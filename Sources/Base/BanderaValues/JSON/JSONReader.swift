@@ -178,6 +178,8 @@ public struct JSONReader {
         try self.enter(depth)
         var fields: [Value.Field] = []
         if self.skip("}") { return .object(fields) }
+        // Growing to a record's size takes five allocations. A member has about 20 bytes.
+        if depth == 1 { fields.reserveCapacity(min(self.bytes.count / 20, 32)) }
         // What was written in order need not be sorted.
         var isAscending = true
         while true {
@@ -188,7 +190,7 @@ public struct JSONReader {
             self.skipSpace()
             guard self.skip(":") else { throw self.failure(.expectedColon) }
             self.skipSpace()
-            if let last = fields.last, last.name >= name { isAscending = false }
+            if isAscending, let last = fields.last { isAscending = last.name < name }
             fields.append(Value.Field(name: name, value: try self.value(depth: depth)))
             self.skipSpace()
             if self.skip("}") { break }
@@ -222,8 +224,8 @@ public struct JSONReader {
         self.skipSpace()
     }
 
-    private mutating func word(_ word: StaticString, _ value: Value) throws(FlagsError) -> Value {
-        for byte in word.description.utf8 {
+    private mutating func word(_ word: String, _ value: Value) throws(FlagsError) -> Value {
+        for byte in word.utf8 {
             guard self.next == byte else {
                 throw self.failure(.expected(word))
             }
