@@ -77,13 +77,11 @@ extension FlagStore {
                 of: .segment(segment.key)
             )
         }
-        for placed in contents.flags {
-            let stored = StoredFlag(compiled: CompiledFlag(placed.flag))
-            guard self.hasEnvironment(placed.environment) else { continue }
-            self.states[placed.environment]?.add(stored)
-            self.noteChange(from: nil, to: placed.flag, in: placed.environment)
-            self.noteEarlyDates(of: placed.flag, in: placed.environment)
-            self.states[placed.environment]?.noteReferences(from: nil, to: placed.flag)
+        var rest = contents.flags[...]
+        while let environment = rest.first?.environment {
+            let run = rest.prefix { $0.environment == environment }
+            self.restoreFlags(run.map(\.flag), in: environment)
+            rest.removeFirst(run.count)
         }
         for scan in contents.codeScans {
             self.setCodeScan(scan, of: scan.repository, in: scan.environment)
@@ -98,6 +96,23 @@ extension FlagStore {
             self.states[totals.environment]?.totals[totals.flag] = totals
             self.tenants[totals.environment.organization]?.users.merge(totals.sketch())
         }
+    }
+
+    /// Adds flags together, because finding their environment and tenant costs as much as adding one.
+    private mutating func restoreFlags(_ flags: [Flag], in environment: EnvironmentID) {
+        guard var state = self.states[environment] else { return }
+        for flag in flags {
+            state.add(StoredFlag(compiled: CompiledFlag(flag)))
+            state.noteReferences(from: nil, to: flag)
+            self.noteDates(from: nil, to: flag, in: environment)
+            self.noteEarlyDates(of: flag, in: environment)
+        }
+        self.states[environment] = state
+        self.count(
+            unarchived: flags.count { !$0.isArchived },
+            serving: flags.count(where: \.isServing),
+            in: environment
+        )
     }
 
     /// Everything in the store.

@@ -50,6 +50,16 @@ extension FlagStore {
 
     /// Brings everything up to date that is found by what flags say, but for what they name.
     mutating func noteChange(from before: Flag?, to after: Flag, in environment: EnvironmentID) {
+        self.noteDates(from: before, to: after, in: environment)
+        self.count(
+            unarchived: (after.isArchived ? 0 : 1) - (before?.isArchived == false ? 1 : 0),
+            serving: (after.isServing ? 1 : 0) - (before?.isServing == true ? 1 : 0),
+            in: environment
+        )
+    }
+
+    /// Updates the agenda with the flag's dates.
+    mutating func noteDates(from before: Flag?, to after: Flag, in environment: EnvironmentID) {
         self.agenda.move(
             .start,
             of: after.key,
@@ -65,8 +75,10 @@ extension FlagStore {
             to: after.endToRecord
         )
         self.noteEarlyDates(from: before, to: after, in: environment)
-        let serving = (after.isServing ? 1 : 0) - (before?.isServing == true ? 1 : 0)
-        let unarchived = (after.isArchived ? 0 : 1) - (before?.isArchived == false ? 1 : 0)
+    }
+
+    /// Adds to the counts of flags of an environment and of its organization.
+    mutating func count(unarchived: Int, serving: Int, in environment: EnvironmentID) {
         guard serving != 0 || unarchived != 0 else { return }
         self.tenants[environment.organization]?.count(unarchived: unarchived, serving: serving)
         if unarchived != 0 { self.states[environment]?.unarchivedCount += unarchived }
