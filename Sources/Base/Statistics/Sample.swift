@@ -1,5 +1,3 @@
-internal import RealModule
-
 /// The value of a metric in one group of units.
 package struct Sample: Hashable, Sendable {
     /// The number of units.
@@ -68,22 +66,6 @@ package struct Sample: Hashable, Sendable {
             center: control.value < 0 ? -center : center,
             halfWidth: (other * ratio * ratio + own * (1 - other)).squareRoot() / (1 - other)
         )
-    }
-
-    /// A bound on the probability of so high a value, if units lie between 0 and 1 and have at most this mean.
-    package func chernoffBound(mean: Double) -> Double {
-        guard self.value > mean else { return 1 }
-        guard mean > 0 else { return 0 }
-        let rest = 1 - self.value
-        let divergence =
-            self.value * Double.log(self.value / mean)
-            + (rest > 0 ? rest * Double.log(rest / (1 - mean)) : 0)
-        return Double.exp(-self.count * divergence)
-    }
-
-    /// The proportion of units with an event, if each had only a fraction of its independent trials.
-    package func thinned(to fraction: Double) -> Sample {
-        Sample(count: self.count, proportion: 1 - Double.pow(1 - self.value, fraction))
     }
 
     /// Wilson's score interval of a proportion.

@@ -12,6 +12,8 @@ package struct Observation: Sendable {
     private let time: Timestamp
     /// As in `UnitRecord`.
     private var arms: UInt16 = 0
+    /// In the order of `UnitLabels.kinds`. They stand inline, because an evaluation allocates nothing.
+    private var labels = ("", "", "", "")
     /// Whether the events also count as `ExperimentPhase.eligibleError`.
     package var isEligibleError = false
 
@@ -100,11 +102,25 @@ package struct Observation: Sendable {
     package mutating func setTotal(_ total: EventTotal) { if !self.isBypass { self.total = total } }
 
     /// Marks the unit as exposed to an arm.
-    package mutating func expose(to arm: Int) { self.arms |= 1 << arm }
+    package mutating func expose(
+        to arm: Int,
+        variation: String,
+        _ context: borrowing EvaluationContext
+    ) {
+        self.arms |= 1 << arm
+        self.labels = (variation, context.company, context.plan, context.region)
+    }
 
     func add(to record: inout UnitRecord) {
         record.arms |= self.arms
+        record.labels.merge(self.labels.0, at: 0)
+        record.labels.merge(self.labels.1, at: 1)
+        record.labels.merge(self.labels.2, at: 2)
+        record.labels.merge(self.labels.3, at: 3)
         record.add(self.total, to: self.kind)
+        if !self.isBypass, self.phase.percentileEvents >> self.kind & 1 == 1 {
+            record.values.add(self.total, of: self.kind)
+        }
         if self.isEligibleError,
             let event = self.phase.events.firstIndex(of: ExperimentPhase.eligibleError)
         {

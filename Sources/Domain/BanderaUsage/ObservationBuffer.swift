@@ -117,6 +117,10 @@ package struct ObservationBuffer: Sendable {
             {
                 report.rows.append(Observations.Row(unit: unit, record: record))
                 bytes -= 18 + 20 * record.totals.count
+                bytes -= 10 + 10 * record.values.entries.count
+                if !record.labels.isEmpty {
+                    bytes -= record.labels.all.reduce(0) { $0 + $1.utf8.count + 4 }
+                }
                 if !record.timeline.isEmpty { bytes -= 8 + 28 * record.timeline.entries.count }
             }
             self.count -= report.rows.count

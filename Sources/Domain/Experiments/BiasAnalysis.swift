@@ -67,7 +67,7 @@ struct BiasAnalysis {
         // Whatever is under way when a release ends comes late, and decides nothing.
         guard self.experiment.isRunning || !self.experiment.isRelease else { return false }
         let hasPassed = self.result.guardrails.contains {
-            $0.status == .passed && $0.guardrail.metric != nil
+            ($0.status == .passed || $0.reason == .unproven) && $0.guardrail.metric != nil
         }
         return (hasPassed || !self.pairs.isEmpty) && self.experiment.hasManyLateEvents(self.data)
     }

@@ -142,6 +142,13 @@ extension FlagMetric {
     }
 }
 
+extension MetricSums {
+    /// The size of the arm by the spread of its denominators (Kish's effective sample size).
+    var effectiveUnits: Double {
+        self.yy > 0 ? Double(self.y) * Double(self.y) / Double(self.yy) : 0
+    }
+}
+
 extension Moments {
     init(_ sums: MetricSums) {
         self.init(

@@ -11,21 +11,22 @@ extension Experiment {
     ) -> ExperimentResult {
         if var result = self.result {
             result.quality.lateEvents = data.lateEvents
-            let later = self.decisions.filter(\.reportsErrorsAfterEnd).flatMap(\.evidence)
-            result.guardrails = result.guardrails.map { stored in
-                later.first { $0.guardrail == stored.guardrail } ?? stored
-            }
             return result
         }
         let age = (self.stoppedAt ?? now).milliseconds(since: self.phaseStartedAt)
         var result = ExperimentResult(
             recommendation: .keepMeasuring,
             goal: [],
-            guardrails: GuardrailAnalysis(self, data.summary, signals, ageMilliseconds: age)
-                .results(),
+            guardrails: GuardrailAnalysis(
+                experiment: self,
+                summary: data.summary,
+                signals: signals,
+                ageMilliseconds: age
+            )
+            .results(),
             quality: DataQuality(self, data, now: now)
         )
-        // A breach that stopped or paused it stays visible after its window has passed.
+        // A breach that stopped or paused it stays visible after its minute has passed.
         for decision in self.decisions
         where decision.phase == self.phase && decision.cause == .breach && decision.action != .warn
         {

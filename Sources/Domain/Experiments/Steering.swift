@@ -6,10 +6,12 @@ internal import Statistics
 package struct Steering: Sendable {
     /// The time after which a metric without any data raises an alert.
     private static let silenceMilliseconds: Int64 = 15 * 60_000
-    /// The time after which a due step that lacks units raises an alert.
+    /// The time after which a due step that lacks its proof raises an alert.
     private static let stallMilliseconds: Int64 = 60 * 60_000
-    /// The time after which a step without a control group raises an alert, if its guardrail never passed.
+    /// The time after which a step without a control group raises an alert, if no earlier step had one.
     private static let unwatchedMilliseconds: Int64 = 5_000
+    /// The companies for which one step turns the feature off; harm to a further one takes the guardrail's action.
+    private static let companiesOffMax = 5
 
     private let experiment: Experiment
     private let data: PhaseData
@@ -115,21 +117,22 @@ package struct Steering: Sendable {
     private func alarm(isStepDue: Bool = false) -> SteeringDecision? {
         let earlier = self.experiment.decisions.filter { $0.phase == self.experiment.phase }
         let analysis = GuardrailAnalysis(
-            self.experiment,
-            self.data.summary,
-            self.signals,
+            experiment: self.experiment,
+            summary: self.data.summary,
+            signals: self.signals,
             ageMilliseconds: self.ageMilliseconds
         )
-        let results = analysis.results()
-            .filter { result in
-                !earlier.flatMap(\.evidence).contains {
-                    $0.guardrail == result.guardrail
-                        && [.breached, result.status].contains($0.status)
-                }
-            }
+        let known = earlier.filter(\.company.isEmpty).flatMap(\.evidence)
+        let results = analysis.results().filter { result in !known.contains { $0.covers(result) } }
+        let local = results.filter(self.turnsOffCompany)
         for action in [Guardrail.Action.rollback, .pause, .warn] {
+            if action == .pause, let first = local.first {
+                var decision = self.decision(.breach, .pause, evidence: [first])
+                decision.company = first.slice?.name ?? ""
+                return decision
+            }
             let breached = results.filter {
-                $0.status == .breached && $0.guardrail.action == action
+                $0.status == .breached && $0.guardrail.action == action && !local.contains($0)
             }
             if !breached.isEmpty { return self.decision(.breach, action, evidence: breached) }
         }
@@ -146,6 +149,12 @@ package struct Steering: Sendable {
         if isBroken, !earlier.contains(where: { $0.cause == .brokenSplit }) {
             return self.decision(.brokenSplit, .warn)
         }
+        let suspects = results.filter {
+            isStepDue && [.overLimit, .outage, .pointsToHarm].contains($0.reason)
+        }
+        if suspects.contains(where: { !$0.permitsProgress }) {
+            return self.decision(.predictedBreach, .warn, evidence: suspects)
+        }
         let blind = results.filter { self.isBlind($0, isStepDue: isStepDue) }
         let isLate =
             isStepDue && self.isSettled && self.experiment.hasManyLateEvents(self.data)
@@ -156,46 +165,55 @@ package struct Steering: Sendable {
         return decision
     }
 
-    /// Whether a guardrail cannot check the feature, and waiting is unlikely to change that.
-    private func isBlind(_ result: GuardrailResult, isStepDue: Bool) -> Bool {
-        func wasDecided(_ status: GuardrailResult.Status) -> Bool {
-            self.experiment.decisions.lazy.flatMap(\.evidence).contains {
-                $0.guardrail == result.guardrail && $0.status == status
-            }
-        }
-        switch result.status {
-        case .notApplicable:
-            // At 0 % nobody can be harmed. A step at 100 % only completes what has passed.
-            guard result.lacksControl, !wasDecided(.passed) else { return false }
-            return isStepDue || self.ageMilliseconds >= Self.unwatchedMilliseconds
-        case .unknown, .undecided:
-            // The periods of a bandit are too many for an alert in each.
-            guard self.experiment.isRelease || !wasDecided(result.status) else { return false }
-            guard result.guardrail.metric != nil else {
-                return self.signals.failingQueries.contains(result.guardrail.query)
-            }
-            let isOverdue = self.ageMilliseconds >= Self.silenceMilliseconds
-            let isStalled = isStepDue && self.ageMilliseconds >= Self.stallMilliseconds
-            let isDoubted =
-                switch result.doubt {
-                case nil, .unequalEvaluations, .valuesUnderWay: false
-                case .unansweredEvaluations: self.isSettled
-                case .unexposedUnits: isOverdue || !self.delayExplainsUnexposedUnits(result)
-                default: true
-                }
-            return self.data.unitCount >= ExperimentLimits.unitsMax
-                || self.signals.lacksRoomForUnits && self.data.droppedEvents > 0
-                || result.lacksUnits && isStalled
-                || result.lacksData && isOverdue || isDoubted && (isOverdue || isStepDue)
-        case .passed, .predicted, .breached: return false
-        }
+    /// Whether the harm is that of one company, and the guardrail turns the feature off for it alone.
+    private func turnsOffCompany(_ result: GuardrailResult) -> Bool {
+        guard result.guardrail.offForCompany, let slice = result.slice, slice.kind == .company
+        else { return false }
+        return (result.status == .breached || result.reason == .massFailure)
+            && self.experiment.companiesTurnedOff.count < Self.companiesOffMax
+            && self.signals.canTurnOff(slice.name)
     }
 
-    /// An error without a time counts when it arrives, so its exposure can be in the previous step.
-    private func delayExplainsUnexposedUnits(_ result: GuardrailResult) -> Bool {
-        let (unexposed, exposed) = result.doubtedFigures
-        return ReportDelay(ageMilliseconds: self.ageMilliseconds)
-            .explains(exposed, of: exposed + unexposed)
+    /// Whether a guardrail cannot check the feature, and waiting is unlikely to change that.
+    private func isBlind(_ result: GuardrailResult, isStepDue: Bool) -> Bool {
+        guard result.status != .notApplicable else {
+            // At 0 % nobody can be harmed. A step at 100 % only completes what has been compared.
+            guard result.lacksControl, self.experiment.lastComparison(of: result.guardrail) == nil
+            else { return false }
+            return isStepDue || self.ageMilliseconds >= Self.unwatchedMilliseconds
+        }
+        // The periods of a bandit are too many for an alert in each.
+        let isNew =
+            self.experiment.isRelease
+            || !self.experiment.decisions.flatMap(\.evidence).contains { $0.covers(result) }
+        guard [.unknown, .undecided].contains(result.status), isNew else { return false }
+        guard result.guardrail.metric != nil else {
+            return self.signals.failingQueries.contains(result.guardrail.query)
+        }
+        if self.data.unitCount >= ExperimentLimits.unitsMax
+            || self.signals.lacksRoomForUnits && self.data.droppedEvents > 0
+        {
+            return true
+        }
+        let isOverdue = self.ageMilliseconds >= Self.silenceMilliseconds
+        switch result.reason {
+        case nil, .unproven, .newUnits, .valuesUnderWay, .overLimit, .outage, .pointsToHarm,
+            .worseThanBefore, .massFailure:
+            return false
+        case .proofRequired:
+            return isStepDue && !result.permitsProgress
+                && self.ageMilliseconds >= Self.stallMilliseconds
+        case .noData: return isOverdue
+        case .missingValues, .extraEvaluations, .cap: return isOverdue || isStepDue
+        case .unexposedUnits:
+            // An error without a time counts when it arrives, so its exposure can be in the previous step.
+            let (unexposed, exposed) = (result.found ?? 0, result.expected ?? 0)
+            let isLate = ReportDelay(ageMilliseconds: self.ageMilliseconds).explains(
+                exposed,
+                of: exposed + unexposed
+            )
+            return isOverdue || isStepDue && !isLate
+        }
     }
 
     private func decision(
@@ -223,5 +241,16 @@ extension SteeringCommand {
             experiment: experiment.id,
             basedOn: experiment.revision
         )
+    }
+}
+
+extension GuardrailResult {
+    /// Whether a decision with this evidence has dealt with another result of the same phase.
+    ///
+    /// Evidence from before format level 4 has no reason.
+    fileprivate func covers(_ other: GuardrailResult) -> Bool {
+        self.guardrail == other.guardrail
+            && (self.status == .breached
+                || self.status == other.status && [nil, other.reason].contains(self.reason))
     }
 }

@@ -101,7 +101,6 @@ extension FlagStore {
         }
         self.tenants[environment.organization]?.experiments.removeAll { $0.experiment.id == id }
         self.openExperimentHomes[id] = nil
-        self.usageLackingFields[id] = nil
         return effects + [.experiment(.forgotten(id))]
     }
 }

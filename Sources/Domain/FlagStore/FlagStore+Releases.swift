@@ -37,6 +37,7 @@ extension FlagStore {
                 stamp
             )
             experiment?.releaseSteps = UInt32(plan.steps.count)
+            experiment?.waivesProof = self.rules.measuresSlices && !plan.requireProof
         }
         let (time, phase) = (self.time, experiment?.currentPhase(under: self.rules))
         let comparesBytes = self.equality.comparesBytes

@@ -140,7 +140,6 @@ extension FlagStore {
         self.changeSets.remove(of: id.organization) { $0.home == id.environment }
         for stored in self.experiments(in: id) {
             self.openExperimentHomes[stored.experiment.id] = nil
-            self.usageLackingFields[stored.experiment.id] = nil
         }
         self.tenants[id.organization]?.experiments.removeAll { $0.experiment.environment == id }
         self.noteApprovals(self.states[id]?.environment, nil)

@@ -15,7 +15,6 @@ extension FlagStore {
             let key = FlagAddress(row.environment, row.flag)
             let isKnown = self.changeTotals(key, &changed) { $0.add(row, at: $1) }
             if isKnown { rows.append(row) }
-            self.countLackingFields(row)
             if batch.isPublic, row.dimension == .total {
                 publicEvaluations[key] = row.counts.evaluations.addingCapped(
                     publicEvaluations[key] ?? 0

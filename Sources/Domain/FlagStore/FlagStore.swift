@@ -134,10 +134,6 @@ package struct FlagStore: Sendable {
     var alertHomes: PersistentDictionary<Revision, String>
     /// The organizations of the experiments without a final result.
     var openExperimentHomes: PersistentDictionary<Revision, String> = [:]
-    /// For each open guarded release, the usage of contexts that lack a field of its audience.
-    ///
-    /// It is no part of the replicated state: each node counts from its own start, and no command reads it.
-    package internal(set) var usageLackingFields: [Revision: [UsageDimension: ErrorCounts]] = [:]
     @Indirect var agenda: Agenda
     @Indirect var changeSets = ChangeSetTable()
     /// Dates that are recorded and have not come: the time was ahead, and was corrected.

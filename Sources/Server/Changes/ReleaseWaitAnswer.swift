@@ -83,7 +83,7 @@ extension ReleaseWaitRequest {
         }
     }
 
-    /// Why guardrails hold the release or have stopped it, or their warning after its end; otherwise empty.
+    /// Why guardrails hold the release or have stopped it; otherwise empty.
     private static func guardrailNote(
         on release: Release,
         in store: FlagStore,
@@ -98,15 +98,12 @@ extension ReleaseWaitRequest {
             return " and waits for its guardrails" + (causes.isEmpty ? "" : ". ")
                 + causes.joined(separator: " ")
         }
-        if let warning = ExperimentWording(.english).warningAfterEnd(of: experiment) {
-            return ". " + warning
-        }
         let stop = experiment.decisions.last {
             $0.phase == experiment.phase
                 && ($0.action == .rollback || $0.action == .pause && release.state == .paused)
         }
         return stop?.evidence.first.map {
-            ". " + ExperimentWording(.english).sentence($0, isRelease: true)
+            ". " + ExperimentWording(.english).about(experiment.plan).sentence($0, isRelease: true)
         } ?? ""
     }
 
@@ -116,7 +113,7 @@ extension ReleaseWaitRequest {
         let signals = store.signals(of: experiment, from: nil)
         let result = experiment.analyzed(stored.data, signals: signals, now: store.time)
         experiment.result = result
-        let wording = ExperimentWording(.english)
+        let wording = ExperimentWording(.english).about(experiment.plan)
         let held = result.guardrails.filter { !$0.permitsProgress && $0.guardrail.metric != nil }
         return held.map { wording.sentence($0, isRelease: true) } + wording.obstacles(experiment)
     }

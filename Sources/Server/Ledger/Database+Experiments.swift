@@ -5,7 +5,8 @@ internal import SQLite
 extension LedgerTables {
     /// `totals` lists the count and the sum of each event of the phase, separated by spaces.
     ///
-    /// From schema version 4 on, a semicolon and the numbers of the unit's timeline can follow.
+    /// From schema version 4 on, a semicolon and the numbers of the unit's timeline can follow. From version 5 on, two
+    /// more parts can: `UnitRecord.storedDetails`, and the labels as a JSON array.
     static let experiments = """
         CREATE TABLE experiments (
             id INTEGER PRIMARY KEY,
@@ -66,18 +67,9 @@ extension Database {
                 sql: "INSERT OR REPLACE INTO experiment_units VALUES (?, ?, ?, ?)"
             )
             for row in rows {
-                var totals = row.record.totals.map { "\($0.count) \($0.sum)" }.joined(
-                    separator: " "
-                )
-                if !row.record.timeline.isEmpty {
-                    totals +=
-                        ";"
-                        + row.record.timeline.storedNumbers.map(\.description).joined(
-                            separator: " "
-                        )
-                }
                 try statement.execute(arguments: [
-                    id.stored, Int64(bitPattern: row.unit), Int(row.record.arms), totals,
+                    id.stored, Int64(bitPattern: row.unit), Int(row.record.arms),
+                    row.record.storedText,
                 ])
             }
         }
@@ -129,11 +121,29 @@ extension Database {
     }
 }
 
+extension UnitRecord {
+    fileprivate var storedText: String {
+        func text(_ numbers: [UInt64]) -> String {
+            numbers.map(\.description).joined(separator: " ")
+        }
+        var parts = [self.totals.map { "\($0.count) \($0.sum)" }.joined(separator: " ")]
+        if !self.timeline.isEmpty || self.clock != nil {
+            parts.append(text(self.timeline.storedNumbers))
+        }
+        if self.clock != nil {
+            parts += [
+                text(self.storedDetails), Value.array(self.labels.all.map(Value.string)).json,
+            ]
+        }
+        return parts.joined(separator: ";")
+    }
+}
+
 extension Observations.Row {
     fileprivate init?(_ row: SQLite.Row) throws {
         let parts = try row.text("totals").split(
             separator: ";",
-            maxSplits: 1,
+            maxSplits: 3,
             omittingEmptySubsequences: false
         )
         let numbers = parts[0].split(separator: " ")
@@ -146,12 +156,24 @@ extension Observations.Row {
             }
             self.record.totals.append(EventTotal(count: count, sum: sum))
         }
-        guard parts.count > 1 else { return }
-        let words = parts[1].split(separator: " ")
-        let stored = words.compactMap { UInt64($0) }
-        guard stored.count == words.count, let timeline = UnitTimeline(storedNumbers: stored) else {
-            return nil
+        func list(_ part: Substring) -> [UInt64]? {
+            let words = part.split(separator: " ")
+            let numbers = words.compactMap { UInt64($0) }
+            return numbers.count == words.count ? numbers : nil
         }
-        self.record.timeline = timeline
+        guard parts.count > 1 else { return }
+        if parts.count == 2 || !parts[1].isEmpty {
+            guard let timeline = list(parts[1]).flatMap(UnitTimeline.init(storedNumbers:)) else {
+                return nil
+            }
+            self.record.timeline = timeline
+        }
+        guard parts.count > 2 else { return }
+        guard parts.count == 4, let details = list(parts[2]), self.record.restore(details: details),
+            case .array(let labels)? = try? JSONReader.value(String(parts[3]))
+        else { return nil }
+        self.record.labels = UnitLabels(
+            texts: labels.map { if case .string(let text) = $0 { text } else { "" } }
+        )
     }
 }

@@ -52,7 +52,7 @@ def test_an_experiment_from_its_plan_to_a_release(tenant, reader):
     expect(ana.main.locator("h1")).to_contain_text("You can decide now")
     expect(ana.main.locator(".forest circle")).to_have_count(2)
     expect(ana.main.locator("h1")).to_contain_text("“New version” is better")
-    expect(ana.main.locator(".crowd").first).to_contain_text("1,500 people")
+    expect(ana.main.locator(".crowd").first).to_contain_text("1,500 users")
     ana.check("experiment")
     ana.page.pdf(path=SHOTS / "experiment.pdf", prefer_css_page_size=True)
     expect(ana.main.get_by_text("p, Welch")).to_be_visible()

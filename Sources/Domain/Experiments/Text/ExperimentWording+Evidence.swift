@@ -2,7 +2,7 @@ internal import FlagStore
 package import Flags
 
 extension ExperimentWording {
-    /// The measurements of a guardrail in both groups, and what it waits for.
+    /// The measurements of a guardrail in both groups, what it waits for, and what one can do.
     package func evidence(_ result: GuardrailResult, isRelease: Bool) -> String {
         if result.status == .notApplicable, !result.lacksControl {
             return self.say(
@@ -11,39 +11,33 @@ extension ExperimentWording {
             )
         }
         guard let metric = result.guardrail.metric else { return self.reading(result) }
-        if result.unreported, result.units > 0 {
-            return self.untracked(metric)
-        }
-        if result.doubt == .errorsAfterEnd { return self.explanation(.errorsAfterEnd, result) }
-        if let share = result.guardrail.exceedance {
-            return self.percentile(result, share, isRelease: isRelease)
-        }
-        let figures = [
-            self.measurement(result, metric, isRelease: isRelease), self.cap(metric),
-            self.control(result, metric), self.bounds(result, metric),
-            self.tolerance(result, metric),
+        if result.unreported { return self.untracked(metric) }
+        let tested = result.guardrail.testedMetric
+        let sentences = [
+            self.percentile(result.guardrail),
+            self.measurement(result, tested, isRelease: isRelease), self.cap(metric),
+            self.proof(result, tested), self.bounds(result, tested), self.tolerance(result, tested),
+            self.explanation(result), isRelease ? self.remedy(result) : nil,
+            // Results of earlier releases have their reason in words.
+            result.problem.isEmpty ? nil : "(\(result.problem))",
         ]
-        let advice =
-            result.doubt.map {
-                [self.explanation($0, result), self.remedy($0, result, isRelease: isRelease)]
-            }
-            ?? [self.outliers(result), self.outlook(result, metric)]
-        return (figures + advice).compactMap { $0 }.joined(separator: " ")
+        return sentences.compactMap(\.self).joined(separator: " ")
     }
 
-    private func percentile(
-        _ result: GuardrailResult,
-        _ share: Guardrail,
-        isRelease: Bool
-    ) -> String {
-        let limit = self.value(result.guardrail.threshold, of: result.guardrail.metric)
+    /// Says which share the figures of a percentile with a threshold are.
+    private func percentile(_ guardrail: Guardrail) -> String? {
+        guard let share = guardrail.exceedance else { return nil }
+        let limit = self.value(guardrail.threshold, of: guardrail.metric)
         let allowed = self.value(share.threshold, of: share.metric)
-        var figures = result
-        figures.guardrail = share
+        let ranked =
+            guardrail.metric?.aggregation != .mean
+            ? self.say("units", "las unidades")
+            : guardrail.metric?.event == BuiltInEvent.latency.rawValue
+                ? self.say("requests", "las solicitudes") : self.say("values", "los valores")
         return self.say(
-            "At most \(allowed) of the units may be beyond \(limit). ",
-            "Como máximo el \(allowed) de las unidades puede estar más allá de \(limit). "
-        ) + self.evidence(figures, isRelease: isRelease)
+            "At most \(allowed) of the \(ranked) may be beyond \(limit).",
+            "Como máximo el \(allowed) de \(ranked) puede estar más allá de \(limit)."
+        )
     }
 
     private func untracked(_ metric: FlagMetric) -> String {
@@ -66,8 +60,7 @@ extension ExperimentWording {
             self.say(
                 "The value of each unit is capped at ",
                 "El valor de cada unidad tiene un tope de "
-            )
-                + self.value($0, of: metric) + "."
+            ) + self.value($0, of: metric) + "."
         }
     }
 
@@ -79,6 +72,19 @@ extension ExperimentWording {
         case .breached: returned + "+Inf."
         case .passed: returned + "-Inf."
         default: self.say("The query has no result", "La consulta no tiene resultado") + problem
+        }
+    }
+
+    /// The slice that a result is about, such as `Company "globex"`; `nil` for everybody.
+    package func slice(of result: GuardrailResult) -> String? {
+        let name = self.quoted(result.slice?.name ?? "")
+        return switch result.slice?.kind ?? (result.recentEvents > 0 ? .recent : nil) {
+        case nil: nil
+        case .recent: self.say("Last minute", "Último minuto")
+        case .variation: self.say("Variation \(name)", "Variación \(name)")
+        case .plan: "Plan \(name)"
+        case .region: self.say("Region \(name)", "Región \(name)")
+        case .company: self.say("Company \(name)", "Empresa \(name)")
         }
     }
 
@@ -95,57 +101,69 @@ extension ExperimentWording {
         let name =
             isRelease
             ? self.say("the feature", "la funcionalidad") : self.quoted(variation: result.variation)
-        let value = self.value(result.value, of: metric)
+        let (value, slice) = (self.value(result.value, of: metric), self.slice(of: result))
         var text =
-            result.value == nil
-            ? self.say("Nothing was measured with \(name)", "No se midió nada con \(name)")
-            : self.say("Measured \(value) with \(name)", "Se midió \(value) con \(name)")
-        let events = self.count(result.recentEvents)
-        text +=
-            result.recentEvents == 0
-            ? " (\(units(result.units)))"
-            : self.say(
-                " in \(events) events of the last minute",
-                " en \(events) eventos del último minuto"
-            )
-        let control =
-            result.controlValue.map { self.value($0, of: metric) } ?? self.say("nothing", "nada")
-        return "\(text), \(control) "
-            + self.say("in the control group", "en el grupo de control")
+            slice.map { self.say("\($0): \(value) with \(name)", "\($0): \(value) con \(name)") }
+            ?? self.say("Measured \(value) with \(name)", "Se midió \(value) con \(name)")
+        if result.value == nil {
+            text = self.say("Nothing was measured with \(name)", "No se midió nada con \(name)")
+        }
+        text += " (\(units(result.units)))"
+        guard let control = result.controlValue.map({ self.value($0, of: metric) }) else {
+            return text
+                + (slice == nil
+                    ? self.say(", nothing in the control group.", ", nada en el grupo de control.")
+                    : ".")
+        }
+        return "\(text), \(control) " + self.say("in the control group", "en el grupo de control")
             + " (\(units(result.controlUnits)))."
     }
 
-    /// Says that the control group is beyond a threshold too.
-    private func control(_ result: GuardrailResult, _ metric: FlagMetric) -> String? {
-        guard let threshold = result.guardrail.threshold, let control = result.controlValue,
-            let value = result.value, result.status != .passed,
-            (threshold - control) * metric.direction > 0
+    /// The table of the exact test, where it has found something.
+    private func proof(_ result: GuardrailResult, _ metric: FlagMetric) -> String? {
+        guard result.status == .breached && result.reason == nil || result.reason == .pointsToHarm,
+            let inputs = result.inputs, let cut = inputs.cut, let feature = inputs.feature,
+            let control = inputs.control
         else { return nil }
-        guard (control - value) * metric.direction <= 0.2 * abs(control) else {
-            return self.say(
-                "The control group is beyond the threshold too, but by less.",
-                "El grupo de control también está fuera del umbral, aunque por menos."
-            )
-        }
+        let limit = self.value(cut, of: metric)
+        let side =
+            metric.lowerIsBetter
+            ? self.say("above \(limit)", "más de \(limit)")
+            : self.say("below \(limit)", "menos de \(limit)")
+        let (some, all) = (self.count(feature.unitsBeyond), self.units(feature.units))
+        let (few, others) = (self.count(control.unitsBeyond), self.count(control.units))
+        let odds = self.count(Int(min(1 / inputs.pValue, 1e9)))
         return self.say(
-            "The control group is about as bad or worse, so the feature may not be the cause.",
-            "El grupo de control está igual de mal o peor, así que la causa puede no ser la funcionalidad."
+            "\(some) of these \(all) are \(side), against \(few) of \(others); chance gives that at most once in \(odds) times.",
+            "\(some) de estas \(all) tienen \(side), frente a \(few) de \(others); el azar lo produce como máximo una de cada \(odds) veces."
         )
     }
 
     private func bounds(_ result: GuardrailResult, _ metric: FlagMetric) -> String? {
-        guard let bounds = result.bounds else { return nil }
+        guard let bounds = result.bounds, result.status != .breached || result.inputs?.cut == nil
+        else { return nil }
         let isAbsolute = result.guardrail.threshold != nil
         let ends = [bounds.lower, bounds.upper].map {
             isAbsolute
                 ? self.value(metric.unit == .plain ? $0 : max(0, $0), of: metric)
                 : self.difference($0, of: metric)
         }
-        let subject =
-            isAbsolute
+        guard result.reason != .unproven else {
+            let worst = ends[metric.lowerIsBetter ? 1 : 0]
+            return isAbsolute
+                ? self.say(
+                    "Not ruled out: a true value of \(worst).",
+                    "No se descarta: un valor real de \(worst)."
+                )
+                : self.say(
+                    "Not ruled out: a difference of \(worst).",
+                    "No se descarta: una diferencia de \(worst)."
+                )
+        }
+        return
+            (isAbsolute
             ? self.say("The true value", "El valor real")
-            : self.say("The difference", "La diferencia")
-        return subject
+            : self.say("The difference", "La diferencia"))
             + self.say(
                 " is very likely between \(ends[0]) and \(ends[1]).",
                 " está muy probablemente entre \(ends[0]) y \(ends[1])."
@@ -156,82 +174,13 @@ extension ExperimentWording {
         guard let tolerance = result.tolerance else { return nil }
         let size = self.amount(tolerance, metric.differenceUnit)
         let text = self.say("The tolerance is \(size)", "La tolerancia es de \(size)")
-        return switch result.status {
-        case .passed where result.doubt != nil:
-            text
-                + self.say(
-                    "; only the counted events rule out greater harm.",
-                    "; solo los eventos contados descartan un daño mayor."
-                )
-        case .passed:
-            text + self.say("; greater harm is ruled out.", "; se descarta un daño mayor.")
-        case .breached where result.guardrail.margin == nil:
-            text
-                + self.say(
-                    "; without a margin, any significant harm is a breach.",
-                    "; sin margen, todo daño significativo es un incumplimiento."
-                )
-        case .undecided, .unknown:
-            text
-                + self.say(
-                    "; greater harm is not ruled out yet.",
-                    "; aún no se descarta un daño mayor."
-                )
-        default: text + "."
+        if result.status == .passed {
+            return text + self.say("; greater harm is ruled out.", "; se descarta un daño mayor.")
         }
-    }
-
-    private func outliers(_ result: GuardrailResult) -> String? {
-        if result.blockingUnits > 0 {
-            let units = self.units(result.blockingUnits)
-            return self.say(
-                "It would pass without the extremes of \(units). If they are no harm, give the metric a cap.",
-                "Se cumpliría sin los extremos de \(units). Si no son un daño, agrega un tope (cap) a la métrica."
-            )
-        }
-        guard result.cappedUnits > 0 else { return nil }
-        let units = self.units(result.cappedUnits)
+        guard result.status == .breached, result.guardrail.margin == nil else { return text + "." }
         return self.say(
-            "These figures cap the extremes of \(units).",
-            "Estas cifras limitan los extremos de \(units)."
+            "Without a margin, any significant harm is a breach.",
+            "Sin margen, todo daño significativo es un incumplimiento."
         )
-    }
-
-    private func outlook(_ result: GuardrailResult, _ metric: FlagMetric) -> String? {
-        func needs(_ units: Int) -> String {
-            self.say("It needs at least ", "Necesita al menos ") + self.units(units) + "."
-        }
-        switch result.status {
-        case .predicted where result.breachAtUnits == 0:
-            return self.say(
-                "This looks like a total failure, but a group has too few units to confirm it. Check the feature now.",
-                "Parece una falla total, pero un grupo tiene muy pocas unidades para confirmarla. Revisa la funcionalidad ahora."
-            )
-        case .predicted:
-            let units = self.units(result.breachAtUnits)
-            return self.say(
-                "If this continues, the breach is confirmed at about \(units).",
-                "Si sigue así, el incumplimiento se confirma con unas \(units)."
-            )
-        case .notApplicable:
-            return self.say(
-                "Without a control group, only a threshold can roll the flag back.",
-                "Sin grupo de control, solo un umbral puede hacer rollback del flag."
-            )
-        case .unknown
-        where metric.aggregation == .mean && result.value ?? result.controlValue == nil:
-            return self.untracked(metric)
-        case .unknown where result.units == 0 && result.controlUnits == 0:
-            return needs(Comparison.unitsMin) + " " + self.crashAdvice
-        case .unknown where result.units < Comparison.unitsMin: return needs(Comparison.unitsMin)
-        case .undecided
-        where result.guardrail.threshold ?? result.guardrail.margin == nil
-            && result.units < Tolerance.unitsMin:
-            return needs(Tolerance.unitsMin)
-        case .undecided where result.units < Comparison.unitsMin: return needs(Comparison.unitsMin)
-        case .unknown, .undecided:
-            return self.say("It needs more units or events.", "Necesita más unidades o eventos.")
-        case .passed, .breached: return nil
-        }
     }
 }

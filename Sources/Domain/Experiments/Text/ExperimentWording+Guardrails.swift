@@ -3,7 +3,16 @@ package import Flags
 extension ExperimentWording {
     /// The name of its metric, or the start of its query.
     package func name(_ guardrail: Guardrail) -> String {
-        if let metric = guardrail.metric { return self.name(metric) }
+        if let metric = guardrail.metric {
+            // Unlike a goal, a guardrail ranks the single events of a mean.
+            guard let level = metric.quantile.map(FlagMetric.percentile),
+                metric.aggregation == .mean
+            else { return self.name(metric) }
+            let event =
+                metric.event == BuiltInEvent.latency.rawValue
+                ? self.say("latency", "latencia") : metric.event
+            return self.say("\(level) \(event)", "\(level) de \(event)")
+        }
         let query = guardrail.query.split(whereSeparator: \.isWhitespace).joined(separator: " ")
             .unicodeScalars
         return String(query.prefix(80)) + (query.count > 80 ? "…" : "")
@@ -67,8 +76,14 @@ extension ExperimentWording {
         let early =
             guardrail.pauseOnPrediction
             ? self.say(", a predicted one ", ", uno previsto ") + pauses : ""
+        let local =
+            guardrail.offForCompany
+            ? self.say(
+                "; harm to one company turns the feature off for it, and pauses",
+                "; un daño a una sola empresa apaga la funcionalidad para ella, y pausa"
+            ) : ""
         return "\(self.name(guardrail)): \(self.limit(guardrail)); "
-            + self.say("a breach ", "un incumplimiento ") + action + early
+            + self.say("a breach ", "un incumplimiento ") + action + early + local
     }
 
     /// Advice for guardrails that all count errors; `nil` for others.
@@ -116,13 +131,6 @@ extension ExperimentWording {
         }
         return causes
             + warnings.map { "\($0.time.rfc3339): \(self.sentence($0, of: experiment))" }
-    }
-
-    /// The warning that followed the end of a release; `nil` if there was none.
-    package func warningAfterEnd(of experiment: Experiment) -> String? {
-        experiment.decisions.last(where: \.reportsErrorsAfterEnd).map {
-            self.sentence($0, of: experiment)
-        }
     }
 
     /// The state of a guardrail with its evidence.
@@ -180,26 +188,7 @@ extension ExperimentWording {
                 )
             )
         }
-        if decision.reportsErrorsAfterEnd {
-            let command =
-                "bandera flag emergency-rollback \(experiment.flag) -e \(experiment.environment)"
-            lead.append(
-                self.say(
-                    "The release has ended, and its users keep the feature. To turn it off, run '\(command)'.",
-                    "El lanzamiento terminó y sus usuarios conservan la funcionalidad. Para apagarla, ejecuta '\(command)'."
-                )
-            )
-        }
-        if experiment.isRelease, decision.reportsStall { lead.append(self.stall) }
         return (lead + evidence).joined(separator: " ")
-    }
-
-    /// The remedies for a step that lacks units.
-    var stall: String {
-        self.say(
-            "This step may never gather enough units. Skip it if its figures are acceptable, or start again with a larger percentage or a wider limit.",
-            "Puede que este paso nunca reúna suficientes unidades. Sáltalo si sus cifras son aceptables, o empieza de nuevo con un porcentaje mayor o un límite más amplio."
-        )
     }
 
     /// What the leader did, without the evidence.
@@ -209,6 +198,11 @@ extension ExperimentWording {
         case (.periodEnded, _):
             self.say("New weights: ", "Nuevos pesos: ") + self.split(decision.weights) + "."
         case (_, .rollback): self.say("The flag was rolled back.", "Se hizo rollback del flag.")
+        case (_, .pause) where !decision.company.isEmpty:
+            self.say(
+                "An override turned the feature off for the company \(self.quoted(decision.company)), and the release was paused.",
+                "Un override apagó la funcionalidad para la empresa \(self.quoted(decision.company)), y se pausó el lanzamiento."
+            )
         case (_, .pause) where isRelease:
             self.say("The release was paused.", "Se pausó el lanzamiento.")
         case (_, .pause): self.say("The experiment was stopped.", "Se detuvo el experimento.")
@@ -227,10 +221,4 @@ extension ExperimentWording {
 extension SteeringDecision {
     /// Whether it warns of late events, which concern no single guardrail.
     var reportsLateEvents: Bool { self.cause == .predictedBreach && self.evidence.isEmpty }
-
-    /// Whether it warns of errors after the end of a release.
-    var reportsErrorsAfterEnd: Bool { self.evidence.contains { $0.doubt == .errorsAfterEnd } }
-
-    /// Whether it warns that a guardrail lacks units.
-    var reportsStall: Bool { self.isBlind && self.evidence.contains(where: \.lacksUnits) }
 }

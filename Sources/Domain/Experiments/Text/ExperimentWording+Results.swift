@@ -12,14 +12,6 @@ extension ExperimentResult {
     package var isReliable: Bool { self.isComparable && self.biases.isEmpty }
 }
 
-extension Experiment {
-    /// Whether its current step has raised a warning that it lacks units, and still does.
-    fileprivate var isStalled: Bool {
-        self.isRunning && self.result?.guardrails.contains(where: \.lacksUnits) == true
-            && self.decisions.contains { $0.phase == self.phase && $0.reportsStall }
-    }
-}
-
 extension ExperimentWording {
     /// The finding of an arm, unless the result casts doubt on it.
     package func name(_ finding: ArmResult.Finding, in result: ExperimentResult) -> String {
@@ -97,11 +89,6 @@ extension ExperimentWording {
     /// `nil` where a release has the headline of an experiment.
     private func headline(ofRelease experiment: Experiment, _ result: ExperimentResult) -> String? {
         switch result.recommendation {
-        case _ where experiment.decisions.contains(where: \.reportsErrorsAfterEnd):
-            self.say(
-                "Errors exceeded a guardrail after the release had ended.",
-                "Los errores superaron un guardrail tras el final del lanzamiento."
-            )
         case .noExposures where experiment.isRunning:
             self.say(
                 "This step waits for its first exposures.",
@@ -114,23 +101,18 @@ extension ExperimentWording {
                 "A guardrail cannot check this step: it has no control group.",
                 "Un guardrail no puede revisar este paso: no tiene grupo de control."
             )
+        case .ship where result.guardrails.contains(where: { $0.reason == .unproven }):
+            self.say(
+                "Nothing points to harm, and waiting would tell little more.",
+                "Nada apunta a un daño, y esperar diría poco más."
+            )
         case .ship:
             self.say("No guardrail blocks the release.", "Ningún guardrail bloquea el lanzamiento.")
         case .keepMeasuring where result.guardrails.contains(where: { $0.status == .predicted }):
             self.say("A guardrail predicts a breach.", "Un guardrail prevé un incumplimiento.")
-        case .keepMeasuring where result.biases.isEmpty && experiment.isStalled: self.stall
-        case .keepMeasuring
-        where result.guardrails.contains(where: {
-            $0.doubt != nil && !$0.permitsProgress && !$0.lacksUnits
-        }):
-            self.say(
-                "A guardrail holds this step: its figures may hide harm.",
-                "Un guardrail retiene este paso: sus cifras pueden ocultar un daño."
-            )
         case .keepMeasuring where result.biases.isEmpty:
-            self.say(
-                "The guardrails have too little evidence.",
-                "Los guardrails no tienen suficiente evidencia."
+            self.headline(
+                waitingFor: result.guardrails.filter { !$0.permitsProgress }.worst?.reason
             )
         default: nil
         }
@@ -141,9 +123,6 @@ extension ExperimentWording {
         guard let result = experiment.result else { return "" }
         func describe(_ guardrail: GuardrailResult) -> String {
             self.sentence(guardrail, isRelease: experiment.isRelease)
-        }
-        if let decision = experiment.decisions.last(where: \.reportsErrorsAfterEnd) {
-            return decision.evidence.map(describe).joined(separator: " ")
         }
         switch result.recommendation {
         case .noExposures: return self.missingExposures(experiment.plan, result.quality)

@@ -48,9 +48,7 @@ extension ExperimentWording {
             answer: quality.sampleRatioPValue == nil
                 ? .unknown : quality.hasBrokenSplit ? .no : .yes
         )
-        let missesErrors = result.guardrails.contains {
-            [.unexposedUnits, .uncountedErrors, .errorsWithoutAttributes].contains($0.doubt)
-        }
+        let missesErrors = result.guardrails.contains { $0.reason == .unexposedUnits }
         let accepted = TrustCheck(
             question: self.say(
                 "Were all events accepted?",

@@ -10,17 +10,27 @@ package struct ExperimentWording: Sendable {
 
     private let language: Language
     private let format: NumberFormat
-    /// `nil` for the terms of statistics and straight quotes, as on the command line.
-    private let terms: PlainTerms?
+    let time: @Sendable (Timestamp) -> String
+    /// `nil` for the terms of statistics and straight quotes.
+    private var terms: PlainTerms?
 
     package init(
         _ language: Language,
         terms: PlainTerms? = nil,
+        time: @escaping @Sendable (Timestamp) -> String = { $0.rfc3339 },
         number: @escaping NumberFormat = { NumberText.text($0, decimals: $1) }
     ) {
         self.language = language
         self.format = number
+        self.time = time
         self.terms = terms
+    }
+
+    /// The same wording, in which the units of a plan are users or companies.
+    package func about(_ plan: ExperimentPlan) -> ExperimentWording {
+        var wording = self
+        if self.terms == nil { wording.terms = PlainTerms(unit: plan.unit) }
+        return wording
     }
 
     /// The name of a variation for people.
@@ -34,7 +44,8 @@ package struct ExperimentWording: Sendable {
     }
 
     func quoted(_ text: String) -> String {
-        self.terms == nil ? "\"\(text)\"" : self.language.either("“\(text)”", "«\(text)»")
+        self.terms?.isTypographic != true
+            ? "\"\(text)\"" : self.language.either("“\(text)”", "«\(text)»")
     }
 
     /// Such as "error rate" or "mean order_value", in lower case.
@@ -153,7 +164,7 @@ package struct ExperimentWording: Sendable {
         }
     }
 
-    /// Such as "4,000 units", or "4,000 people".
+    /// Such as "4,000 units", or "4,000 users".
     package func units(_ count: some BinaryInteger) -> String {
         self.count(count)
             + (count == 1 ? self.say(" unit", " unidad") : self.say(" units", " unidades"))

@@ -2,6 +2,7 @@ package import Flags
 
 extension Guardrail {
     private static let predictionWord = "pause_on_prediction"
+    private static let companyWord = "off_for_company"
 
     /// Reads and validates a text such as `error_rate max=2% pause`, `latency margin=10%` or `promql(…) max=5`.
     package init(text: String) throws(FlagsError) {
@@ -23,9 +24,11 @@ extension Guardrail {
             }
         } else {
             try self.takeMetric(from: &form)
-            options += ", min=, margin=, \(Self.predictionWord), \(FlagMetric.options)"
+            options +=
+                ", min=, margin=, \(Self.predictionWord), \(Self.companyWord), \(FlagMetric.options)"
         }
         self.pauseOnPrediction = form.take(oneOf: [Self.predictionWord]) != nil
+        self.offForCompany = form.take(oneOf: [Self.companyWord]) != nil
         try form.finish(options: options)
         try self.validate()
     }
@@ -43,6 +46,7 @@ extension Guardrail {
         }
         if self.action != .rollback { words.append(self.action.rawValue) }
         if self.pauseOnPrediction { words.append(Self.predictionWord) }
+        if self.offForCompany { words.append(Self.companyWord) }
         return words.joined(separator: " ")
     }
 

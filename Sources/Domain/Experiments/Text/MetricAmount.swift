@@ -101,7 +101,4 @@ extension FlagMetric {
     }
 
     var differenceUnit: MetricAmount.Unit { self.unit == .percent ? .points : self.unit }
-
-    /// Whether its values are shares of units or of evaluations.
-    var isProportion: Bool { self.aggregation == .share || self == .errorRate }
 }

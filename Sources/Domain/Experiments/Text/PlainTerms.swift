@@ -7,6 +7,7 @@ package struct PlainTerms: Sendable {
     private var unit: String?
     /// Whether the variations are just `off` and `on`.
     private var isSwitch = false
+    private(set) var isTypographic = true
 
     /// Terms for no particular experiment.
     package init() {}
@@ -14,6 +15,12 @@ package struct PlainTerms: Sendable {
     package init(_ plan: ExperimentPlan) {
         self.unit = plan.unit
         self.isSwitch = plan.variations.map(\.variation) == ["off", "on"]
+    }
+
+    /// Only the words for the units, as on the command line and in alerts.
+    init(unit: String) {
+        self.unit = unit
+        self.isTypographic = false
     }
 
     func name(ofVariation name: String, in language: Language) -> String {
@@ -32,7 +39,7 @@ package struct PlainTerms: Sendable {
         switch self.unit {
         case "", "targetingKey":
             nouns = [
-                "unit": "person", "units": "people", "unidad": "persona", "unidades": "personas",
+                "unit": "user", "units": "users", "unidad": "persona", "unidades": "personas",
             ]
         case "company":
             nouns = [
@@ -50,7 +57,7 @@ package struct PlainTerms: Sendable {
             } else {
                 result += word
             }
-            result += gap == "'" ? "’" : gap
+            result += gap == "'" && self.isTypographic ? "’" : gap
             rest = rest[gap.endIndex...]
         }
         return result

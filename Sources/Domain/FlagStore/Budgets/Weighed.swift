@@ -17,7 +17,10 @@ enum Weights {
     static let organization = 2_000
     static let pattern = 2_000
     /// A unit of an experiment.
-    static let unit = 190
+    static let unit = 230
+    /// What guardrails add to it, and to that for each different value of a percentile.
+    static let guardedUnit = 100
+    static let value = 16
     static let mark = 80
     /// A waiting change is kept decoded, and `ChangeSet.bytes` has the exact size on the wire.
     static let perWaitingByte = 3
@@ -94,7 +97,11 @@ extension Proposal.Comment: Weighed {
 }
 
 extension StoredExperiment: Weighed {
-    var weight: Int { self.experiment.packedWeight + self.data.unitCount * Weights.unit }
+    var weight: Int {
+        let unit = Weights.unit + (self.data.summary.guardrails.isIdle ? 0 : Weights.guardedUnit)
+        return self.experiment.packedWeight + self.data.unitCount * unit + self.data.valueCount
+            * Weights.value
+    }
 }
 
 extension StoredChangeSet: Weighed {

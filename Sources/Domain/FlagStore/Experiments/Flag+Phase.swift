@@ -79,7 +79,8 @@ extension Experiment {
             id: self.phase,
             experiment: self.id,
             events: rules.countsEligibleErrors ? self.plan.reportedEvents : self.plan.events,
-            windowSeconds: self.plan.windowSeconds
+            windowSeconds: self.plan.windowSeconds,
+            percentileEvents: rules.measuresSlices ? self.plan.percentileEvents : []
         )
     }
 

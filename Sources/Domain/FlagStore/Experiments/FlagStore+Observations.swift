@@ -38,7 +38,8 @@ extension FlagStore {
                 counted,
                 now: self.time,
                 unitsMax: before + units.room(for: organization),
-                eventsMax: eventsMax
+                eventsMax: eventsMax,
+                keepsSlices: self.rules.measuresSlices
             )
             effects.append(.experiment(effect))
             units.add(stored.data.unitCount - before, to: organization)
@@ -89,15 +90,23 @@ extension StoredExperiment {
         _ report: Observations,
         now: Timestamp,
         unitsMax: Int = .max,
-        eventsMax: Int = .max
+        eventsMax: Int = .max,
+        keepsSlices: Bool = true
     ) -> ExperimentEffect {
         let isLate = !self.experiment.isRunning || report.phase != self.experiment.phase
         var rows: [Observations.Row] = []
         self.data.droppedEvents &+= report.dropped
+        let clock = UnitClock(milliseconds: now.milliseconds(since: self.experiment.phaseStartedAt))
+        let isSliced = keepsSlices && !self.data.summary.guardrails.isIdle
         for var row in report.rows {
+            let (labels, values) = (row.record.labels, row.record.values)
             row.record =
                 self.data.attribution?.dated(row.record, now: now, in: self.experiment)
                 ?? UnitRecord(arms: row.record.arms, totals: row.record.totals)
+            row.record.labels = isSliced ? labels : UnitLabels()
+            row.record.values =
+                isSliced ? self.data.summary.guardrails.coarsened(values) : ValueCounts()
+            row.record.clock = isSliced ? clock : nil
             if isLate {
                 self.data.lateEvents &+= row.record.eventCount
             } else if row.record.totals.count > eventsMax {

@@ -71,7 +71,6 @@ extension FlagStore {
         }
         self.tenants[organization]?.experiments.set(stored, for: id)
         self.openExperimentHomes[id] = isOpen ? organization : nil
-        if !isOpen { self.usageLackingFields[id] = nil }
         return isOpen
             ? nil
             : self.tenants[organization]?.experiments.end(

@@ -17,6 +17,42 @@ extension FlagStore {
         ) ?? false
     }
 
+    /// Until when a step can wait for new units: a third of its hold longer, and at least 10 minutes.
+    package func waitEnd(of experiment: Experiment) -> Timestamp? {
+        guard let release = self.release(experiment.id, of: experiment.environment.organization),
+            let step = release.currentStep
+        else { return nil }
+        return release.gate(evaluations: 0).holdsUntil.advanced(
+            by: max(step.holdMilliseconds / 3, 10 * 60_000)
+        )
+    }
+
+    /// Whether a guardrail can turn a flag off for one company; the flag's limits can forbid it.
+    package func canTurnOff(
+        _ key: FlagKey,
+        in environment: EnvironmentID,
+        for company: String
+    ) -> Bool {
+        var copy = self
+        let stamp = CommandStamp(
+            revision: Revision(self.applied.rawValue + 1),
+            time: self.time,
+            actor: ActorID.system.name
+        )
+        return (try? copy.turnOff(key, in: environment, for: company, stamp)) != nil
+    }
+
+    private mutating func turnOff(
+        _ key: FlagKey,
+        in environment: EnvironmentID,
+        for company: String,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        let off = self.flag(environment, key)?.flag.offVariation ?? ""
+        let override = Override(level: .company, subject: company, variation: off)
+        return try self.changeOverrides(of: key, in: environment, setting: [override], stamp)
+    }
+
     /// The reason of the command is the message of the alert.
     mutating func steer(
         _ command: SteeringCommand,
@@ -92,8 +128,11 @@ extension FlagStore {
         var effects: [Effect] = []
         if decision.action == .pause, experiment.isRelease {
             let release = try self.runningRelease(of: key, in: environment)
+            if !decision.company.isEmpty {
+                effects = try self.turnOff(key, in: environment, for: decision.company, stamp)
+            }
             if release.state == .running {
-                effects = try self.control(key, in: environment, .pause, step: release.step, stamp)
+                effects += try self.control(key, in: environment, .pause, step: release.step, stamp)
             }
         } else if decision.action == .pause {
             effects = try self.stopExperiment(of: key, in: environment, winner: "", stamp)

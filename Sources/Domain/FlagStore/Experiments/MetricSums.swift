@@ -31,43 +31,17 @@ package struct MetricSums: Hashable, Sendable {
         self.xy += x * Int128(value.y)
     }
 
-    /// Adds the units of another group.
-    package mutating func add(_ other: MetricSums) {
-        self.units += other.units
-        self.nonzeroUnits += other.nonzeroUnits
-        self.unitsWithY += other.unitsWithY
-        self.x += other.x
-        self.y += other.y
-        self.xx += other.xx
-        self.yy += other.yy
-        self.xy += other.xy
-    }
-
-    /// Gives each unit the value `sign · 2^exponent`; in a ratio, for each event of its denominator, or once.
-    mutating func replaceValues(sign: Int128, exponent: Int, isRatio: Bool) {
-        let scale = Int128(EventTotal.scale)
-        let single = Int128(isRatio ? self.units - self.unitsWithY : self.units) * scale
-        self.x = sign * ((single + (isRatio ? self.y : 0)) << exponent)
-        self.xx = (single * scale + (isRatio ? self.yy : 0)) << (2 * exponent)
-        self.xy = sign * ((isRatio ? self.yy : self.y * scale) << exponent)
-    }
-
-    /// The same sums if each unit had the denominator `y`.
-    package func withDenominator(_ y: Int128) -> MetricSums {
-        var sums = self
-        sums.unitsWithY = self.units
-        sums.y = Int128(self.units) * y
-        (sums.yy, sums.xy) = (sums.y * y, self.x * y)
-        return sums
-    }
-
-    /// Divides `x` and `y` of each unit by `2^exponent`.
-    mutating func divide(exponent: Int) {
-        self.x >>= exponent
-        self.y >>= exponent
-        self.xx >>= 2 * exponent
-        self.yy >>= 2 * exponent
-        self.xy >>= 2 * exponent
+    /// Adds the units of another group `sign` times; -1 removes them.
+    package mutating func add(_ other: MetricSums, sign: Int = 1) {
+        self.units += sign * other.units
+        self.nonzeroUnits += sign * other.nonzeroUnits
+        self.unitsWithY += sign * other.unitsWithY
+        let sign = Int128(sign)
+        self.x += sign * other.x
+        self.y += sign * other.y
+        self.xx += sign * other.xx
+        self.yy += sign * other.yy
+        self.xy += sign * other.xy
     }
 }
 
@@ -76,7 +50,7 @@ package struct MetricReader: Hashable, Sendable {
     private static let limit = Int64(ExperimentLimits.valueMax) * EventTotal.scale
 
     package let metric: FlagMetric
-    private let event: Int
+    let event: Int
     /// The event of the denominator or of the covariate.
     private let second: Int?
     private let cap: Int64
@@ -93,24 +67,7 @@ package struct MetricReader: Hashable, Sendable {
 
     /// What the unit adds to `MetricSums`.
     package func value(of record: UnitRecord) -> (x: Int64, y: Int64) {
-        guard self.metric.quantile != nil, self.metric.cap != nil else {
-            return self.value(of: record, cap: self.cap)
-        }
-        // A guardrail on a percentile: whether the unit is beyond the threshold, and whether it has a value.
-        let (x, y) = self.value(of: record, cap: Self.limit)
-        let denominator = self.metric.isRatio ? y : EventTotal.scale
-        guard denominator > 0 else { return (0, 0) }
-        let excess = Int128(x) * Int128(EventTotal.scale) - Int128(self.cap) * Int128(denominator)
-        let isBeyond = self.metric.lowerIsBetter ? excess > 0 : excess < 0
-        return (isBeyond ? EventTotal.scale : 0, EventTotal.scale)
-    }
-
-    /// Whether the cap of the metric lowers the value of the unit.
-    func clips(_ record: UnitRecord) -> Bool {
-        self.metric.cap != nil && self.value(of: record) != self.value(of: record, cap: Self.limit)
-    }
-
-    private func value(of record: UnitRecord, cap: Int64) -> (x: Int64, y: Int64) {
+        let cap = self.cap
         let total = record[self.event]
         let second = self.second.map { record[$0] } ?? EventTotal()
         // The mean, so that a covariate can be reported more than once.
@@ -136,7 +93,7 @@ package struct MetricReader: Hashable, Sendable {
         min(max(value, -Self.limit), Self.limit)
     }
 
-    private static func scaled(_ count: UInt64) -> Int64 {
+    static func scaled(_ count: UInt64) -> Int64 {
         min(Int64(clamping: count), Self.limit / EventTotal.scale) * EventTotal.scale
     }
 }

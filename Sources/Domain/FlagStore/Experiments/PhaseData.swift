@@ -3,7 +3,7 @@ internal import HashTreeCollections
 
 /// Everything that was observed in the current phase of an experiment.
 ///
-/// Below the limits of units and of their times, the result does not depend on the order or the grouping of reports.
+/// Below the limits of units, labels and times, and apart from the units' clocks, the result does not depend on the order or the grouping of reports.
 package struct PhaseData: Hashable, Sendable {
     package private(set) var summary: PhaseSummary
     /// `nil` if the plan has no conversion window, and all outcomes count.
@@ -13,6 +13,10 @@ package struct PhaseData: Hashable, Sendable {
     /// Events beyond a limit, and invalid exposures.
     package var droppedEvents: UInt64 = 0
     private var units: TreeDictionary<UInt64, UnitRecord> = [:]
+    /// The labels that units have, and how many have them: all of these share one copy.
+    private var labels: TreeDictionary<UnitLabels, Int> = [:]
+    /// The entries in the `values` of all units.
+    private(set) var valueCount = 0
     private let eventCount: Int
 
     /// Creates a phase without observations.
@@ -52,14 +56,45 @@ package struct PhaseData: Hashable, Sendable {
             self.droppedEvents &+= row.record.eventCount
             return nil
         }
+        let old = before ?? UnitRecord()
+        var record = self.merging(row.record, into: old)
         if let before { self.count(before, sign: -1) }
-        var record = before ?? UnitRecord()
-        record.merge(row.record)
+        self.valueCount += record.values.entries.count - old.values.entries.count
         if let window = self.attribution?.window {
             record.timeline.compact(to: ExperimentLimits.timesPerUnitMax, window: window)
         }
         self.count(record, sign: 1)
         self.units[row.unit] = record
+        return record
+    }
+
+    /// Also moves the clock, and keeps labels and values within their limits.
+    private mutating func merging(_ report: UnitRecord, into old: UnitRecord) -> UnitRecord {
+        var record = old
+        record.merge(report)
+        if record.values.entries.count > ExperimentLimits.valuesPerUnitMax {
+            record.values = old.values
+        }
+        if let now = report.clock, old.clock.map({ $0.minute < now.minute }) ?? true {
+            record.clock = now
+            record.clock?.first = old.clock?.first ?? now.first
+            if !old.totals.isEmpty {
+                record.clock?.earlierTotals = old.totals
+                record.clock?.earlierValues = old.values
+            }
+        }
+        guard record.labels != old.labels else { return record }
+        record.labels = old.labels
+        if record.arms != 0 {
+            record.labels.merge(self.summary.guardrails.admitting(report.labels))
+        }
+        for (labels, sign) in [(record.labels, 1), (old.labels, -1)] where !labels.isEmpty {
+            let count = self.labels[labels, default: 0] + sign
+            self.labels[labels] = count == 0 ? nil : count
+        }
+        if let index = self.labels.index(forKey: record.labels) {
+            record.labels = self.labels[index].key
+        }
         return record
     }
 

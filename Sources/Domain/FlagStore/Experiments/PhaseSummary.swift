@@ -12,67 +12,44 @@ package struct PhaseSummary: Hashable, Sendable {
     package private(set) var unexposedUnits = 0
     /// Exposures after the first one of a unit.
     package private(set) var repeatedExposures: Int64 = 0
-    /// The metrics of the plan, and those of its guardrails without their caps and as reporting rates.
-    private var metrics: [MetricSummary]
-    /// The same of the units in several arms, which count here in each of their treatment arms.
-    private var overlaps: [MetricSummary]
-    /// The position of `ExperimentPhase.eligibleError` in the records.
-    private let eligibleError: Int
+    package private(set) var guardrails: GuardrailSummary
+    private let readers: [MetricReader]
+    /// By reader, then by arm.
+    private var sums: [[MetricSums]]
 
     /// Creates the summary of no units.
     package init(_ plan: ExperimentPlan) {
-        let (events, arms) = (plan.events, plan.variations.count)
-        let summed = plan.guardrails.compactMap(\.summedMetric)
-        let guarded = summed.filter { $0.quantile == nil }.flatMap {
-            [$0, $0.uncapped, $0.reportingRate].compactMap(\.self)
-        }
+        let events = plan.events
         var seen: Set<FlagMetric> = []
-        self.armUnits = Array(repeating: 0, count: arms)
-        self.metrics = (plan.metrics + summed + guarded).filter { seen.insert($0).inserted }.map {
-            MetricSummary($0, events: events, arms: arms, isGuarded: guarded.contains($0))
+        self.armUnits = plan.variations.map { _ in 0 }
+        self.guardrails = GuardrailSummary(plan)
+        self.readers = plan.metrics.filter { seen.insert($0).inserted }.map {
+            MetricReader($0, events: events)
         }
-        self.overlaps = self.metrics
-        self.eligibleError = events.count
-    }
-
-    /// The statistics of a metric of the plan, or of one that is derived from a guardrail's.
-    ///
-    /// - Parameter withOverlap: whether a treatment arm includes its units that were in other arms too.
-    package func statistics(of metric: FlagMetric, withOverlap: Bool = false) -> MetricSummary {
-        guard let index = self.metrics.firstIndex(where: { $0.metric == metric }) else {
-            return MetricSummary(metric, events: [], arms: self.armUnits.count, isGuarded: false)
-        }
-        var statistics = self.metrics[index]
-        if withOverlap { statistics.add(self.overlaps[index]) }
-        return statistics
+        self.sums = self.readers.map { _ in plan.variations.map { _ in MetricSums() } }
     }
 
     /// The sums of each arm for a metric of the plan.
-    package func sums(of metric: FlagMetric) -> [MetricSums] { self.statistics(of: metric).sums }
+    package func sums(of metric: FlagMetric) -> [MetricSums] {
+        self.readers.firstIndex { $0.metric == metric }.map { self.sums[$0] }
+            ?? self.armUnits.map { _ in MetricSums() }
+    }
 
     /// Adds a unit `sign` times; -1 removes it.
     ///
     /// Its arms must be those of the plan.
     package mutating func add(_ record: UnitRecord, sign: Int = 1) {
         self.repeatedExposures += Int64(sign) * max(0, Int64(UInt32(clamping: record[0].count)) - 1)
+        self.guardrails.add(record, sign: sign)
         if let arm = record.arm {
             self.armUnits[arm] += sign
-            for index in self.metrics.indices {
-                self.metrics[index].add(record, to: arm, sign: sign)
+            for index in self.readers.indices {
+                self.sums[index][arm].add(self.readers[index].value(of: record), sign: sign)
             }
         } else if record.arms == 0 {
             self.unexposedUnits += sign
-            let isEligible = record[self.eligibleError].count > 0
-            for index in self.metrics.indices {
-                self.metrics[index].addUnexposed(record, isEligible: isEligible, sign: sign)
-            }
         } else {
             self.multipleExposures += sign
-            for arm in self.armUnits.indices.dropFirst() where record.arms >> arm & 1 == 1 {
-                for index in self.overlaps.indices {
-                    self.overlaps[index].add(record, to: arm, sign: sign)
-                }
-            }
         }
     }
 }

@@ -46,6 +46,8 @@ extension StateDigest {
                 digest.feed(UInt64(bitPattern: total.sum))
             }
             for number in record.timeline.storedNumbers { digest.feed(number) }
+            for number in record.storedDetails { digest.feed(number) }
+            for slice in record.labels.slices { digest.feed(slice.document) }
             sum &+= digest.value
         }
         self.feed(sum)
@@ -68,5 +70,38 @@ extension UnitTimeline {
         self.init(reading: &numbers)
         guard numbers.next() == nil else { return nil }
         self.cohort = cohort
+    }
+}
+
+extension UnitRecord {
+    /// The clock and the values, each list after its length; nothing without a clock.
+    package var storedDetails: [UInt64] {
+        guard let clock = self.clock else { return [] }
+        var totals: [UInt64] = []
+        for total in clock.earlierTotals { total.write(to: &totals) }
+        return [UInt64(clock.first), UInt64(clock.minute)]
+            + [totals, clock.earlierValues.entries, self.values.entries].flatMap {
+                [UInt64($0.count)] + $0
+            }
+    }
+
+    /// Reads `storedDetails` of a record that has a clock, and returns whether they are valid.
+    package mutating func restore(details: [UInt64]) -> Bool {
+        var rest = details.dropFirst(2)
+        func list() -> [UInt64]? {
+            guard let count = rest.popFirst(), count <= rest.count else { return nil }
+            defer { rest = rest.dropFirst(Int(count)) }
+            return Array(rest.prefix(Int(count)))
+        }
+        guard let totals = list(), totals.count.isMultiple(of: 2),
+            let earlier = list().flatMap(ValueCounts.init(entries:)),
+            let values = list().flatMap(ValueCounts.init(entries:)), rest.isEmpty,
+            let first = UInt32(exactly: details[0]), let minute = UInt32(exactly: details[1])
+        else { return false }
+        var (clock, numbers) = (UnitClock(milliseconds: 0), totals.makeIterator())
+        (clock.first, clock.minute, clock.earlierValues) = (first, minute, earlier)
+        while let total = EventTotal(reading: &numbers) { clock.earlierTotals.append(total) }
+        (self.clock, self.values) = (clock, values)
+        return true
     }
 }

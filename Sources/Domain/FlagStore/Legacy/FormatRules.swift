@@ -57,7 +57,7 @@ struct FormatRules {
     var countsEligibleErrors: Bool { self.level >= FormatLevel.events }
     /// A larger share does not end an experiment's phase.
     var growsExperimentShares: Bool { self.level >= FormatLevel.events }
-    /// A guardrail can warn after its release has ended.
+    /// A guardrail can warn after its release has ended, as those of release aa2d5af do.
     var warnsAfterReleases: Bool { self.level >= FormatLevel.events }
 
     // MARK: Level 4
@@ -74,6 +74,8 @@ struct FormatRules {
     var releasesFollowPrerequisites: Bool { self.level >= FormatLevel.fourth }
     /// Every organization keeps a share of the cluster's experiments and of their units.
     var sharesGuardrails: Bool { self.level >= FormatLevel.fourth }
+    /// Units keep their slices, their single values and the times of their reports, and steps can end without proof.
+    var measuresSlices: Bool { self.level >= FormatLevel.fourth }
     /// A developer can propose what a release manager can change.
     var letsDevelopersPropose: Bool { self.level >= FormatLevel.fourth }
     /// An administrator cannot require more approvals than the other members can give.

@@ -8,7 +8,8 @@ extension Organization {
 
 extension Guardrail {
     func formatLevel(ofFields level: UInt32) -> UInt32 {
-        self.metric?.quantile == nil ? level : max(level, FormatLevel.events)
+        guard self.metric?.quantile != nil else { return level }
+        return max(level, self.threshold == nil ? FormatLevel.fourth : FormatLevel.events)
     }
 }
 

@@ -8,6 +8,8 @@ package final class CompiledPhase: Sendable {
     package let isTimed: Bool
     /// Bit `n` is set if the time of event `n` is reported.
     package let timedEvents: UInt32
+    /// Bit `n` is set if the values of event `n` are counted, for a percentile.
+    package let percentileEvents: UInt32
 
     fileprivate let isRelease: Bool
     private let bucketing: Bucketing
@@ -25,6 +27,9 @@ package final class CompiledPhase: Sendable {
         self.timedEvents = self.events.enumerated().reduce(0) { mask, event in
             phase.windowSeconds == 0 || BuiltInEvent.alwaysCounts(event.element)
                 ? mask : mask | 1 << event.offset
+        }
+        self.percentileEvents = self.events.enumerated().reduce(0) { mask, event in
+            phase.percentileEvents.contains(event.element) ? mask | 1 << event.offset : mask
         }
         self.isRelease = flag.release == phase.experiment
         self.bucketing = Bucketing(rolloutOf: flag)

@@ -53,6 +53,14 @@ extension ExperimentPlan {
         }
     }
 
+    /// The events whose single values a guardrail takes a percentile of.
+    package var percentileEvents: [String] {
+        let metrics = self.guardrails.compactMap(\.metric).filter {
+            $0.quantile != nil && $0.aggregation == .mean
+        }
+        return self.events.filter { event in metrics.contains { $0.event == event } }
+    }
+
     /// The goal, the metrics of the guardrails, and the secondary goals.
     package var metrics: [FlagMetric] {
         ([self.goal] + self.guardrails.map(\.metric)).compactMap { $0 } + self.secondaryGoals
@@ -97,6 +105,31 @@ extension GuardrailResult {
     package enum Status: String, Hashable, Sendable, CaseIterable {
         case notApplicable = "not_applicable"
         case passed, undecided, unknown, predicted, breached
+    }
+
+    /// Why a guardrail has not passed, from the least to the most alarming.
+    package enum Reason: String, Hashable, Sendable, CaseIterable {
+        case unproven
+        case newUnits = "new_units"
+        case proofRequired = "proof_required"
+        case valuesUnderWay = "values_under_way"
+        case noData = "no_data"
+        case missingValues = "missing_values"
+        case extraEvaluations = "extra_evaluations"
+        case unexposedUnits = "unexposed_units"
+        case cap
+        case overLimit = "over_limit"
+        case outage
+        case pointsToHarm = "points_to_harm"
+        case worseThanBefore = "worse_than_before"
+        case massFailure = "mass_failure"
+    }
+}
+
+extension UnitSlice {
+    /// What the units of a slice have in common.
+    package enum Kind: String, Hashable, Sendable, CaseIterable {
+        case recent, variation, plan, region, company
     }
 }
 

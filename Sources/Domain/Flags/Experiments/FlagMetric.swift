@@ -42,6 +42,12 @@ extension FlagMetric {
     /// Whether its denominator counts events, and not units.
     package var isRatio: Bool { self.aggregation == .mean || self.aggregation == .rate }
 
+    /// Whether its values are shares of units or of evaluations.
+    package var isProportion: Bool {
+        self.aggregation == .share
+            || self.event == Self.errorRate.event && self.per == Self.errorRate.per
+    }
+
     /// The events that count only from a unit's first exposure.
     ///
     /// Both sides of a rate must cover the same time.
@@ -69,22 +75,17 @@ package enum BuiltInEvent: String, Hashable, Sendable, CaseIterable {
 }
 
 extension Guardrail {
-    /// For a percentile: the equivalent guardrail on the share of units beyond its threshold.
+    /// For a percentile with a threshold: the equivalent guardrail on the share of values beyond it.
     ///
-    /// The 95th percentile is at most 500 ms exactly if at most 5 % of the units exceed 500 ms.
+    /// The 95th percentile is at most 500 ms exactly if at most 5 % of the requests exceed 500 ms.
     package var exceedance: Guardrail? {
-        guard let metric = self.metric, let level = metric.quantile else { return nil }
+        guard let metric = self.metric, let level = metric.quantile, self.threshold != nil else {
+            return nil
+        }
         var share = self
         share.metric = FlagMetric(event: metric.event, lowerIsBetter: true)
         share.threshold = metric.lowerIsBetter ? ((1 - level) * 1e9).rounded() / 1e9 : level
         return share
-    }
-
-    /// The metric whose sums it needs; that of a percentile has the threshold as its `cap`.
-    package var summedMetric: FlagMetric? {
-        var metric = self.metric
-        if metric?.quantile != nil { metric?.cap = self.threshold }
-        return metric
     }
 
     /// The action to take when a guardrail is breached.

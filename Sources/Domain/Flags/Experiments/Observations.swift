@@ -45,6 +45,12 @@ package struct UnitRecord: Hashable, Sendable {
     ///
     /// Totals at the end that are zero may be missing.
     package var totals: [EventTotal]
+    /// Empty before format level 4, and in the reports of earlier SDKs.
+    package var labels = UnitLabels()
+    /// Of the `ExperimentPhase.percentileEvents`; likewise.
+    package var values = ValueCounts()
+    /// Only the state machine sets it, from format level 4 on.
+    package var clock: UnitClock?
     /// Empty without a conversion window, and in the reports of SDKs that send no times.
     package var timeline = UnitTimeline()
     /// Bit `n` is set if the unit was exposed to arm `n`.
@@ -80,11 +86,30 @@ package struct UnitRecord: Hashable, Sendable {
 
     /// Adds another report about the same unit.
     ///
-    /// Commutative and associative.
+    /// Commutative and associative. It leaves the clock alone.
     package mutating func merge(_ other: UnitRecord) {
         self.arms |= other.arms
         self.timeline.merge(other.timeline)
+        self.labels.merge(other.labels)
+        self.values.add(other.values)
         for (event, total) in other.totals.enumerated() { self.add(total, to: event) }
+    }
+}
+
+/// When the reports about a unit reached the log.
+package struct UnitClock: Hashable, Sendable {
+    /// The time of the first report, in tenths of a second since the start of the phase.
+    package var first: UInt32
+    /// The minute of the phase in which the latest one came, from 0.
+    package var minute: UInt32
+    /// What the unit had reported before that minute.
+    package var earlierTotals: [EventTotal] = []
+    package var earlierValues = ValueCounts()
+
+    /// The clock of a report that comes so long after the start of the phase.
+    package init(milliseconds: Int64) {
+        self.first = UInt32(clamping: milliseconds / 100)
+        self.minute = UInt32(clamping: milliseconds / 60_000)
     }
 }
 

@@ -320,35 +320,45 @@ public struct ReleasePlan: Hashable, Sendable {
     public var steps: [ReleaseStep]
     /// Checked during every step.
     ///
-    /// A step ends only when all of them pass.
+    /// They can hold a step, and stop the release.
     public var guardrails: [Guardrail]
     /// Whether reports of `client_sdk` tokens are excluded from the steps' evaluations and from
     /// the guardrails.
     public var serversOnly: Bool
+    /// Whether a step ends only when its guardrails have ruled out harm.
+    ///
+    /// That can take thousands of users.
+    public var requireProof: Bool
 
     /// Creates a value without validating it.
-    public init(steps: [ReleaseStep], guardrails: [Guardrail] = [], serversOnly: Bool = false) {
+    public init(
+        steps: [ReleaseStep],
+        guardrails: [Guardrail] = [],
+        serversOnly: Bool = false,
+        requireProof: Bool = false
+    ) {
         self.steps = steps
         self.guardrails = guardrails
         self.serversOnly = serversOnly
+        self.requireProof = requireProof
     }
 }
 
 extension ReleasePlan: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 3 + self.steps.packedBytesMax + self.guardrails.packedBytesMax
+        fieldBytesMax * 4 + self.steps.packedBytesMax + self.guardrails.packedBytesMax
     }
 }
 
 extension ReleasePlan: Documented {
-    private static let names = ["steps", "guardrails", "servers_only"]
+    private static let names = ["steps", "guardrails", "servers_only", "require_proof"]
 
-    /// An object of `steps`, `guardrails`, `servers_only`.
+    /// An object of `steps`, `guardrails`, `servers_only`, `require_proof`.
     public var document: Value {
         .document([
             "steps": .array(self.steps.map(\.document)), "guardrails": .documents(self.guardrails),
-            "servers_only": .ifTrue(self.serversOnly),
+            "servers_only": .ifTrue(self.serversOnly), "require_proof": .ifTrue(self.requireProof),
         ])
     }
 
@@ -362,7 +372,8 @@ extension ReleasePlan: Documented {
         self.init(
             steps: try reader.items("steps"),
             guardrails: try reader.items("guardrails"),
-            serversOnly: try reader.bool("servers_only", default: false)
+            serversOnly: try reader.bool("servers_only", default: false),
+            requireProof: try reader.bool("require_proof", default: false)
         )
     }
 }
@@ -393,7 +404,7 @@ public struct FlagMetric: Hashable, Sendable {
     public var capQuantile: Double?
     /// Compares this quantile of the units' values, such as 0.95, instead of their mean.
     ///
-    /// A guardrail needs a threshold for it.
+    /// A guardrail on a mean, such as latency, takes the quantile of the single events.
     public var quantile: Double?
 
     /// Creates a value without validating it.
@@ -496,6 +507,9 @@ public struct Guardrail: Hashable, Sendable {
     ///
     /// Otherwise it raises an alert.
     public var pauseOnPrediction: Bool
+    /// Whether harm to one company turns the feature off for that company and pauses the
+    /// release, instead of the action.
+    public var offForCompany: Bool
 
     /// Creates a value without validating it.
     public init(
@@ -505,7 +519,8 @@ public struct Guardrail: Hashable, Sendable {
         margin: Double? = nil,
         relative: Bool = false,
         action: Guardrail.Action = .rollback,
-        pauseOnPrediction: Bool = false
+        pauseOnPrediction: Bool = false,
+        offForCompany: Bool = false
     ) {
         self.metric = metric
         self.query = query
@@ -514,6 +529,7 @@ public struct Guardrail: Hashable, Sendable {
         self.relative = relative
         self.action = action
         self.pauseOnPrediction = pauseOnPrediction
+        self.offForCompany = offForCompany
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -522,23 +538,25 @@ public struct Guardrail: Hashable, Sendable {
             && lhs.threshold == rhs.threshold && lhs.margin == rhs.margin
             && lhs.relative == rhs.relative && lhs.action == rhs.action
             && lhs.pauseOnPrediction == rhs.pauseOnPrediction
+            && lhs.offForCompany == rhs.offForCompany
     }
 }
 
 extension Guardrail: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 7 + self.metric.packedBytesMax + self.query.packedBytesMax
+        fieldBytesMax * 8 + self.metric.packedBytesMax + self.query.packedBytesMax
     }
 }
 
 extension Guardrail: Documented {
     private static let names = [
         "metric", "query", "threshold", "margin", "relative", "action", "pause_on_prediction",
+        "off_for_company",
     ]
 
     /// An object of `metric`, `query`, `threshold`, `margin`, `relative`, `action`,
-    /// `pause_on_prediction`.
+    /// `pause_on_prediction`, `off_for_company`.
     public var document: Value {
         .document([
             "metric": self.metric.map(\.document) ?? .null, "query": .text(self.query),
@@ -546,6 +564,7 @@ extension Guardrail: Documented {
             "margin": self.margin.map { .number($0) } ?? .null, "relative": .ifTrue(self.relative),
             "action": .string(self.action.rawValue),
             "pause_on_prediction": .ifTrue(self.pauseOnPrediction),
+            "off_for_company": .ifTrue(self.offForCompany),
         ])
     }
 
@@ -563,7 +582,8 @@ extension Guardrail: Documented {
             margin: try reader.numberIfAny("margin"),
             relative: try reader.bool("relative", default: false),
             action: try reader.choiceIfAny("action") ?? .rollback,
-            pauseOnPrediction: try reader.bool("pause_on_prediction", default: false)
+            pauseOnPrediction: try reader.bool("pause_on_prediction", default: false),
+            offForCompany: try reader.bool("off_for_company", default: false)
         )
     }
 }

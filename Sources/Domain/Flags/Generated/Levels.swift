@@ -145,13 +145,15 @@ extension ReleasePlan {
         if !self.guardrails.isEmpty { level = Swift.max(level, 2) }
         for one in self.guardrails { level = Swift.max(level, one.formatLevel) }
         if self.serversOnly { level = Swift.max(level, 3) }
+        if self.requireProof { level = Swift.max(level, 4) }
         return level
     }
 }
 
 extension Guardrail {
     var formatLevel: UInt32 {
-        let level: UInt32 = 1
+        var level: UInt32 = 1
+        if self.offForCompany { level = Swift.max(level, 4) }
         return self.formatLevel(ofFields: level)
     }
 }
@@ -247,6 +249,13 @@ extension GuardrailResult {
         if self.tolerance != nil { level = Swift.max(level, 3) }
         if self.cappedUnits != 0 { level = Swift.max(level, 3) }
         if self.blockingUnits != 0 { level = Swift.max(level, 3) }
+        if self.slice != nil { level = Swift.max(level, 4) }
+        if self.inputs != nil { level = Swift.max(level, 4) }
+        if self.reason != nil { level = Swift.max(level, 4) }
+        if self.found != nil { level = Swift.max(level, 4) }
+        if self.expected != nil { level = Swift.max(level, 4) }
+        if self.waitsUntil != nil { level = Swift.max(level, 4) }
+        if !self.failingCompanies.isEmpty { level = Swift.max(level, 4) }
         return level
     }
 }
@@ -283,6 +292,7 @@ extension SteeringDecision {
         for one in self.evidence { level = Swift.max(level, one.formatLevel) }
         level = Swift.max(level, self.quality.formatLevel)
         if self.isBlind { level = Swift.max(level, 3) }
+        if !self.company.isEmpty { level = Swift.max(level, 4) }
         return level
     }
 }

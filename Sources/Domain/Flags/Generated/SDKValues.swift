@@ -2089,35 +2089,52 @@ public struct ExperimentPhase: Hashable, Sendable {
     ///
     /// 0 = the times of events are not reported.
     public var windowSeconds: UInt32
+    /// The events that a guardrail takes a percentile of.
+    ///
+    /// Reports keep their different values apart.
+    public var percentileEvents: [String]
 
     /// Creates a value without validating it.
-    public init(id: Revision, experiment: Revision, events: [String], windowSeconds: UInt32 = 0) {
+    public init(
+        id: Revision,
+        experiment: Revision,
+        events: [String],
+        windowSeconds: UInt32 = 0,
+        percentileEvents: [String] = []
+    ) {
         self.id = id
         self.experiment = experiment
         self.events = events
         self.windowSeconds = windowSeconds
+        self.percentileEvents = percentileEvents
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.experiment == rhs.experiment && lhs.events.isSame(as: rhs.events)
             && lhs.windowSeconds == rhs.windowSeconds
+            && lhs.percentileEvents.isSame(as: rhs.percentileEvents)
     }
 }
 
 extension ExperimentPhase: Packed {
     /// At least as many bytes as it takes on the wire.
-    package var packedBytesMax: Int { fieldBytesMax * 4 + self.events.packedBytesMax }
+    package var packedBytesMax: Int {
+        fieldBytesMax * 5 + self.events.packedBytesMax + self.percentileEvents.packedBytesMax
+    }
 }
 
 extension ExperimentPhase: Documented {
-    private static let names = ["id", "experiment", "events", "window_seconds"]
+    private static let names = [
+        "id", "experiment", "events", "window_seconds", "percentile_events",
+    ]
 
-    /// An object of `id`, `experiment`, `events`, `window_seconds`.
+    /// An object of `id`, `experiment`, `events`, `window_seconds`, `percentile_events`.
     public var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "experiment": .whole(self.experiment.rawValue),
             "events": .texts(self.events), "window_seconds": .wholeIfAny(self.windowSeconds),
+            "percentile_events": .texts(self.percentileEvents),
         ])
     }
 
@@ -2132,7 +2149,8 @@ extension ExperimentPhase: Documented {
             id: try Revision(reader.whole("id")),
             experiment: try Revision(reader.whole("experiment")),
             events: try reader.texts("events"),
-            windowSeconds: try reader.whole("window_seconds", default: 0)
+            windowSeconds: try reader.whole("window_seconds", default: 0),
+            percentileEvents: try reader.texts("percentile_events")
         )
     }
 }

@@ -425,7 +425,196 @@ extension MetricResult: Documented {
     }
 }
 
-/// The evidence about one guardrail, in the arm where it is worst.
+/// A part of the units, in which a guardrail looks for harm.
+package struct UnitSlice: Hashable, Sendable {
+    package var kind: UnitSlice.Kind
+    /// The ID of the variation, plan, region or company.
+    package var name: String
+
+    package init(kind: UnitSlice.Kind, name: String = "") {
+        self.kind = kind
+        self.name = name
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.kind == rhs.kind && lhs.name.isSame(as: rhs.name)
+    }
+}
+
+extension UnitSlice: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 2 + self.name.packedBytesMax }
+}
+
+extension UnitSlice: Documented {
+    private static let names = ["kind", "name"]
+
+    /// An object of `kind`, `name`.
+    package var document: Value {
+        .document(["kind": .string(self.kind.rawValue), "name": .text(self.name)])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a slice", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(kind: try reader.choice("kind"), name: try reader.text("name", default: ""))
+    }
+}
+
+/// One metric in the feature's group or in the control group.
+package struct GroupFigures: Hashable, Sendable {
+    /// The units that have a value.
+    package var units: UInt64
+    /// Those whose value is not 0.
+    package var affectedUnits: UInt64
+    /// The denominator of the metric: events for a mean or a rate, and otherwise units.
+    package var events: Double
+    package var value: Double
+    /// The mean of the units' own values, with the most extreme ones capped.
+    package var typicalValue: Double
+    /// The standard error of the value.
+    package var standardError: Double?
+    /// The units whose own value is worse than the cut.
+    package var unitsBeyond: UInt64
+
+    package init(
+        units: UInt64,
+        affectedUnits: UInt64,
+        events: Double,
+        value: Double,
+        typicalValue: Double,
+        standardError: Double? = nil,
+        unitsBeyond: UInt64
+    ) {
+        self.units = units
+        self.affectedUnits = affectedUnits
+        self.events = events
+        self.value = value
+        self.typicalValue = typicalValue
+        self.standardError = standardError
+        self.unitsBeyond = unitsBeyond
+    }
+}
+
+extension GroupFigures: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 7 }
+}
+
+extension GroupFigures: Documented {
+    private static let names = [
+        "units", "affected_units", "events", "value", "typical_value", "standard_error",
+        "units_beyond",
+    ]
+
+    /// An object of `units`, `affected_units`, `events`, `value`, `typical_value`,
+    /// `standard_error`, `units_beyond`.
+    package var document: Value {
+        .document([
+            "units": .whole(self.units), "affected_units": .whole(self.affectedUnits),
+            "events": .number(self.events), "value": .number(self.value),
+            "typical_value": .number(self.typicalValue),
+            "standard_error": self.standardError.map { .number($0) } ?? .null,
+            "units_beyond": .whole(self.unitsBeyond),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "the figures of a group", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            units: try reader.whole("units"),
+            affectedUnits: try reader.whole("affected_units"),
+            events: try reader.number("events"),
+            value: try reader.number("value"),
+            typicalValue: try reader.number("typical_value"),
+            standardError: try reader.numberIfAny("standard_error"),
+            unitsBeyond: try reader.whole("units_beyond")
+        )
+    }
+}
+
+/// The numbers from which the status of a guardrail can be computed again.
+package struct GuardrailInputs: Hashable, Sendable {
+    package var feature: GroupFigures?
+    package var control: GroupFigures?
+    /// The value that divides the units into better and worse ones, for Fisher's exact test.
+    package var cut: Double?
+    /// The p-value of that test at which harm counts as proven: this slice's part of the budget
+    /// of false alarms.
+    package var alpha: Double
+    /// The probability that a bound that rules out harm is wrong.
+    package var boundAlpha: Double
+    /// Whether the step has no control group, so that a threshold alone decides.
+    package var lacksControl: Bool
+
+    package init(
+        feature: GroupFigures? = nil,
+        control: GroupFigures? = nil,
+        cut: Double? = nil,
+        alpha: Double,
+        boundAlpha: Double,
+        lacksControl: Bool = false
+    ) {
+        self.feature = feature
+        self.control = control
+        self.cut = cut
+        self.alpha = alpha
+        self.boundAlpha = boundAlpha
+        self.lacksControl = lacksControl
+    }
+}
+
+extension GuardrailInputs: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 6 + self.feature.packedBytesMax + self.control.packedBytesMax
+    }
+}
+
+extension GuardrailInputs: Documented {
+    private static let names = [
+        "feature", "control", "cut", "alpha", "bound_alpha", "lacks_control",
+    ]
+
+    /// An object of `feature`, `control`, `cut`, `alpha`, `bound_alpha`, `lacks_control`.
+    package var document: Value {
+        .document([
+            "feature": self.feature.map(\.document) ?? .null,
+            "control": self.control.map(\.document) ?? .null,
+            "cut": self.cut.map { .number($0) } ?? .null, "alpha": .number(self.alpha),
+            "bound_alpha": .number(self.boundAlpha), "lacks_control": .ifTrue(self.lacksControl),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "the inputs of a guardrail", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            feature: try reader.itemIfAny("feature"),
+            control: try reader.itemIfAny("control"),
+            cut: try reader.numberIfAny("cut"),
+            alpha: try reader.number("alpha"),
+            boundAlpha: try reader.number("bound_alpha"),
+            lacksControl: try reader.bool("lacks_control", default: false)
+        )
+    }
+}
+
+/// The evidence about one guardrail, in the arm and the slice where it is worst.
 package struct GuardrailResult: Hashable, Sendable {
     package var guardrail: Guardrail
     package var status: GuardrailResult.Status
@@ -439,11 +628,12 @@ package struct GuardrailResult: Hashable, Sendable {
     package var bounds: ResultInterval?
     /// If not 0, the value is that of so many events of the last minute.
     package var recentEvents: UInt64
-    /// For a predicted breach: the number of units in the arm at which it is expected.
+    /// Only in results of earlier releases: the number of units in the arm at which a breach
+    /// was expected.
     package var breachAtUnits: UInt64
     /// Why the query has no value, or why its value may be too low.
     ///
-    /// For a metric: what its figures may hide.
+    /// Results of earlier releases have it for metrics too.
     package var problem: String
     /// Whether it is unknown because no unit of any arm has its custom event, or all values are
     /// 0.
@@ -451,13 +641,26 @@ package struct GuardrailResult: Hashable, Sendable {
     /// The harm that a comparison with the control group must rule out to pass, in the unit of
     /// the metric.
     package var tolerance: Double?
-    /// The extreme units that the values and bounds contain only up to a cap.
+    /// Only in results of earlier releases: the extreme units that the values and bounds
+    /// contain only up to a cap.
     package var cappedUnits: UInt64
-    /// The extreme units that the values and bounds contain in full, and without which the
-    /// guardrail would pass.
-    ///
-    /// With a problem, the units that it concerns.
+    /// Only in results of earlier releases: the units without which the guardrail would have
+    /// passed.
     package var blockingUnits: UInt64
+    /// The units that the figures are about; absent for all.
+    package var slice: UnitSlice?
+    package var inputs: GuardrailInputs?
+    package var reason: GuardrailResult.Reason?
+    /// The figure that the reason rests on, such as the values per evaluation.
+    package var found: Double?
+    /// The figure that was expected instead.
+    package var expected: Double?
+    /// When the wait for new units or for a proof will end; absent if it may never.
+    package var waitsUntil: Timestamp?
+    /// The companies whose requests often fail without the feature.
+    ///
+    /// Later steps do not blame the feature for that.
+    package var failingCompanies: [String]
 
     package init(
         guardrail: Guardrail,
@@ -474,7 +677,14 @@ package struct GuardrailResult: Hashable, Sendable {
         unreported: Bool = false,
         tolerance: Double? = nil,
         cappedUnits: UInt64 = 0,
-        blockingUnits: UInt64 = 0
+        blockingUnits: UInt64 = 0,
+        slice: UnitSlice? = nil,
+        inputs: GuardrailInputs? = nil,
+        reason: GuardrailResult.Reason? = nil,
+        found: Double? = nil,
+        expected: Double? = nil,
+        waitsUntil: Timestamp? = nil,
+        failingCompanies: [String] = []
     ) {
         self.guardrail = guardrail
         self.status = status
@@ -491,6 +701,13 @@ package struct GuardrailResult: Hashable, Sendable {
         self.tolerance = tolerance
         self.cappedUnits = cappedUnits
         self.blockingUnits = blockingUnits
+        self.slice = slice
+        self.inputs = inputs
+        self.reason = reason
+        self.found = found
+        self.expected = expected
+        self.waitsUntil = waitsUntil
+        self.failingCompanies = failingCompanies
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -502,15 +719,19 @@ package struct GuardrailResult: Hashable, Sendable {
             && lhs.recentEvents == rhs.recentEvents && lhs.breachAtUnits == rhs.breachAtUnits
             && lhs.problem.isSame(as: rhs.problem) && lhs.unreported == rhs.unreported
             && lhs.tolerance == rhs.tolerance && lhs.cappedUnits == rhs.cappedUnits
-            && lhs.blockingUnits == rhs.blockingUnits
+            && lhs.blockingUnits == rhs.blockingUnits && lhs.slice == rhs.slice
+            && lhs.inputs == rhs.inputs && lhs.reason == rhs.reason && lhs.found == rhs.found
+            && lhs.expected == rhs.expected && lhs.waitsUntil == rhs.waitsUntil
+            && lhs.failingCompanies.isSame(as: rhs.failingCompanies)
     }
 }
 
 extension GuardrailResult: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 15 + self.guardrail.packedBytesMax + self.variation.packedBytesMax
-            + self.bounds.packedBytesMax + self.problem.packedBytesMax
+        fieldBytesMax * 22 + self.guardrail.packedBytesMax + self.variation.packedBytesMax
+            + self.bounds.packedBytesMax + self.problem.packedBytesMax + self.slice.packedBytesMax
+            + self.inputs.packedBytesMax + self.failingCompanies.packedBytesMax
     }
 }
 
@@ -518,12 +739,14 @@ extension GuardrailResult: Documented {
     private static let names = [
         "guardrail", "status", "variation", "units", "value", "control_units", "control_value",
         "bounds", "recent_events", "breach_at_units", "problem", "unreported", "tolerance",
-        "capped_units", "blocking_units",
+        "capped_units", "blocking_units", "slice", "inputs", "reason", "found", "expected",
+        "waits_until", "failing_companies",
     ]
 
     /// An object of `guardrail`, `status`, `variation`, `units`, `value`, `control_units`,
     /// `control_value`, `bounds`, `recent_events`, `breach_at_units`, `problem`, `unreported`,
-    /// `tolerance`, `capped_units`, `blocking_units`.
+    /// `tolerance`, `capped_units`, `blocking_units`, `slice`, `inputs`, `reason`, `found`,
+    /// `expected`, `waits_until`, `failing_companies`.
     package var document: Value {
         .document([
             "guardrail": self.guardrail.document, "status": .string(self.status.rawValue),
@@ -538,6 +761,13 @@ extension GuardrailResult: Documented {
             "tolerance": self.tolerance.map { .number($0) } ?? .null,
             "capped_units": .wholeIfAny(self.cappedUnits),
             "blocking_units": .wholeIfAny(self.blockingUnits),
+            "slice": self.slice.map(\.document) ?? .null,
+            "inputs": self.inputs.map(\.document) ?? .null,
+            "reason": self.reason.map { .string($0.rawValue) } ?? .null,
+            "found": self.found.map { .number($0) } ?? .null,
+            "expected": self.expected.map { .number($0) } ?? .null,
+            "waits_until": .moment(self.waitsUntil),
+            "failing_companies": .texts(self.failingCompanies),
         ])
     }
 
@@ -563,7 +793,14 @@ extension GuardrailResult: Documented {
             unreported: try reader.bool("unreported", default: false),
             tolerance: try reader.numberIfAny("tolerance"),
             cappedUnits: try reader.whole("capped_units", default: 0),
-            blockingUnits: try reader.whole("blocking_units", default: 0)
+            blockingUnits: try reader.whole("blocking_units", default: 0),
+            slice: try reader.itemIfAny("slice"),
+            inputs: try reader.itemIfAny("inputs"),
+            reason: try reader.choiceIfAny("reason"),
+            found: try reader.numberIfAny("found"),
+            expected: try reader.numberIfAny("expected"),
+            waitsUntil: try reader.momentIfAny("waits_until"),
+            failingCompanies: try reader.texts("failing_companies")
         )
     }
 }
@@ -947,6 +1184,8 @@ package struct SteeringDecision: Hashable, Sendable {
     ///
     /// The cause is `predicted_breach`, because older clients reject other causes.
     package var isBlind: Bool
+    /// The company for which the feature is turned off, together with a pause.
+    package var company: String
 
     package init(
         time: Timestamp,
@@ -956,7 +1195,8 @@ package struct SteeringDecision: Hashable, Sendable {
         evidence: [GuardrailResult] = [],
         quality: DataQuality,
         weights: [WeightedVariation] = [],
-        isBlind: Bool = false
+        isBlind: Bool = false,
+        company: String = ""
     ) {
         self.time = time
         self.phase = phase
@@ -966,24 +1206,33 @@ package struct SteeringDecision: Hashable, Sendable {
         self.quality = quality
         self.weights = weights
         self.isBlind = isBlind
+        self.company = company
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.time == rhs.time && lhs.phase == rhs.phase && lhs.cause == rhs.cause
+            && lhs.action == rhs.action && lhs.evidence == rhs.evidence
+            && lhs.quality == rhs.quality && lhs.weights == rhs.weights
+            && lhs.isBlind == rhs.isBlind && lhs.company.isSame(as: rhs.company)
     }
 }
 
 extension SteeringDecision: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 8 + self.evidence.packedBytesMax + self.quality.packedBytesMax
-            + self.weights.packedBytesMax
+        fieldBytesMax * 9 + self.evidence.packedBytesMax + self.quality.packedBytesMax
+            + self.weights.packedBytesMax + self.company.packedBytesMax
     }
 }
 
 extension SteeringDecision: Documented {
     private static let names = [
-        "time", "phase", "cause", "action", "evidence", "quality", "weights", "blind",
+        "time", "phase", "cause", "action", "evidence", "quality", "weights", "blind", "company",
     ]
 
     /// An object of `time`, `phase`, `cause`, `action`, `evidence`, `quality`, `weights`,
-    /// `blind`.
+    /// `blind`, `company`.
     package var document: Value {
         .document([
             "time": .moment(self.time), "phase": .whole(self.phase.rawValue),
@@ -991,6 +1240,7 @@ extension SteeringDecision: Documented {
             "action": self.action.map { .string($0.rawValue) } ?? .null,
             "evidence": .documents(self.evidence), "quality": self.quality.document,
             "weights": .documents(self.weights), "blind": .ifTrue(self.isBlind),
+            "company": .text(self.company),
         ])
     }
 
@@ -1009,7 +1259,8 @@ extension SteeringDecision: Documented {
             evidence: try reader.items("evidence"),
             quality: try reader.item("quality"),
             weights: try reader.items("weights"),
-            isBlind: try reader.bool("blind", default: false)
+            isBlind: try reader.bool("blind", default: false),
+            company: try reader.text("company", default: "")
         )
     }
 }
@@ -1247,6 +1498,8 @@ package struct Experiment: Hashable, Sendable {
     package var result: ExperimentResult?
     /// The latest disruptions, oldest first.
     package var disruptions: [Experiment.Disruption]
+    /// Whether a step of the release can end before its guardrails have ruled out harm.
+    package var waivesProof: Bool
 
     package init(
         id: Revision,
@@ -1267,7 +1520,8 @@ package struct Experiment: Hashable, Sendable {
         decisions: [SteeringDecision] = [],
         checkpoints: [Experiment.Checkpoint] = [],
         result: ExperimentResult? = nil,
-        disruptions: [Experiment.Disruption] = []
+        disruptions: [Experiment.Disruption] = [],
+        waivesProof: Bool = false
     ) {
         self.id = id
         self.environment = environment
@@ -1288,6 +1542,7 @@ package struct Experiment: Hashable, Sendable {
         self.checkpoints = checkpoints
         self.result = result
         self.disruptions = disruptions
+        self.waivesProof = waivesProof
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1301,13 +1556,14 @@ package struct Experiment: Hashable, Sendable {
             && lhs.stoppedBy.isSame(as: rhs.stoppedBy) && lhs.winner.isSame(as: rhs.winner)
             && lhs.decisions == rhs.decisions && lhs.checkpoints == rhs.checkpoints
             && lhs.result == rhs.result && lhs.disruptions == rhs.disruptions
+            && lhs.waivesProof == rhs.waivesProof
     }
 }
 
 extension Experiment: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 19 + self.environment.packedBytesMax + self.flag.packedBytesMax
+        fieldBytesMax * 20 + self.environment.packedBytesMax + self.flag.packedBytesMax
             + self.plan.packedBytesMax + self.startedBy.packedBytesMax + self.slot.packedBytesMax
             + self.previous.packedBytesMax + self.stoppedBy.packedBytesMax
             + self.winner.packedBytesMax + self.decisions.packedBytesMax
@@ -1320,13 +1576,13 @@ extension Experiment: Documented {
     private static let names = [
         "id", "environment", "flag", "plan", "phase", "phase_started_at", "started_at",
         "started_by", "revision", "release_steps", "slot", "previous", "stopped_at", "stopped_by",
-        "winner", "decisions", "checkpoints", "result", "disruptions",
+        "winner", "decisions", "checkpoints", "result", "disruptions", "waives_proof",
     ]
 
     /// An object of `id`, `environment`, `flag`, `plan`, `phase`, `phase_started_at`,
     /// `started_at`, `started_by`, `revision`, `release_steps`, `slot`, `previous`,
     /// `stopped_at`, `stopped_by`, `winner`, `decisions`, `checkpoints`, `result`,
-    /// `disruptions`.
+    /// `disruptions`, `waives_proof`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -1340,7 +1596,7 @@ extension Experiment: Documented {
             "winner": .text(self.winner), "decisions": .documents(self.decisions),
             "checkpoints": .documents(self.checkpoints),
             "result": self.result.map(\.document) ?? .null,
-            "disruptions": .documents(self.disruptions),
+            "disruptions": .documents(self.disruptions), "waives_proof": .ifTrue(self.waivesProof),
         ])
     }
 
@@ -1370,7 +1626,8 @@ extension Experiment: Documented {
             decisions: try reader.items("decisions"),
             checkpoints: try reader.items("checkpoints"),
             result: try reader.itemIfAny("result"),
-            disruptions: try reader.items("disruptions")
+            disruptions: try reader.items("disruptions"),
+            waivesProof: try reader.bool("waives_proof", default: false)
         )
     }
 }

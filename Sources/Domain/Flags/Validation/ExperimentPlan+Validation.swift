@@ -22,6 +22,7 @@ extension ExperimentPlan {
         try plan.goal?.validate()
         try plan.checkSecondaryGoals()
         try Guardrail.validate(plan.guardrails)
+        try require(!plan.guardrails.contains(where: \.offForCompany), .offForCompanyNeedsRelease)
         try require((0.0001...0.2).contains(plan.significanceLevel), .alphaOutOfRange)
         try TextRules.checkCount(
             Int(clamping: plan.plannedUnits),
@@ -106,11 +107,8 @@ extension Guardrail {
         try require((self.metric == nil) != self.query.isEmpty, .metricOrQuery)
         try TextRules.checkText(self.query, .theQuery, bytesMax: 1_000)
         try self.metric?.validate()
-        try require(
-            self.metric?.capQuantile == nil
-                && (self.metric?.quantile == nil || self.threshold != nil),
-            .guardrailWithQuantile
-        )
+        try require(self.metric?.capQuantile == nil, .guardrailWithQuantile)
+        try require(self.metric != nil || !self.offForCompany, .offForCompanyNeedsRelease)
         try require(self.metric != nil || self.threshold != nil, .queryWithoutThreshold)
         try require(self.threshold == nil || self.margin == nil, .thresholdOrMargin)
         try require(abs(self.threshold ?? 0) <= ExperimentLimits.valueMax, .thresholdTooLarge)

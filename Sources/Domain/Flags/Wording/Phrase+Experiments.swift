@@ -54,11 +54,14 @@ extension Phrase {
         en: "a guardrail needs either a metric or a query",
         es: "un guardrail necesita una métrica o una consulta, pero no ambas"
     )
-    static let guardrailWithQuantile = Phrase(
-        en:
-            "a guardrail needs a threshold for a percentile, such as p95(latency) max=500ms, and a number for a cap",
+    static let offForCompanyNeedsRelease = Phrase(
+        en: "only a release's guardrail on a metric can turn the feature off for one company",
         es:
-            "un guardrail necesita un umbral para un percentil, como p95(latency) max=500ms, y un número para un tope"
+            "solo un guardrail de un lanzamiento sobre una métrica puede apagar la funcionalidad para una empresa"
+    )
+    static let guardrailWithQuantile = Phrase(
+        en: "a guardrail needs a number for a cap, such as latency cap=2s",
+        es: "un guardrail necesita un número para un tope, como latency cap=2s"
     )
     static let secondaryGoals = Phrase(en: "secondary goals", es: "objetivos secundarios")
     static let measuredEvents = Phrase(en: "different events", es: "eventos distintos")

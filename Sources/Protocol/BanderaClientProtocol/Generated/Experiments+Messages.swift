@@ -111,6 +111,92 @@ extension MetricResult: WireStruct {
     }
 }
 
+extension UnitSlice: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__UnitSlice>?)
+    {
+        bandera__flags__v1__unit_slice__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__UnitSlice, in arena: Arena) {
+        message.kind = self.kind.raw
+        message.name = arena.bytes(self.name)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__UnitSlice>) throws(WireError) {
+        let raw = message.pointee
+        self.init(kind: try UnitSlice.Kind(raw.kind), name: try raw.name.text("name"))
+    }
+}
+
+extension GroupFigures: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__Flags__V1__GroupFigures>?
+    ) {
+        bandera__flags__v1__group_figures__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__GroupFigures, in arena: Arena) {
+        message.units = self.units
+        message.affected_units = self.affectedUnits
+        message.events = self.events
+        message.value = self.value
+        message.typical_value = self.typicalValue
+        if let standardError = self.standardError {
+            message.spread_case = BANDERA__FLAGS__V1__GROUP_FIGURES__SPREAD_STANDARD_ERROR
+            message.standard_error = standardError
+        }
+        message.units_beyond = self.unitsBeyond
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__GroupFigures>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            units: raw.units,
+            affectedUnits: raw.affected_units,
+            events: try finite(raw.events, "events"),
+            value: try finite(raw.value, "value"),
+            typicalValue: try finite(raw.typical_value, "typical value"),
+            standardError: raw.spread_case
+                == BANDERA__FLAGS__V1__GROUP_FIGURES__SPREAD_STANDARD_ERROR
+                ? try finite(raw.standard_error, "standard error") : nil,
+            unitsBeyond: raw.units_beyond
+        )
+    }
+}
+
+extension GuardrailInputs: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__Flags__V1__GuardrailInputs>?
+    ) {
+        bandera__flags__v1__guardrail_inputs__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__GuardrailInputs, in arena: Arena) {
+        message.feature = self.feature?.build(in: arena)
+        message.control = self.control?.build(in: arena)
+        if let cut = self.cut {
+            message.divided_case = BANDERA__FLAGS__V1__GUARDRAIL_INPUTS__DIVIDED_CUT
+            message.cut = cut
+        }
+        message.alpha = self.alpha
+        message.bound_alpha = self.boundAlpha
+        message.lacks_control = self.lacksControl ? 1 : 0
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__GuardrailInputs>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            feature: try readMessageIfAny(raw.feature),
+            control: try readMessageIfAny(raw.control),
+            cut: raw.divided_case == BANDERA__FLAGS__V1__GUARDRAIL_INPUTS__DIVIDED_CUT
+                ? try finite(raw.cut, "cut") : nil,
+            alpha: try finite(raw.alpha, "alpha"),
+            boundAlpha: try finite(raw.bound_alpha, "bound alpha"),
+            lacksControl: raw.lacks_control != 0
+        )
+    }
+}
+
 extension GuardrailResult: WireStruct {
     package static func initialize(
         _ message: UnsafeMutablePointer<Bandera__Flags__V1__GuardrailResult>?
@@ -143,6 +229,26 @@ extension GuardrailResult: WireStruct {
         }
         message.capped_units = self.cappedUnits
         message.blocking_units = self.blockingUnits
+        message.slice = self.slice?.build(in: arena)
+        message.inputs = self.inputs?.build(in: arena)
+        if let reason = self.reason {
+            message.explained_case = BANDERA__FLAGS__V1__GUARDRAIL_RESULT__EXPLAINED_REASON
+            message.reason = reason.raw
+        }
+        if let found = self.found {
+            message.observed_case = BANDERA__FLAGS__V1__GUARDRAIL_RESULT__OBSERVED_FOUND
+            message.found = found
+        }
+        if let expected = self.expected {
+            message.usual_case = BANDERA__FLAGS__V1__GUARDRAIL_RESULT__USUAL_EXPECTED
+            message.expected = expected
+        }
+        if let waitsUntil = self.waitsUntil {
+            message.estimated_case = BANDERA__FLAGS__V1__GUARDRAIL_RESULT__ESTIMATED_WAITS_UNTIL_MS
+            message.waits_until_ms = waitsUntil.milliseconds
+        }
+        message.n_failing_companies = self.failingCompanies.count
+        message.failing_companies = arena.strings(self.failingCompanies)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__GuardrailResult>) throws(WireError) {
@@ -167,7 +273,24 @@ extension GuardrailResult: WireStruct {
                 == BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED_TOLERANCE
                 ? try finite(raw.tolerance, "tolerance") : nil,
             cappedUnits: raw.capped_units,
-            blockingUnits: raw.blocking_units
+            blockingUnits: raw.blocking_units,
+            slice: try readMessageIfAny(raw.slice),
+            inputs: try readMessageIfAny(raw.inputs),
+            reason: raw.explained_case == BANDERA__FLAGS__V1__GUARDRAIL_RESULT__EXPLAINED_REASON
+                ? try GuardrailResult.Reason(raw.reason) : nil,
+            found: raw.observed_case == BANDERA__FLAGS__V1__GUARDRAIL_RESULT__OBSERVED_FOUND
+                ? try finite(raw.found, "found") : nil,
+            expected: raw.usual_case == BANDERA__FLAGS__V1__GUARDRAIL_RESULT__USUAL_EXPECTED
+                ? try finite(raw.expected, "expected") : nil,
+            waitsUntil: raw.estimated_case
+                == BANDERA__FLAGS__V1__GUARDRAIL_RESULT__ESTIMATED_WAITS_UNTIL_MS
+                ? Timestamp(milliseconds: raw.waits_until_ms) : nil,
+            failingCompanies: try readTexts(
+                raw.n_failing_companies,
+                raw.failing_companies,
+                max: 256,
+                "failing companies"
+            )
         )
     }
 }
@@ -352,6 +475,7 @@ extension SteeringDecision: WireStruct {
         message.n_weights = self.weights.count
         message.weights = arena.messages(self.weights)
         message.is_blind = self.isBlind ? 1 : 0
+        message.company = arena.bytes(self.company)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__SteeringDecision>) throws(WireError) {
@@ -375,7 +499,8 @@ extension SteeringDecision: WireStruct {
                 max: ListMax.weightedVariation,
                 "weights"
             ),
-            isBlind: raw.is_blind != 0
+            isBlind: raw.is_blind != 0,
+            company: try raw.company.text("company")
         )
     }
 }
@@ -500,6 +625,7 @@ extension Experiment: WireStruct {
         message.result = self.result?.build(in: arena)
         message.n_disruptions = self.disruptions.count
         message.disruptions = arena.messages(self.disruptions)
+        message.waives_proof = self.waivesProof ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__Experiment>) throws(WireError) {
@@ -539,7 +665,8 @@ extension Experiment: WireStruct {
                 raw.disruptions,
                 max: ListMax.disruption,
                 "disruptions"
-            )
+            ),
+            waivesProof: raw.waives_proof != 0
         )
     }
 }
@@ -564,6 +691,42 @@ extension GuardrailResult.Status: WireEnum {
         case .unknown: BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNKNOWN
         case .predicted: BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_PREDICTED
         case .breached: BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_BREACHED
+        }
+    }
+}
+
+extension UnitSlice.Kind: WireEnum {
+    package var raw: Bandera__Flags__V1__SliceKind {
+        switch self {
+        case .recent: BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_RECENT
+        case .variation: BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_VARIATION
+        case .plan: BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_PLAN
+        case .region: BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_REGION
+        case .company: BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_COMPANY
+        }
+    }
+}
+
+extension GuardrailResult.Reason: WireEnum {
+    package var raw: Bandera__Flags__V1__GuardrailReason {
+        switch self {
+        case .unproven: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNPROVEN
+        case .newUnits: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NEW_UNITS
+        case .proofRequired: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_PROOF_REQUIRED
+        case .valuesUnderWay:
+            BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_VALUES_UNDER_WAY
+        case .noData: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NO_DATA
+        case .missingValues: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MISSING_VALUES
+        case .extraEvaluations:
+            BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_EXTRA_EVALUATIONS
+        case .unexposedUnits: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNEXPOSED_UNITS
+        case .cap: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_CAP
+        case .overLimit: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OVER_LIMIT
+        case .outage: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OUTAGE
+        case .pointsToHarm: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_POINTS_TO_HARM
+        case .worseThanBefore:
+            BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_WORSE_THAN_BEFORE
+        case .massFailure: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MASS_FAILURE
         }
     }
 }

@@ -406,6 +406,7 @@ extension ReleasePlan: WireStruct {
         message.n_guardrails = self.guardrails.count
         message.guardrails = arena.messages(self.guardrails)
         message.servers_only = self.serversOnly ? 1 : 0
+        message.require_proof = self.requireProof ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ReleasePlan>) throws(WireError) {
@@ -418,7 +419,8 @@ extension ReleasePlan: WireStruct {
                 max: ListMax.guardrail,
                 "guardrails"
             ),
-            serversOnly: raw.servers_only != 0
+            serversOnly: raw.servers_only != 0,
+            requireProof: raw.require_proof != 0
         )
     }
 }
@@ -488,6 +490,7 @@ extension Guardrail: WireStruct {
         message.relative = self.relative ? 1 : 0
         message.action = self.action.raw
         message.pause_on_prediction = self.pauseOnPrediction ? 1 : 0
+        message.off_for_company = self.offForCompany ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__Guardrail>) throws(WireError) {
@@ -501,7 +504,8 @@ extension Guardrail: WireStruct {
                 ? try finite(raw.margin, "margin") : nil,
             relative: raw.relative != 0,
             action: try Guardrail.Action(raw.action),
-            pauseOnPrediction: raw.pause_on_prediction != 0
+            pauseOnPrediction: raw.pause_on_prediction != 0,
+            offForCompany: raw.off_for_company != 0
         )
     }
 }

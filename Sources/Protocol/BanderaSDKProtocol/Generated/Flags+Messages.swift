@@ -512,6 +512,8 @@ extension ExperimentPhase: WireStruct {
         message.n_events = self.events.count
         message.events = arena.strings(self.events)
         message.window_seconds = self.windowSeconds
+        message.n_percentile_events = self.percentileEvents.count
+        message.percentile_events = arena.strings(self.percentileEvents)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentPhase>) throws(WireError) {
@@ -520,7 +522,13 @@ extension ExperimentPhase: WireStruct {
             id: Revision(raw.id),
             experiment: Revision(raw.experiment),
             events: try readIdentifiers(raw.n_events, raw.events, max: 256, "events"),
-            windowSeconds: raw.window_seconds
+            windowSeconds: raw.window_seconds,
+            percentileEvents: try readIdentifiers(
+                raw.n_percentile_events,
+                raw.percentile_events,
+                max: 256,
+                "percentile events"
+            )
         )
     }
 }

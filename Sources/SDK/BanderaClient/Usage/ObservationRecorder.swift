@@ -29,7 +29,7 @@ package final class ObservationRecorder: Sendable {
         var observation: Observation?
         if let arm {
             observation = Observation(evaluationOf: context, at: now, in: phase)
-            observation?.expose(to: arm)
+            observation?.expose(to: arm, variation: evaluation.variation ?? "", context)
         } else if let variation = evaluation.variation {
             observation = Observation(bypassServing: variation, at: now, of: context, in: phase)
         }

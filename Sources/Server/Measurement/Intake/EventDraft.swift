@@ -175,8 +175,6 @@ struct EventDraft {
 
 extension UsageKey {
     /// The key with one value for each dimension.
-    ///
-    /// Guardrails still see whether a context had the field.
     fileprivate var withoutDetail: UsageKey {
         var key = self
         let fields: [WritableKeyPath<UsageKey, String>] = [\.company, \.plan, \.role, \.region]

@@ -105,7 +105,11 @@ extension EventIntake {
                 }
                 arm = served
             }
-            if event.isExposure { observation.expose(to: arm) }
+            if event.isExposure {
+                let variation =
+                    event.variant.isEmpty ? assignment.evaluation.variation : event.variant
+                observation.expose(to: arm, variation: variation ?? "", unit.context)
+            }
         }
         observation.isEligibleError = event.isEligibleError(assignment.evaluation, assignment.arm)
         return observation

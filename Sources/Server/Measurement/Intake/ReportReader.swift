@@ -225,7 +225,11 @@ private struct ReportReader {
         let name = BuiltInEvent.evaluation.rawValue
         let total = EventTotal(count: UInt64(count))
         var exposure = Observation(name, total, at: time, ofUnit: unit, in: phase)
-        exposure?.expose(to: arm)
+        var context = EvaluationContext(targetingKey: "")
+        (context.company, context.plan, context.region) = (
+            row.label("company"), row.label("plan"), row.label("region")
+        )
+        exposure?.expose(to: arm, variation: row.label("variant"), context)
         return exposure
     }
 }
@@ -237,6 +241,12 @@ extension DocumentReader {
             text.utf8.count <= MeasurementLimits.reportStringBytesMax
         else { return UsageRow.others }
         return text
+    }
+
+    /// A member that names a slice of a guardrail; empty if it names none.
+    fileprivate func label(_ name: String) -> String {
+        let text = self.field(name)
+        return text == UsageRow.others ? "" : text
     }
 }
 

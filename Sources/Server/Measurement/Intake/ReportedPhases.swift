@@ -45,7 +45,8 @@ struct ReportedPhases {
             id: id,
             experiment: experiment.id,
             events: experiment.plan.events + [ExperimentPhase.eligibleError],
-            windowSeconds: experiment.plan.windowSeconds
+            windowSeconds: experiment.plan.windowSeconds,
+            percentileEvents: experiment.plan.percentileEvents
         )
         return CompiledFlag(flag, previous: compiled).phase
     }

@@ -5,7 +5,7 @@ package import Service
 package import Synchronization
 package import WebClient
 
-/// Keeps the windows of all open experiments, and runs their Prometheus queries.
+/// Runs the Prometheus queries of all open experiments.
 ///
 /// Every node does this, so that a new leader can decide at once.
 package final class SignalCollector: SignalSource {
@@ -54,8 +54,8 @@ package final class SignalCollector: SignalSource {
         return history.signals(at: self.elapsed)
     }
 
-    /// Moves the windows, and starts the queries that are due.
-    func observe(_ open: [StoredExperiment], in store: FlagStore, now: Timestamp) {
+    /// Starts the queries that are due.
+    func observe(_ open: [StoredExperiment]) {
         self.metrics.withLock {
             $0.experiments = open.count
             $0.units = open.reduce(0) { $0 + $1.data.unitCount }
@@ -67,15 +67,9 @@ package final class SignalCollector: SignalSource {
             state.histories = [:]
             for stored in open {
                 let experiment = stored.experiment
-                let age = Duration.milliseconds(now.milliseconds(since: experiment.phaseStartedAt))
-                var history =
+                let history =
                     previous[experiment.id].flatMap { $0.phase == experiment.phase ? $0 : nil }
-                    ?? SignalHistory(
-                        experiment,
-                        start: elapsed - max(.zero, age),
-                        usage: ErrorUsage(of: experiment, in: store)
-                    )
-                history.observe(stored.data.summary, at: elapsed)
+                    ?? SignalHistory(phase: experiment.phase)
                 state.histories[experiment.id] = history
                 due += Self.queries(of: experiment).map { (history.dueTime(of: $0.text), $0) }
                     .filter { $0.0 <= elapsed }

@@ -8,7 +8,7 @@ internal import Service
 package protocol SignalSource: AnyObject, Sendable {
     /// Whether the organization's guardrails can query a Prometheus server.
     func hasPrometheus(for organization: String) -> Bool
-    /// The window and the query results of the experiment's current phase.
+    /// The query results of the experiment's current phase.
     func signals(of experiment: Experiment) -> Signals
     /// Runs a query on the organization's Prometheus server.
     func read(
@@ -71,12 +71,9 @@ extension FlagStore {
             experiment.plan.share ?? .all == .all && flag.audience.isEverybody
             && targeting.rules.isEmpty && targeting.targets.isEmpty && targeting.overrides.isEmpty
             && targeting.prerequisites.isEmpty
-        // Usage includes the reports of public tokens.
-        if self.cluster.format >= FormatLevel.events, experiment.isRelease, experiment.isRunning,
-            !experiment.plan.serversOnly || flag.isHiddenFromClients,
-            let start = signals.usageAtStart
-        {
-            signals.usage = ErrorUsage(of: experiment, in: self).since(start)
+        signals.waitEnd = self.waitEnd(of: experiment)
+        if experiment.plan.guardrails.contains(where: \.offForCompany) {
+            signals.canTurnOff = { self.canTurnOff(flag.key, in: experiment.environment, for: $0) }
         }
         return signals
     }

@@ -18,8 +18,8 @@ extension FlagStore {
         let result = experiment.analyzed(stored.data, signals: signals, now: now)
         experiment.result = result
         func warning(_ reason: (ExperimentWording) -> String) -> Phrase {
-            let english = ExperimentWording(.english)
-            let spanish = ExperimentWording(.spanish)
+            let english = ExperimentWording(.english).about(experiment.plan)
+            let spanish = ExperimentWording(.spanish).about(experiment.plan)
             return .skipsCheck(Phrase(en: reason(english), es: reason(spanish)))
         }
         guard result.isReliable else { return [warning { $0.headline(experiment) }] }

@@ -22,7 +22,6 @@ actor SteeringWorker {
     private let host: any FeatureHost
     /// When each command was proposed, by the uptime.
     private var attempts: [Attempt: Duration] = [:]
-    private var completions = CompletionWatch()
     private var isAnalyzing = false
     /// The result of a slow analysis, for the next check.
     private var analyzed: SteeringCommand?
@@ -40,18 +39,13 @@ actor SteeringWorker {
             else { return }
             let open = store.openExperiments
             let analyzed = self.analyzed.take()
-            let now = self.host.now
-            self.signals.observe(open, in: store, now: now)
-            self.completions.observe(open, in: store, now: now)
+            self.signals.observe(open)
             guard isLeader else { continue }
             self.attempts = self.attempts.filter {
                 self.host.runtime.uptime < $0.value + SteeringLimits.retryDelay
             }
             let units = store.units
             for stored in open { self.steer(stored, in: store, units, analyzed: analyzed) }
-            for (command, experiment) in self.completions.commands(in: store, now: now) {
-                self.propose(command, about: experiment, in: store)
-            }
         }
     }
 
@@ -98,7 +92,7 @@ actor SteeringWorker {
         guard self.attempts[attempt] == nil else { return }
         self.attempts[attempt] = self.host.runtime.uptime
         let locale = store.organization(experiment.environment.organization)?.branding.locale ?? ""
-        let wording = ExperimentWording(Language(tag: locale) ?? .english)
+        let wording = ExperimentWording(Language(tag: locale) ?? .english).about(experiment.plan)
         let reason = command.decision.map { wording.sentence($0, of: experiment) } ?? ""
         self.write(
             command.known(at: store.cluster.format),
@@ -138,7 +132,6 @@ actor SteeringWorker {
                     "action": "\(decision.action?.rawValue ?? "none")",
                 ]
             )
-
         }
     }
 }

@@ -9,9 +9,10 @@ struct ExperimentRendering {
     let wording: ExperimentWording
     private let language: Language
 
-    init(_ language: Language = .english) {
+    /// - Parameter plan: the plan whose units the texts call users or companies.
+    init(_ language: Language = .english, about plan: ExperimentPlan? = nil) {
         self.language = language
-        self.wording = ExperimentWording(language)
+        self.wording = plan.map(ExperimentWording(language).about) ?? ExperimentWording(language)
     }
 
     /// Experiments, a row each.

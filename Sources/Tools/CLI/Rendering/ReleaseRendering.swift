@@ -85,7 +85,7 @@ enum ReleaseRendering {
 
     /// Whether the guardrails hold the step, and their evidence.
     private static func guardrails(of release: Release, _ measured: Experiment?) -> [String] {
-        let rendering = ExperimentRendering()
+        let rendering = ExperimentRendering(about: measured?.plan)
         guard let measured else { return [rendering.rules(release.plan.guardrails)] }
         let isHeld = release.isUnfinished && measured.result?.recommendation != .ship
         let isPaused = release.state == .paused
@@ -96,7 +96,6 @@ enum ReleaseRendering {
         return [
             isHeld || isPaused ? "\(wait). \(rendering.wording.headline(measured))" : "",
             obstacles.map { rendering.item($0) }.joined(separator: "\n"),
-            rendering.wording.warningAfterEnd(of: measured) ?? "",
             rendering.guardrails(measured),
             "'bandera experiment show \(release.flag) --id \(release.id)' shows all decisions",
         ]

@@ -12,9 +12,12 @@ extension PanelView {
     /// The same with everyday words for the units and variations of a plan.
     func wording(for plan: ExperimentPlan?) -> ExperimentWording {
         let terms = plan.map { PlainTerms($0) } ?? PlainTerms()
-        return ExperimentWording(self.format.language, terms: terms) { [format = self.format] in
-            format.decimal($0, digits: $1)
-        }
+        return ExperimentWording(
+            self.format.language,
+            terms: terms,
+            time: { [format = self.format] in format.moment($0) },
+            number: { [format = self.format] in format.decimal($0, digits: $1) }
+        )
     }
 
     /// An experiment of this environment, without the result if it runs.

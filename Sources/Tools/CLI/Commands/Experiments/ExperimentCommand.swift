@@ -52,7 +52,7 @@ struct ExperimentCommand: AsyncParsableCommand {
                     of: key,
                     in: try session.settings.requiredEnvironment()
                 )
-                return ExperimentRendering(language).document(
+                return ExperimentRendering(language, about: experiment.plan).document(
                     experiment,
                     showsStatistics: self.statistics,
                     warning: await session.client.flagWarning(for: experiment, in: language),

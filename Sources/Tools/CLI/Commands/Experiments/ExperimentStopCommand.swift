@@ -60,7 +60,10 @@ struct ExperimentStopCommand: AsyncParsableCommand {
     private static func warn(about winner: String, in experiment: Experiment) {
         guard experiment.isRunning, !experiment.isRelease,
             experiment.plan.variations.contains(where: { $0.variation == winner }),
-            let objection = ExperimentRendering().wording.objection(to: winner, in: experiment)
+            let objection = ExperimentRendering(about: experiment.plan).wording.objection(
+                to: winner,
+                in: experiment
+            )
         else { return }
         StandardStreams.warn(Table.printable(objection))
     }

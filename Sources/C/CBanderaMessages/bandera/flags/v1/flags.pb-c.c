@@ -6597,7 +6597,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_id__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__flag_id__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_descriptors[4] =
 {
   {
     "steps",
@@ -6635,9 +6635,22 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "require_proof",
+    61,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ReleasePlan, require_proof),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__release_plan__field_indices_by_name[] = {
   1,   /* field[1] = guardrails */
+  3,   /* field[3] = require_proof */
   2,   /* field[2] = servers_only */
   0,   /* field[0] = steps */
 };
@@ -6645,7 +6658,7 @@ static const ProtobufCIntRange bandera__flags__v1__release_plan__number_ranges[2
 {
   { 1, 0 },
   { 60, 2 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor =
 {
@@ -6655,7 +6668,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor =
   "Bandera__Flags__V1__ReleasePlan",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ReleasePlan),
-  3,
+  4,
   bandera__flags__v1__release_plan__field_descriptors,
   bandera__flags__v1__release_plan__field_indices_by_name,
   2,  bandera__flags__v1__release_plan__number_ranges,
@@ -6791,7 +6804,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_metric__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__flag_metric__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail__field_descriptors[8] =
 {
   {
     "metric",
@@ -6877,11 +6890,24 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "off_for_company",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Guardrail, off_for_company),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__guardrail__field_indices_by_name[] = {
   5,   /* field[5] = action */
   3,   /* field[3] = margin */
   0,   /* field[0] = metric */
+  7,   /* field[7] = off_for_company */
   6,   /* field[6] = pause_on_prediction */
   1,   /* field[1] = query */
   4,   /* field[4] = relative */
@@ -6890,7 +6916,7 @@ static const unsigned bandera__flags__v1__guardrail__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__flags__v1__guardrail__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__guardrail__descriptor =
 {
@@ -6900,7 +6926,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__guardrail__descriptor =
   "Bandera__Flags__V1__Guardrail",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Guardrail),
-  7,
+  8,
   bandera__flags__v1__guardrail__field_descriptors,
   bandera__flags__v1__guardrail__field_indices_by_name,
   1,  bandera__flags__v1__guardrail__number_ranges,
@@ -7194,7 +7220,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_plan__descriptor
   (ProtobufCMessageInit) bandera__flags__v1__experiment_plan__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_phase__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_phase__field_descriptors[5] =
 {
   {
     "id",
@@ -7244,18 +7270,31 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_phase__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "percentile_events",
+    81,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__ExperimentPhase, n_percentile_events),
+    offsetof(Bandera__Flags__V1__ExperimentPhase, percentile_events),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment_phase__field_indices_by_name[] = {
   2,   /* field[2] = events */
   1,   /* field[1] = experiment */
   0,   /* field[0] = id */
+  4,   /* field[4] = percentile_events */
   3,   /* field[3] = window_seconds */
 };
 static const ProtobufCIntRange bandera__flags__v1__experiment_phase__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 80, 3 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment_phase__descriptor =
 {
@@ -7265,7 +7304,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_phase__descripto
   "Bandera__Flags__V1__ExperimentPhase",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ExperimentPhase),
-  4,
+  5,
   bandera__flags__v1__experiment_phase__field_descriptors,
   bandera__flags__v1__experiment_phase__field_indices_by_name,
   2,  bandera__flags__v1__experiment_phase__number_ranges,
@@ -10907,7 +10946,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__uncounted_events__descripto
   (ProtobufCMessageInit) bandera__flags__v1__uncounted_events__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__observations__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__observations__field_descriptors[8] =
 {
   {
     "flag",
@@ -10981,10 +11020,36 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__observations__field_de
     0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "labels",
+    81,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__Observations, n_labels),
+    offsetof(Bandera__Flags__V1__Observations, labels),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "details",
+    82,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Bandera__Flags__V1__Observations, n_details),
+    offsetof(Bandera__Flags__V1__Observations, details),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__observations__field_indices_by_name[] = {
+  7,   /* field[7] = details */
   4,   /* field[4] = dropped */
   0,   /* field[0] = flag */
+  6,   /* field[6] = labels */
   1,   /* field[1] = phase */
   3,   /* field[3] = rows */
   5,   /* field[5] = timelines */
@@ -10994,7 +11059,7 @@ static const ProtobufCIntRange bandera__flags__v1__observations__number_ranges[2
 {
   { 1, 0 },
   { 80, 5 },
-  { 0, 6 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor =
 {
@@ -11004,7 +11069,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor =
   "Bandera__Flags__V1__Observations",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Observations),
-  6,
+  8,
   bandera__flags__v1__observations__field_descriptors,
   bandera__flags__v1__observations__field_indices_by_name,
   2,  bandera__flags__v1__observations__number_ranges,

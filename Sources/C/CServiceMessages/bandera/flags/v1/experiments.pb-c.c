@@ -142,6 +142,141 @@ void   bandera__flags__v1__metric_result__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__metric_result__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__unit_slice__init
+                     (Bandera__Flags__V1__UnitSlice         *message)
+{
+  static const Bandera__Flags__V1__UnitSlice init_value = BANDERA__FLAGS__V1__UNIT_SLICE__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__unit_slice__get_packed_size
+                     (const Bandera__Flags__V1__UnitSlice *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__unit_slice__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__unit_slice__pack
+                     (const Bandera__Flags__V1__UnitSlice *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__unit_slice__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__unit_slice__pack_to_buffer
+                     (const Bandera__Flags__V1__UnitSlice *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__unit_slice__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__UnitSlice *
+       bandera__flags__v1__unit_slice__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__UnitSlice *)
+     protobuf_c_message_unpack (&bandera__flags__v1__unit_slice__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__unit_slice__free_unpacked
+                     (Bandera__Flags__V1__UnitSlice *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__unit_slice__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__group_figures__init
+                     (Bandera__Flags__V1__GroupFigures         *message)
+{
+  static const Bandera__Flags__V1__GroupFigures init_value = BANDERA__FLAGS__V1__GROUP_FIGURES__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__group_figures__get_packed_size
+                     (const Bandera__Flags__V1__GroupFigures *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__group_figures__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__group_figures__pack
+                     (const Bandera__Flags__V1__GroupFigures *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__group_figures__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__group_figures__pack_to_buffer
+                     (const Bandera__Flags__V1__GroupFigures *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__group_figures__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__GroupFigures *
+       bandera__flags__v1__group_figures__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__GroupFigures *)
+     protobuf_c_message_unpack (&bandera__flags__v1__group_figures__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__group_figures__free_unpacked
+                     (Bandera__Flags__V1__GroupFigures *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__group_figures__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__guardrail_inputs__init
+                     (Bandera__Flags__V1__GuardrailInputs         *message)
+{
+  static const Bandera__Flags__V1__GuardrailInputs init_value = BANDERA__FLAGS__V1__GUARDRAIL_INPUTS__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__guardrail_inputs__get_packed_size
+                     (const Bandera__Flags__V1__GuardrailInputs *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__guardrail_inputs__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__guardrail_inputs__pack
+                     (const Bandera__Flags__V1__GuardrailInputs *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__guardrail_inputs__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__guardrail_inputs__pack_to_buffer
+                     (const Bandera__Flags__V1__GuardrailInputs *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__guardrail_inputs__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__GuardrailInputs *
+       bandera__flags__v1__guardrail_inputs__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__GuardrailInputs *)
+     protobuf_c_message_unpack (&bandera__flags__v1__guardrail_inputs__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__guardrail_inputs__free_unpacked
+                     (Bandera__Flags__V1__GuardrailInputs *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__guardrail_inputs__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__guardrail_result__init
                      (Bandera__Flags__V1__GuardrailResult         *message)
 {
@@ -959,7 +1094,277 @@ const ProtobufCMessageDescriptor bandera__flags__v1__metric_result__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__metric_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__field_descriptors[15] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__unit_slice__field_descriptors[2] =
+{
+  {
+    "kind",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__UnitSlice, kind),
+    &bandera__flags__v1__slice_kind__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "name",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__UnitSlice, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__unit_slice__field_indices_by_name[] = {
+  0,   /* field[0] = kind */
+  1,   /* field[1] = name */
+};
+static const ProtobufCIntRange bandera__flags__v1__unit_slice__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__unit_slice__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.UnitSlice",
+  "UnitSlice",
+  "Bandera__Flags__V1__UnitSlice",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__UnitSlice),
+  2,
+  bandera__flags__v1__unit_slice__field_descriptors,
+  bandera__flags__v1__unit_slice__field_indices_by_name,
+  1,  bandera__flags__v1__unit_slice__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__unit_slice__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__group_figures__field_descriptors[7] =
+{
+  {
+    "units",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GroupFigures, units),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "affected_units",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GroupFigures, affected_units),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "events",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GroupFigures, events),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GroupFigures, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "typical_value",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GroupFigures, typical_value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "standard_error",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__GroupFigures, spread_case),
+    offsetof(Bandera__Flags__V1__GroupFigures, standard_error),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "units_beyond",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GroupFigures, units_beyond),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__group_figures__field_indices_by_name[] = {
+  1,   /* field[1] = affected_units */
+  2,   /* field[2] = events */
+  5,   /* field[5] = standard_error */
+  4,   /* field[4] = typical_value */
+  0,   /* field[0] = units */
+  6,   /* field[6] = units_beyond */
+  3,   /* field[3] = value */
+};
+static const ProtobufCIntRange bandera__flags__v1__group_figures__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__group_figures__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.GroupFigures",
+  "GroupFigures",
+  "Bandera__Flags__V1__GroupFigures",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__GroupFigures),
+  7,
+  bandera__flags__v1__group_figures__field_descriptors,
+  bandera__flags__v1__group_figures__field_indices_by_name,
+  1,  bandera__flags__v1__group_figures__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__group_figures__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_inputs__field_descriptors[6] =
+{
+  {
+    "feature",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailInputs, feature),
+    &bandera__flags__v1__group_figures__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "control",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailInputs, control),
+    &bandera__flags__v1__group_figures__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cut",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__GuardrailInputs, divided_case),
+    offsetof(Bandera__Flags__V1__GuardrailInputs, cut),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "alpha",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailInputs, alpha),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bound_alpha",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailInputs, bound_alpha),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lacks_control",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailInputs, lacks_control),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__guardrail_inputs__field_indices_by_name[] = {
+  3,   /* field[3] = alpha */
+  4,   /* field[4] = bound_alpha */
+  1,   /* field[1] = control */
+  2,   /* field[2] = cut */
+  0,   /* field[0] = feature */
+  5,   /* field[5] = lacks_control */
+};
+static const ProtobufCIntRange bandera__flags__v1__guardrail_inputs__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_inputs__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.GuardrailInputs",
+  "GuardrailInputs",
+  "Bandera__Flags__V1__GuardrailInputs",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__GuardrailInputs),
+  6,
+  bandera__flags__v1__guardrail_inputs__field_descriptors,
+  bandera__flags__v1__guardrail_inputs__field_indices_by_name,
+  1,  bandera__flags__v1__guardrail_inputs__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__guardrail_inputs__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__field_descriptors[22] =
 {
   {
     "guardrail",
@@ -1141,6 +1546,90 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "slice",
+    73,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailResult, slice),
+    &bandera__flags__v1__unit_slice__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "inputs",
+    74,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailResult, inputs),
+    &bandera__flags__v1__guardrail_inputs__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reason",
+    75,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Bandera__Flags__V1__GuardrailResult, explained_case),
+    offsetof(Bandera__Flags__V1__GuardrailResult, reason),
+    &bandera__flags__v1__guardrail_reason__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "found",
+    76,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__GuardrailResult, observed_case),
+    offsetof(Bandera__Flags__V1__GuardrailResult, found),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expected",
+    77,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__GuardrailResult, usual_case),
+    offsetof(Bandera__Flags__V1__GuardrailResult, expected),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "waits_until_ms",
+    78,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__Flags__V1__GuardrailResult, estimated_case),
+    offsetof(Bandera__Flags__V1__GuardrailResult, waits_until_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failing_companies",
+    79,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__GuardrailResult, n_failing_companies),
+    offsetof(Bandera__Flags__V1__GuardrailResult, failing_companies),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__guardrail_result__field_indices_by_name[] = {
   14,   /* field[14] = blocking_units */
@@ -1149,21 +1638,28 @@ static const unsigned bandera__flags__v1__guardrail_result__field_indices_by_nam
   13,   /* field[13] = capped_units */
   5,   /* field[5] = control_units */
   6,   /* field[6] = control_value */
+  19,   /* field[19] = expected */
+  21,   /* field[21] = failing_companies */
+  18,   /* field[18] = found */
   0,   /* field[0] = guardrail */
+  16,   /* field[16] = inputs */
   10,   /* field[10] = problem */
+  17,   /* field[17] = reason */
   8,   /* field[8] = recent_events */
+  15,   /* field[15] = slice */
   1,   /* field[1] = status */
   12,   /* field[12] = tolerance */
   3,   /* field[3] = units */
   11,   /* field[11] = unreported */
   4,   /* field[4] = value */
   2,   /* field[2] = variation */
+  20,   /* field[20] = waits_until_ms */
 };
 static const ProtobufCIntRange bandera__flags__v1__guardrail_result__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 70, 12 },
-  { 0, 15 }
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descriptor =
 {
@@ -1173,7 +1669,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descripto
   "Bandera__Flags__V1__GuardrailResult",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__GuardrailResult),
-  15,
+  22,
   bandera__flags__v1__guardrail_result__field_descriptors,
   bandera__flags__v1__guardrail_result__field_indices_by_name,
   2,  bandera__flags__v1__guardrail_result__number_ranges,
@@ -1673,7 +2169,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__checkpoint__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__checkpoint__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__steering_decision__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__steering_decision__field_descriptors[9] =
 {
   {
     "time_ms",
@@ -1771,10 +2267,23 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__steering_decision__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "company",
+    71,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__SteeringDecision, company),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__steering_decision__field_indices_by_name[] = {
   3,   /* field[3] = action */
   2,   /* field[2] = cause */
+  8,   /* field[8] = company */
   4,   /* field[4] = evidence */
   7,   /* field[7] = is_blind */
   1,   /* field[1] = phase */
@@ -1786,7 +2295,7 @@ static const ProtobufCIntRange bandera__flags__v1__steering_decision__number_ran
 {
   { 1, 0 },
   { 70, 7 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__steering_decision__descriptor =
 {
@@ -1796,7 +2305,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__steering_decision__descript
   "Bandera__Flags__V1__SteeringDecision",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__SteeringDecision),
-  8,
+  9,
   bandera__flags__v1__steering_decision__field_descriptors,
   bandera__flags__v1__steering_decision__field_indices_by_name,
   2,  bandera__flags__v1__steering_decision__number_ranges,
@@ -2087,7 +2596,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__disruption__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__disruption__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment__field_descriptors[18] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment__field_descriptors[19] =
 {
   {
     "id",
@@ -2305,6 +2814,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "waives_proof",
+    81,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Experiment, waives_proof),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment__field_indices_by_name[] = {
   15,   /* field[15] = checkpoints */
@@ -2324,13 +2845,14 @@ static const unsigned bandera__flags__v1__experiment__field_indices_by_name[] = 
   6,   /* field[6] = started_by */
   11,   /* field[11] = stopped_at_ms */
   12,   /* field[12] = stopped_by */
+  18,   /* field[18] = waives_proof */
   13,   /* field[13] = winner */
 };
 static const ProtobufCIntRange bandera__flags__v1__experiment__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 80, 17 },
-  { 0, 18 }
+  { 0, 19 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment__descriptor =
 {
@@ -2340,7 +2862,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment__descriptor =
   "Bandera__Flags__V1__Experiment",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Experiment),
-  18,
+  19,
   bandera__flags__v1__experiment__field_descriptors,
   bandera__flags__v1__experiment__field_indices_by_name,
   2,  bandera__flags__v1__experiment__number_ranges,
@@ -2417,6 +2939,96 @@ const ProtobufCEnumDescriptor bandera__flags__v1__guardrail_status__descriptor =
   bandera__flags__v1__guardrail_status__enum_values_by_name,
   1,
   bandera__flags__v1__guardrail_status__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue bandera__flags__v1__slice_kind__enum_values_by_number[6] =
+{
+  { "SLICE_KIND_UNSPECIFIED", "BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_UNSPECIFIED", 0 },
+  { "SLICE_KIND_RECENT", "BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_RECENT", 1 },
+  { "SLICE_KIND_VARIATION", "BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_VARIATION", 2 },
+  { "SLICE_KIND_PLAN", "BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_PLAN", 3 },
+  { "SLICE_KIND_REGION", "BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_REGION", 4 },
+  { "SLICE_KIND_COMPANY", "BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_COMPANY", 5 },
+};
+static const ProtobufCIntRange bandera__flags__v1__slice_kind__value_ranges[] = {
+{0, 0},{0, 6}
+};
+static const ProtobufCEnumValueIndex bandera__flags__v1__slice_kind__enum_values_by_name[6] =
+{
+  { "SLICE_KIND_COMPANY", 5 },
+  { "SLICE_KIND_PLAN", 3 },
+  { "SLICE_KIND_RECENT", 1 },
+  { "SLICE_KIND_REGION", 4 },
+  { "SLICE_KIND_UNSPECIFIED", 0 },
+  { "SLICE_KIND_VARIATION", 2 },
+};
+const ProtobufCEnumDescriptor bandera__flags__v1__slice_kind__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.SliceKind",
+  "SliceKind",
+  "Bandera__Flags__V1__SliceKind",
+  "bandera.flags.v1",
+  6,
+  bandera__flags__v1__slice_kind__enum_values_by_number,
+  6,
+  bandera__flags__v1__slice_kind__enum_values_by_name,
+  1,
+  bandera__flags__v1__slice_kind__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue bandera__flags__v1__guardrail_reason__enum_values_by_number[15] =
+{
+  { "GUARDRAIL_REASON_UNSPECIFIED", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNSPECIFIED", 0 },
+  { "GUARDRAIL_REASON_UNPROVEN", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNPROVEN", 1 },
+  { "GUARDRAIL_REASON_NEW_UNITS", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NEW_UNITS", 2 },
+  { "GUARDRAIL_REASON_PROOF_REQUIRED", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_PROOF_REQUIRED", 3 },
+  { "GUARDRAIL_REASON_VALUES_UNDER_WAY", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_VALUES_UNDER_WAY", 4 },
+  { "GUARDRAIL_REASON_NO_DATA", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NO_DATA", 5 },
+  { "GUARDRAIL_REASON_MISSING_VALUES", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MISSING_VALUES", 6 },
+  { "GUARDRAIL_REASON_EXTRA_EVALUATIONS", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_EXTRA_EVALUATIONS", 7 },
+  { "GUARDRAIL_REASON_UNEXPOSED_UNITS", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNEXPOSED_UNITS", 8 },
+  { "GUARDRAIL_REASON_CAP", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_CAP", 9 },
+  { "GUARDRAIL_REASON_OVER_LIMIT", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OVER_LIMIT", 10 },
+  { "GUARDRAIL_REASON_OUTAGE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OUTAGE", 11 },
+  { "GUARDRAIL_REASON_POINTS_TO_HARM", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_POINTS_TO_HARM", 12 },
+  { "GUARDRAIL_REASON_WORSE_THAN_BEFORE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_WORSE_THAN_BEFORE", 13 },
+  { "GUARDRAIL_REASON_MASS_FAILURE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MASS_FAILURE", 14 },
+};
+static const ProtobufCIntRange bandera__flags__v1__guardrail_reason__value_ranges[] = {
+{0, 0},{0, 15}
+};
+static const ProtobufCEnumValueIndex bandera__flags__v1__guardrail_reason__enum_values_by_name[15] =
+{
+  { "GUARDRAIL_REASON_CAP", 9 },
+  { "GUARDRAIL_REASON_EXTRA_EVALUATIONS", 7 },
+  { "GUARDRAIL_REASON_MASS_FAILURE", 14 },
+  { "GUARDRAIL_REASON_MISSING_VALUES", 6 },
+  { "GUARDRAIL_REASON_NEW_UNITS", 2 },
+  { "GUARDRAIL_REASON_NO_DATA", 5 },
+  { "GUARDRAIL_REASON_OUTAGE", 11 },
+  { "GUARDRAIL_REASON_OVER_LIMIT", 10 },
+  { "GUARDRAIL_REASON_POINTS_TO_HARM", 12 },
+  { "GUARDRAIL_REASON_PROOF_REQUIRED", 3 },
+  { "GUARDRAIL_REASON_UNEXPOSED_UNITS", 8 },
+  { "GUARDRAIL_REASON_UNPROVEN", 1 },
+  { "GUARDRAIL_REASON_UNSPECIFIED", 0 },
+  { "GUARDRAIL_REASON_VALUES_UNDER_WAY", 4 },
+  { "GUARDRAIL_REASON_WORSE_THAN_BEFORE", 13 },
+};
+const ProtobufCEnumDescriptor bandera__flags__v1__guardrail_reason__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.GuardrailReason",
+  "GuardrailReason",
+  "Bandera__Flags__V1__GuardrailReason",
+  "bandera.flags.v1",
+  15,
+  bandera__flags__v1__guardrail_reason__enum_values_by_number,
+  15,
+  bandera__flags__v1__guardrail_reason__enum_values_by_name,
+  1,
+  bandera__flags__v1__guardrail_reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCEnumValue bandera__flags__v1__recommendation__enum_values_by_number[11] =

@@ -1559,7 +1559,7 @@ struct  Bandera__Flags__V1__ReleasePlan
   size_t n_steps;
   Bandera__Flags__V1__ReleaseStep **steps;
   /*
-   * Checked during every step. A step ends only when all of them pass.
+   * Checked during every step. They can hold a step, and stop the release.
    */
   size_t n_guardrails;
   Bandera__Flags__V1__Guardrail **guardrails;
@@ -1567,10 +1567,14 @@ struct  Bandera__Flags__V1__ReleasePlan
    * Whether reports of `client_sdk` tokens are excluded from the steps' evaluations and from the guardrails.
    */
   protobuf_c_boolean servers_only;
+  /*
+   * Whether a step ends only when its guardrails have ruled out harm. That can take thousands of users.
+   */
+  protobuf_c_boolean require_proof;
 };
 #define BANDERA__FLAGS__V1__RELEASE_PLAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__release_plan__descriptor) \
-    , 0,NULL, 0,NULL, 0 }
+    , 0,NULL, 0,NULL, 0, 0 }
 
 
 typedef enum {
@@ -1635,7 +1639,8 @@ struct  Bandera__Flags__V1__FlagMetric
   Bandera__Flags__V1__FlagMetric__RankedCase ranked_case;
   union {
     /*
-     * Compares this quantile of the units' values, such as 0.95, instead of their mean. A guardrail needs a threshold for it.
+     * Compares this quantile of the units' values, such as 0.95, instead of their mean. A guardrail on a mean, such as
+     * latency, takes the quantile of the single events.
      */
     double quantile;
   };
@@ -1683,6 +1688,10 @@ struct  Bandera__Flags__V1__Guardrail
    * Whether a predicted breach pauses the release. Otherwise it raises an alert.
    */
   protobuf_c_boolean pause_on_prediction;
+  /*
+   * Whether harm to one company turns the feature off for that company and pauses the release, instead of the action.
+   */
+  protobuf_c_boolean off_for_company;
   Bandera__Flags__V1__Guardrail__AbsoluteCase absolute_case;
   union {
     /*
@@ -1700,7 +1709,7 @@ struct  Bandera__Flags__V1__Guardrail
 };
 #define BANDERA__FLAGS__V1__GUARDRAIL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__guardrail__descriptor) \
-    , NULL, {0,NULL}, 0, BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_UNSPECIFIED, 0, BANDERA__FLAGS__V1__GUARDRAIL__ABSOLUTE__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL__TOLERATED__NOT_SET, {0} }
+    , NULL, {0,NULL}, 0, BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_UNSPECIFIED, 0, 0, BANDERA__FLAGS__V1__GUARDRAIL__ABSOLUTE__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL__TOLERATED__NOT_SET, {0} }
 
 
 /*
@@ -1846,10 +1855,15 @@ struct  Bandera__Flags__V1__ExperimentPhase
    * The conversion window. 0 = the times of events are not reported.
    */
   uint32_t window_seconds;
+  /*
+   * The events that a guardrail takes a percentile of. Reports keep their different values apart.
+   */
+  size_t n_percentile_events;
+  ProtobufCBinaryData *percentile_events;
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT_PHASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_phase__descriptor) \
-    , 0, 0, 0,NULL, 0 }
+    , 0, 0, 0,NULL, 0, 0,NULL }
 
 
 typedef enum {
@@ -3255,10 +3269,23 @@ struct  Bandera__Flags__V1__Observations
    */
   size_t n_timelines;
   uint64_t *timelines;
+  /*
+   * The variations, companies, plans and regions that `details` refers to.
+   */
+  size_t n_labels;
+  ProtobufCBinaryData *labels;
+  /*
+   * Empty, or for each unit: the positions of its variation, company, plan and region in `labels`, counted from 1
+   * (0 = none); the number of its value counts; and for each of these, in ascending order, the position of its event
+   * << 56 | (the level of the value + 32768) << 40 | the count. The level of 0 to 100 thousandths is that number. A
+   * larger one is divided by 10 and rounded up until it is at most 100, and each division adds 90 to the level.
+   */
+  size_t n_details;
+  uint64_t *details;
 };
 #define BANDERA__FLAGS__V1__OBSERVATIONS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__observations__descriptor) \
-    , NULL, 0, 0,NULL, 0,NULL, 0, 0,NULL }
+    , NULL, 0, 0,NULL, 0,NULL, 0, 0,NULL, 0,NULL, 0,NULL }
 
 
 typedef enum {

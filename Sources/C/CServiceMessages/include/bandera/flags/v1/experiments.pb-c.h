@@ -19,6 +19,9 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Bandera__Flags__V1__Interval Bandera__Flags__V1__Interval;
 typedef struct Bandera__Flags__V1__ArmResult Bandera__Flags__V1__ArmResult;
 typedef struct Bandera__Flags__V1__MetricResult Bandera__Flags__V1__MetricResult;
+typedef struct Bandera__Flags__V1__UnitSlice Bandera__Flags__V1__UnitSlice;
+typedef struct Bandera__Flags__V1__GroupFigures Bandera__Flags__V1__GroupFigures;
+typedef struct Bandera__Flags__V1__GuardrailInputs Bandera__Flags__V1__GuardrailInputs;
 typedef struct Bandera__Flags__V1__GuardrailResult Bandera__Flags__V1__GuardrailResult;
 typedef struct Bandera__Flags__V1__ArmSize Bandera__Flags__V1__ArmSize;
 typedef struct Bandera__Flags__V1__DataQuality Bandera__Flags__V1__DataQuality;
@@ -70,12 +73,90 @@ typedef enum _Bandera__Flags__V1__GuardrailStatus {
    */
   BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNKNOWN = 4,
   /*
-   * It will be breached soon if the difference stays the same, or units that are too few for a test mostly fail.
+   * The data point to a breach, but do not prove that the feature is the cause.
    */
   BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_PREDICTED = 5,
   BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_BREACHED = 6
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_STATUS)
 } Bandera__Flags__V1__GuardrailStatus;
+/*
+ * The kind of a slice.
+ */
+typedef enum _Bandera__Flags__V1__SliceKind {
+  BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_UNSPECIFIED = 0,
+  /*
+   * The events of the latest minute.
+   */
+  BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_RECENT = 1,
+  BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_VARIATION = 2,
+  BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_PLAN = 3,
+  BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_REGION = 4,
+  BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_COMPANY = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__SLICE_KIND)
+} Bandera__Flags__V1__SliceKind;
+/*
+ * Why a guardrail has not passed.
+ */
+typedef enum _Bandera__Flags__V1__GuardrailReason {
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNSPECIFIED = 0,
+  /*
+   * Nothing points to harm, and waiting would tell little more. The step can end.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNPROVEN = 1,
+  /*
+   * New units keep coming.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NEW_UNITS = 2,
+  /*
+   * The plan demands that harm is ruled out.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_PROOF_REQUIRED = 3,
+  /*
+   * Values are missing, and may be under way.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_VALUES_UNDER_WAY = 4,
+  /*
+   * No unit has reported the metric.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NO_DATA = 5,
+  /*
+   * The feature's group reports too few values, as if requests hung.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MISSING_VALUES = 6,
+  /*
+   * The feature evaluates the flag more often, which hides errors in a rate.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_EXTRA_EVALUATIONS = 7,
+  /*
+   * The limit is exceeded with the events of units that have no exposure.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNEXPOSED_UNITS = 8,
+  /*
+   * Without its cap, the guardrail would be breached.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_CAP = 9,
+  /*
+   * The feature's group exceeds the threshold, and the control group does not.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OVER_LIMIT = 10,
+  /*
+   * Both groups exceed the threshold.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OUTAGE = 11,
+  /*
+   * The feature's group is worse than chance explains well, but not enough for a breach.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_POINTS_TO_HARM = 12,
+  /*
+   * There is no control group, and the feature is clearly worse than that of an earlier step.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_WORSE_THAN_BEFORE = 13,
+  /*
+   * Much of a group's traffic fails with the feature, and it has too few units for a test.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MASS_FAILURE = 14
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_REASON)
+} Bandera__Flags__V1__GuardrailReason;
 /*
  * The advice that follows from the results of an experiment.
  */
@@ -153,7 +234,7 @@ typedef enum _Bandera__Flags__V1__DecisionCause {
   BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_PREDICTED_BREACH = 2,
   BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_BROKEN_SPLIT = 3,
   /*
-   * All guardrails have passed: the release advances.
+   * No guardrail holds the step: the release advances.
    */
   BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_PASSED = 4,
   /*
@@ -307,6 +388,108 @@ struct  Bandera__Flags__V1__MetricResult
     , NULL, {0,NULL}, 0,NULL }
 
 
+/*
+ * A part of the units, in which a guardrail looks for harm.
+ */
+struct  Bandera__Flags__V1__UnitSlice
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__SliceKind kind;
+  /*
+   * The ID of the variation, plan, region or company.
+   */
+  ProtobufCBinaryData name;
+};
+#define BANDERA__FLAGS__V1__UNIT_SLICE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__unit_slice__descriptor) \
+    , BANDERA__FLAGS__V1__SLICE_KIND__SLICE_KIND_UNSPECIFIED, {0,NULL} }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__GROUP_FIGURES__SPREAD__NOT_SET = 0,
+  BANDERA__FLAGS__V1__GROUP_FIGURES__SPREAD_STANDARD_ERROR = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GROUP_FIGURES__SPREAD__CASE)
+} Bandera__Flags__V1__GroupFigures__SpreadCase;
+
+/*
+ * One metric in the feature's group or in the control group.
+ */
+struct  Bandera__Flags__V1__GroupFigures
+{
+  ProtobufCMessage base;
+  /*
+   * The units that have a value.
+   */
+  uint64_t units;
+  /*
+   * Those whose value is not 0.
+   */
+  uint64_t affected_units;
+  /*
+   * The denominator of the metric: events for a mean or a rate, and otherwise units.
+   */
+  double events;
+  double value;
+  /*
+   * The mean of the units' own values, with the most extreme ones capped.
+   */
+  double typical_value;
+  /*
+   * The units whose own value is worse than the cut.
+   */
+  uint64_t units_beyond;
+  Bandera__Flags__V1__GroupFigures__SpreadCase spread_case;
+  union {
+    /*
+     * The standard error of the value.
+     */
+    double standard_error;
+  };
+};
+#define BANDERA__FLAGS__V1__GROUP_FIGURES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__group_figures__descriptor) \
+    , 0, 0, 0, 0, 0, 0, BANDERA__FLAGS__V1__GROUP_FIGURES__SPREAD__NOT_SET, {0} }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__GUARDRAIL_INPUTS__DIVIDED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__GUARDRAIL_INPUTS__DIVIDED_CUT = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_INPUTS__DIVIDED__CASE)
+} Bandera__Flags__V1__GuardrailInputs__DividedCase;
+
+/*
+ * The numbers from which the status of a guardrail can be computed again.
+ */
+struct  Bandera__Flags__V1__GuardrailInputs
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__GroupFigures *feature;
+  Bandera__Flags__V1__GroupFigures *control;
+  /*
+   * The p-value of that test at which harm counts as proven: this slice's part of the budget of false alarms.
+   */
+  double alpha;
+  /*
+   * The probability that a bound that rules out harm is wrong.
+   */
+  double bound_alpha;
+  /*
+   * Whether the step has no control group, so that a threshold alone decides.
+   */
+  protobuf_c_boolean lacks_control;
+  Bandera__Flags__V1__GuardrailInputs__DividedCase divided_case;
+  union {
+    /*
+     * The value that divides the units into better and worse ones, for Fisher's exact test.
+     */
+    double cut;
+  };
+};
+#define BANDERA__FLAGS__V1__GUARDRAIL_INPUTS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__guardrail_inputs__descriptor) \
+    , NULL, NULL, 0, 0, 0, BANDERA__FLAGS__V1__GUARDRAIL_INPUTS__DIVIDED__NOT_SET, {0} }
+
+
 typedef enum {
   BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET = 0,
   BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED_VALUE = 5
@@ -325,8 +508,32 @@ typedef enum {
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED__CASE)
 } Bandera__Flags__V1__GuardrailResult__ToleratedCase;
 
+typedef enum {
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__EXPLAINED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__EXPLAINED_REASON = 75
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_RESULT__EXPLAINED__CASE)
+} Bandera__Flags__V1__GuardrailResult__ExplainedCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__OBSERVED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__OBSERVED_FOUND = 76
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_RESULT__OBSERVED__CASE)
+} Bandera__Flags__V1__GuardrailResult__ObservedCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__USUAL__NOT_SET = 0,
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__USUAL_EXPECTED = 77
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_RESULT__USUAL__CASE)
+} Bandera__Flags__V1__GuardrailResult__UsualCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__ESTIMATED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__ESTIMATED_WAITS_UNTIL_MS = 78
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_RESULT__ESTIMATED__CASE)
+} Bandera__Flags__V1__GuardrailResult__EstimatedCase;
+
 /*
- * The evidence about one guardrail, in the arm where it is worst.
+ * The evidence about one guardrail, in the arm and the slice where it is worst.
  */
 struct  Bandera__Flags__V1__GuardrailResult
 {
@@ -348,11 +555,11 @@ struct  Bandera__Flags__V1__GuardrailResult
    */
   uint64_t recent_events;
   /*
-   * For a predicted breach: the number of units in the arm at which it is expected.
+   * Only in results of earlier releases: the number of units in the arm at which a breach was expected.
    */
   uint64_t breach_at_units;
   /*
-   * Why the query has no value, or why its value may be too low. For a metric: what its figures may hide.
+   * Why the query has no value, or why its value may be too low. Results of earlier releases have it for metrics too.
    */
   ProtobufCBinaryData problem;
   /*
@@ -360,14 +567,23 @@ struct  Bandera__Flags__V1__GuardrailResult
    */
   protobuf_c_boolean unreported;
   /*
-   * The extreme units that the values and bounds contain only up to a cap.
+   * Only in results of earlier releases: the extreme units that the values and bounds contain only up to a cap.
    */
   uint64_t capped_units;
   /*
-   * The extreme units that the values and bounds contain in full, and without which the guardrail would pass.
-   * With a problem, the units that it concerns.
+   * Only in results of earlier releases: the units without which the guardrail would have passed.
    */
   uint64_t blocking_units;
+  /*
+   * The units that the figures are about; absent for all.
+   */
+  Bandera__Flags__V1__UnitSlice *slice;
+  Bandera__Flags__V1__GuardrailInputs *inputs;
+  /*
+   * The companies whose requests often fail without the feature. Later steps do not blame the feature for that.
+   */
+  size_t n_failing_companies;
+  ProtobufCBinaryData *failing_companies;
   Bandera__Flags__V1__GuardrailResult__MeasuredCase measured_case;
   union {
     double value;
@@ -383,10 +599,36 @@ struct  Bandera__Flags__V1__GuardrailResult
      */
     double tolerance;
   };
+  Bandera__Flags__V1__GuardrailResult__ExplainedCase explained_case;
+  union {
+    Bandera__Flags__V1__GuardrailReason reason;
+  };
+  Bandera__Flags__V1__GuardrailResult__ObservedCase observed_case;
+  union {
+    /*
+     * The figure that the reason rests on, such as the values per evaluation.
+     */
+    double found;
+  };
+  Bandera__Flags__V1__GuardrailResult__UsualCase usual_case;
+  union {
+    /*
+     * The figure that was expected instead.
+     */
+    double expected;
+  };
+  Bandera__Flags__V1__GuardrailResult__EstimatedCase estimated_case;
+  union {
+    /*
+     * When the wait for new units or for a proof will end; absent if it may never.
+     * Unit: milliseconds since 1970 (UTC).
+     */
+    int64_t waits_until_ms;
+  };
 };
 #define BANDERA__FLAGS__V1__GUARDRAIL_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__guardrail_result__descriptor) \
-    , NULL, BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNSPECIFIED, {0,NULL}, 0, 0, NULL, 0, 0, {0,NULL}, 0, 0, 0, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__COMPARED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED__NOT_SET, {0} }
+    , NULL, BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNSPECIFIED, {0,NULL}, 0, 0, NULL, 0, 0, {0,NULL}, 0, 0, 0, NULL, NULL, 0,NULL, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__COMPARED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__EXPLAINED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__OBSERVED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__USUAL__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__ESTIMATED__NOT_SET, {0} }
 
 
 /*
@@ -595,6 +837,10 @@ struct  Bandera__Flags__V1__SteeringDecision
    * other causes.
    */
   protobuf_c_boolean is_blind;
+  /*
+   * The company for which the feature is turned off, together with a pause.
+   */
+  ProtobufCBinaryData company;
   Bandera__Flags__V1__SteeringDecision__ActedCase acted_case;
   union {
     /*
@@ -605,7 +851,7 @@ struct  Bandera__Flags__V1__SteeringDecision
 };
 #define BANDERA__FLAGS__V1__STEERING_DECISION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__steering_decision__descriptor) \
-    , 0, 0, BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_UNSPECIFIED, 0,NULL, NULL, 0,NULL, 0, BANDERA__FLAGS__V1__STEERING_DECISION__ACTED__NOT_SET, {0} }
+    , 0, 0, BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_UNSPECIFIED, 0,NULL, NULL, 0,NULL, 0, {0,NULL}, BANDERA__FLAGS__V1__STEERING_DECISION__ACTED__NOT_SET, {0} }
 
 
 /*
@@ -758,6 +1004,10 @@ struct  Bandera__Flags__V1__Experiment
    */
   size_t n_disruptions;
   Bandera__Flags__V1__Disruption **disruptions;
+  /*
+   * Whether a step of the release can end before its guardrails have ruled out harm.
+   */
+  protobuf_c_boolean waives_proof;
   Bandera__Flags__V1__Experiment__StoppedCase stopped_case;
   union {
     /*
@@ -769,7 +1019,7 @@ struct  Bandera__Flags__V1__Experiment
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment__descriptor) \
-    , 0, NULL, NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0,NULL, BANDERA__FLAGS__V1__EXPERIMENT__STOPPED__NOT_SET, {0} }
+    , 0, NULL, NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0,NULL, 0, BANDERA__FLAGS__V1__EXPERIMENT__STOPPED__NOT_SET, {0} }
 
 
 /* Bandera__Flags__V1__Interval methods */
@@ -828,6 +1078,63 @@ Bandera__Flags__V1__MetricResult *
                       const uint8_t       *data);
 void   bandera__flags__v1__metric_result__free_unpacked
                      (Bandera__Flags__V1__MetricResult *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__UnitSlice methods */
+void   bandera__flags__v1__unit_slice__init
+                     (Bandera__Flags__V1__UnitSlice         *message);
+size_t bandera__flags__v1__unit_slice__get_packed_size
+                     (const Bandera__Flags__V1__UnitSlice   *message);
+size_t bandera__flags__v1__unit_slice__pack
+                     (const Bandera__Flags__V1__UnitSlice   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__unit_slice__pack_to_buffer
+                     (const Bandera__Flags__V1__UnitSlice   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__UnitSlice *
+       bandera__flags__v1__unit_slice__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__unit_slice__free_unpacked
+                     (Bandera__Flags__V1__UnitSlice *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__GroupFigures methods */
+void   bandera__flags__v1__group_figures__init
+                     (Bandera__Flags__V1__GroupFigures         *message);
+size_t bandera__flags__v1__group_figures__get_packed_size
+                     (const Bandera__Flags__V1__GroupFigures   *message);
+size_t bandera__flags__v1__group_figures__pack
+                     (const Bandera__Flags__V1__GroupFigures   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__group_figures__pack_to_buffer
+                     (const Bandera__Flags__V1__GroupFigures   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__GroupFigures *
+       bandera__flags__v1__group_figures__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__group_figures__free_unpacked
+                     (Bandera__Flags__V1__GroupFigures *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__GuardrailInputs methods */
+void   bandera__flags__v1__guardrail_inputs__init
+                     (Bandera__Flags__V1__GuardrailInputs         *message);
+size_t bandera__flags__v1__guardrail_inputs__get_packed_size
+                     (const Bandera__Flags__V1__GuardrailInputs   *message);
+size_t bandera__flags__v1__guardrail_inputs__pack
+                     (const Bandera__Flags__V1__GuardrailInputs   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__guardrail_inputs__pack_to_buffer
+                     (const Bandera__Flags__V1__GuardrailInputs   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__GuardrailInputs *
+       bandera__flags__v1__guardrail_inputs__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__guardrail_inputs__free_unpacked
+                     (Bandera__Flags__V1__GuardrailInputs *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__GuardrailResult methods */
 void   bandera__flags__v1__guardrail_result__init
@@ -1049,6 +1356,15 @@ typedef void (*Bandera__Flags__V1__ArmResult_Closure)
 typedef void (*Bandera__Flags__V1__MetricResult_Closure)
                  (const Bandera__Flags__V1__MetricResult *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__UnitSlice_Closure)
+                 (const Bandera__Flags__V1__UnitSlice *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__GroupFigures_Closure)
+                 (const Bandera__Flags__V1__GroupFigures *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__GuardrailInputs_Closure)
+                 (const Bandera__Flags__V1__GuardrailInputs *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__GuardrailResult_Closure)
                  (const Bandera__Flags__V1__GuardrailResult *message,
                   void *closure_data);
@@ -1090,12 +1406,17 @@ typedef void (*Bandera__Flags__V1__Experiment_Closure)
 
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__finding__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__guardrail_status__descriptor;
+extern const ProtobufCEnumDescriptor    bandera__flags__v1__slice_kind__descriptor;
+extern const ProtobufCEnumDescriptor    bandera__flags__v1__guardrail_reason__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__recommendation__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__bias_cause__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__decision_cause__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__interval__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__arm_result__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__metric_result__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__unit_slice__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__group_figures__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_inputs__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__arm_size__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__data_quality__descriptor;

@@ -1,10 +1,9 @@
-package import FlagStore
+package import Flags
 
 /// What a node knows about an experiment in addition to its plan and its data.
+///
+/// All but the results of queries follows from the replicated state.
 package struct Signals: Sendable {
-    /// The length of the window in which thresholds of rates and means are also checked.
-    package static let windowMilliseconds: Int64 = 60_000
-
     /// The result of a Prometheus query.
     package enum Reading: Hashable, Sendable {
         /// A number, which may be infinite.
@@ -21,8 +20,6 @@ package struct Signals: Sendable {
             "the answer of Prometheus has warnings or unreadable series, so it may be incomplete"
     }
 
-    /// The summary of the current phase at the start of the window, or later.
-    package var windowStart: PhaseSummary?
     /// The latest result of each query.
     package var readings: [String: Reading]
     /// The queries that have had no complete result for longer than a passing fault lasts.
@@ -31,13 +28,10 @@ package struct Signals: Sendable {
     package var measuresEverybody = false
     /// Whether the organization has used up its share of the cluster's units.
     package var lacksRoomForUnits = false
-    /// The usage of the flag when the node first saw the phase.
-    package var usageAtStart: ErrorUsage?
-    /// The usage since then; `nil` if it may not affect the phase.
-    package var usage: ErrorUsage?
+    /// The time until which the step of a release can wait for new units.
+    package var waitEnd: Timestamp?
+    /// Whether the flag can be turned off for a company.
+    package var canTurnOff: @Sendable (_ company: String) -> Bool = { _ in false }
 
-    package init(windowStart: PhaseSummary? = nil, readings: [String: Reading] = [:]) {
-        self.windowStart = windowStart
-        self.readings = readings
-    }
+    package init(readings: [String: Reading] = [:]) { self.readings = readings }
 }

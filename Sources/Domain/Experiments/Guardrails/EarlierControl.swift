@@ -8,21 +8,15 @@ struct EarlierControl {
     private static let lateShareMax = 2.0 / 3
 
     let value: Double
-    let tolerance: Double
     /// The worst value that the feature may have in the current step.
     let limit: Double
 
-    /// `nil` unless the guardrail has passed a comparison in an earlier step.
+    /// `nil` unless the guardrail had bounds in an earlier step.
     init?(_ guardrail: Guardrail, in experiment: Experiment, ageMilliseconds: Int64) {
-        let passes = experiment.decisions.filter { $0.cause == .passed }
-        let steps = zip(passes, [experiment.startedAt] + passes.map(\.time)).compactMap {
-            decision,
-            start in
-            decision.evidence.first { $0.guardrail == guardrail && $0.status == .passed }
-                .map { (evidence: $0, age: decision.time.milliseconds(since: start)) }
-        }
-        guard let metric = guardrail.metric, let (evidence, age) = steps.last,
-            let value = evidence.controlValue, let tolerance = evidence.tolerance
+        guard let metric = guardrail.metric,
+            let (evidence, _, age) = experiment.lastComparison(of: guardrail),
+            let value = evidence.controlValue, let tolerance = evidence.tolerance,
+            let bounds = evidence.bounds
         else { return nil }
         // A value per unit grows with the length of its step, and at most in proportion.
         let growth = metric.isRatio ? 1 : Double(max(1, ageMilliseconds)) / Double(max(1, age))
@@ -33,9 +27,24 @@ struct EarlierControl {
         } else if metric.aggregation != .mean {
             factor *= 1 - ReportDelay(ageMilliseconds: ageMilliseconds).share
         }
-        let error = evidence.bounds.map { ($0.upper - $0.lower) / 2 } ?? 0
+        let error = (bounds.upper - bounds.lower) / 2
         let allowance = abs(value * (factor - 1)) + tolerance + error * max(1, factor)
-        (self.value, self.tolerance) = (value, tolerance)
+        self.value = value
         self.limit = value - metric.direction * allowance
+    }
+}
+
+extension Experiment {
+    /// The evidence with which the last step that had a control group ended, and the length of that step.
+    func lastComparison(
+        of guardrail: Guardrail
+    ) -> (GuardrailResult, DataQuality, ageMilliseconds: Int64)? {
+        let passes = self.decisions.filter { $0.cause == .passed }
+        return zip(passes, [self.startedAt] + passes.map(\.time)).compactMap { decision, start in
+            decision.evidence.first {
+                $0.guardrail == guardrail && $0.slice == nil && $0.controlUnits > 0
+            }
+            .map { ($0, decision.quality, decision.time.milliseconds(since: start)) }
+        }.last
     }
 }

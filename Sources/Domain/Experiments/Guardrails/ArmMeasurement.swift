@@ -1,0 +1,197 @@
+internal import FlagStore
+internal import Flags
+
+/// One guardrail in one arm: its test on everybody, and on each slice.
+struct ArmMeasurement {
+    typealias Slice = (slice: UnitSlice, summary: SliceSummary)
+
+    /// The evaluations after which a control group without any unit counts as missing.
+    private static let evaluationsForControl = 200
+    /// The share of failed evaluations that counts as a mass failure, and their least number.
+    private static let massFailure = (share: 0.2, errors: 20.0)
+
+    let guardrail: Guardrail
+    let position: Int
+    let arm: Int
+    let analysis: GuardrailAnalysis
+    /// The result for everybody.
+    private(set) var overall: GuardrailResult
+    /// The companies for which this phase has turned the feature off. Their past counts no more.
+    private let excluded: [UnitSlice]
+    private var slices: [(result: GuardrailResult, summary: SliceSummary)] = []
+    private let budget: AlarmBudget
+
+    var experiment: Experiment { self.analysis.experiment }
+    var summary: GuardrailSummary { self.analysis.summary.guardrails }
+    var hasControl: Bool { self.experiment.plan.variations[0].weight > 0 }
+
+    init(
+        of guardrail: Guardrail,
+        at position: Int,
+        arm: Int,
+        slices: [Slice],
+        in analysis: GuardrailAnalysis
+    ) {
+        let (experiment, plan) = (analysis.experiment, analysis.experiment.plan)
+        (self.guardrail, self.position, self.arm, self.analysis) = (
+            guardrail, position, arm, analysis
+        )
+        self.excluded = experiment.companiesTurnedOff.map { UnitSlice(kind: .company, name: $0) }
+        self.budget = AlarmBudget(
+            alpha: plan.significanceLevel,
+            guardrails: plan.guardrails.count,
+            comparisons: (plan.variations.count - 1) * max(1, Int(experiment.releaseSteps))
+        )
+        self.overall = GuardrailResult(guardrail: guardrail, status: .unknown)
+        self.overall = self.test(guardrail, at: position, without: self.excluded)
+        self.slices = self.testSlices(slices)
+        // An outage that is over says nothing about the feature.
+        if self.overall.reason == .outage,
+            let recent = self.slices.first(where: { $0.result.slice?.kind == .recent })?.result,
+            let inputs = recent.inputs, let feature = inputs.feature, feature.events >= 30,
+            HarmTest(guardrail, inputs)?.exceedsLimit(feature.value, beside: nil) == false
+        {
+            self.overall = self.overall.saying(.undecided, nil)
+        }
+        if !self.hasControl, guardrail.threshold == nil { self.overall.status = .notApplicable }
+    }
+
+    /// Tests a guardrail of the plan, or a companion of one, on everybody.
+    func test(
+        _ guardrail: Guardrail,
+        at position: Int,
+        without parts: [UnitSlice] = []
+    ) -> GuardrailResult {
+        let everybody = self.summary.everybody
+        var groups = (
+            feature: everybody[position, arm: self.arm], control: everybody[position, arm: 0]
+        )
+        for slice in parts {
+            guard let part = self.summary[slice] else { continue }
+            groups.feature = groups.feature.removing(part[position, arm: self.arm])
+            if slice.kind != .variation {
+                groups.control = groups.control.removing(part[position, arm: 0])
+            }
+        }
+        let alpha = self.budget.alpha(
+            of: nil,
+            units: everybody.units,
+            evaluations: everybody.evaluations
+        )
+        return self.test(guardrail, in: nil, groups, alpha: alpha)
+    }
+
+    private func testSlices(
+        _ labeled: [Slice]
+    ) -> [(result: GuardrailResult, summary: SliceSummary)] {
+        let everybody = self.summary.everybody
+        // Only sums over events mean the same in a minute as in a whole step.
+        let recent: [Slice] =
+            self.guardrail.metric?.isRatio == true
+            ? [(UnitSlice(kind: .recent), self.summary.recent)] : []
+        let slices = (recent + labeled).filter { slice, summary in
+            // The other slices still contain the companies that are turned off.
+            guard self.excluded.isEmpty else {
+                return slice.kind == .company && !self.excluded.contains(slice)
+            }
+            guard slice.kind == .variation else { return true }
+            let units = summary[self.position, arm: self.arm].sums.units
+            return units > 0 && units < everybody[self.position, arm: self.arm].sums.units
+        }
+        let counts = Dictionary(slices.map { ($0.slice.kind, 1.0) }, uniquingKeysWith: +)
+        return slices.map { slice, summary in
+            let compared = slice.kind == .variation ? everybody : summary
+            let alpha = self.budget.alpha(
+                of: slice.kind,
+                among: slice.kind == .recent
+                    ? AlarmBudget.rank(ofMinute: self.summary.minute) : counts[slice.kind] ?? 1,
+                units: compared.units,
+                evaluations: compared.evaluations
+            )
+            let groups = (summary[self.position, arm: self.arm], compared[self.position, arm: 0])
+            return (self.test(self.guardrail, in: slice, groups, alpha: alpha), summary)
+        }
+    }
+
+    private func test(
+        _ guardrail: Guardrail,
+        in slice: UnitSlice?,
+        _ groups: (feature: GroupSummary, control: GroupSummary),
+        alpha: Double
+    ) -> GuardrailResult {
+        let isControlEmpty =
+            self.analysis.summary.armUnits[0] == 0
+            && self.summary.everybody.evaluations >= Self.evaluationsForControl
+        let inputs = GuardrailInputs(
+            guardrail,
+            feature: groups.feature,
+            control: groups.control,
+            alpha: alpha,
+            boundAlpha: self.experiment.plan.significanceLevel,
+            lacksControl: !self.hasControl || isControlEmpty
+        )
+        return GuardrailResult(guardrail, in: slice, from: inputs)
+    }
+
+    /// The result for everybody, and each slice that points to harm.
+    ///
+    /// The smallest slice without which everybody is well comes first, so that the evidence names it.
+    var harms: [GuardrailResult] {
+        let found = self.slices.map(\.result).filter { $0.status == .breached || $0.reason != nil }
+        let breached = found.filter { $0.status == .breached && $0.slice?.kind != .recent }
+        let cause = breached.sorted { $0.units < $1.units }.first {
+            let rest = self.test(
+                self.guardrail,
+                at: self.position,
+                without: self.excluded + [$0.slice].compactMap(\.self)
+            )
+            return rest.status != .breached && rest.reason == nil
+        }
+        return [cause, self.overall].compactMap(\.self) + found + self.massFailures
+    }
+
+    // MARK: Groups that are too small for a test
+
+    /// Everybody or a company, if much fails with the feature and nothing shows that this is usual.
+    private var massFailures: [GuardrailResult] {
+        let known = Set(self.experiment.decisions.flatMap(\.evidence).flatMap(\.failingCompanies))
+        let companies = self.slices.filter {
+            $0.result.slice.map { $0.kind == .company && !known.contains($0.name) } == true
+        }
+        return (companies + [(self.overall, self.summary.everybody)]).compactMap {
+            result,
+            summary in
+            guard result.status != .breached, let inputs = result.inputs,
+                let feature = inputs.feature,
+                // One user of several is no company.
+                self.isMassFailure(feature), feature.affectedUnits >= min(3, summary.units)
+            else { return nil }
+            let usual = max(result.controlValue ?? 0, self.overall.controlValue ?? 0)
+            guard feature.value >= 5 * usual,
+                HarmTest(self.guardrail, inputs)?.exceedsLimit(feature.value, beside: usual) == true
+            else { return nil }
+            return result.saying(.predicted, .massFailure, expected: self.overall.controlValue)
+        }
+    }
+
+    /// The companies that later steps must not blame on the feature.
+    var companiesFailingWithoutFeature: [String] {
+        self.slices.compactMap { result, _ in
+            result.slice?.kind == .company && result.inputs?.control.map(self.isMassFailure) == true
+                ? result.slice?.name : nil
+        }
+    }
+
+    private func isMassFailure(_ group: GroupFigures) -> Bool {
+        self.guardrail.metric?.isProportion == true && self.guardrail.metric?.lowerIsBetter == true
+            && min(group.value, group.typicalValue) >= Self.massFailure.share
+            && group.value * group.events >= Self.massFailure.errors
+    }
+}
+
+extension Experiment {
+    /// The companies for which a guardrail has turned the feature off in the current phase.
+    var companiesTurnedOff: [String] {
+        self.decisions.filter { $0.phase == self.phase && !$0.company.isEmpty }.map(\.company)
+    }
+}
