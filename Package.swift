@@ -313,8 +313,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         program(
             "bandera-sim",
             """
-            ArgumentParser Experiments FlagStore Flags Linearizability Raft Simulation
-            TeamSimulation
+            ArgumentParser BanderaClientProtocol BanderaUsage Experiments FlagStore Flags
+            Linearizability Measurement Raft Service Simulation TeamSimulation
             """
         ),
         program("bandera-start", "ArgumentParser FlagStore Flags Ledger"),

@@ -28,12 +28,12 @@ package struct Moments: Hashable, Sendable {
                 a.quotientAndRemainder(dividingBy: n), b.quotientAndRemainder(dividingBy: n)
             )
             let shifted = products - first.quotient * b - second.quotient * first.remainder
-            let rest = Double(first.remainder * second.remainder) / Double(count)
-            return (Double(shifted) - rest) / (scale * scale)
+            let rest = (first.remainder * second.remainder).double / Double(count)
+            return (shifted.double - rest) / (scale * scale)
         }
         self.count = Double(count)
-        self.meanX = Double(x) / self.count / scale
-        self.meanY = Double(y) / self.count / scale
+        self.meanX = x.double / self.count / scale
+        self.meanY = y.double / self.count / scale
         self.xx = centered(xx, x, x)
         self.yy = centered(yy, y, y)
         self.xy = centered(xy, x, y)
@@ -86,5 +86,13 @@ package struct Moments: Hashable, Sendable {
         let squares = self.xx + slope * (slope * self.yy - 2 * self.xy)
         // Anything smaller is a rounding error.
         return self.count > 1 && squares > self.xx * 1e-13 ? squares / (self.count - 1) : 0
+    }
+}
+
+extension Int128 {
+    /// The same as `Double(self)`, which is not specialized and takes a hundred times as long.
+    @inlinable package var double: Double {
+        let low = Int64(truncatingIfNeeded: self)
+        return Int128(low) == self ? Double(low) : Double(self)
     }
 }

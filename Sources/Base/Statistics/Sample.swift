@@ -1,3 +1,5 @@
+internal import RealModule
+
 /// The value of a metric in one group of units.
 package struct Sample: Hashable, Sendable {
     /// The number of units.
@@ -68,14 +70,15 @@ package struct Sample: Hashable, Sendable {
         )
     }
 
-    /// Wilson's score interval of a proportion.
-    package func wilsonInterval(criticalValue z: Double) -> Interval {
-        let weight = z * z / self.count
-        let halfWidth = (weight * (self.value * (1 - self.value) + weight / 4)).squareRoot()
-        return Interval(
-            center: (self.value + weight / 2) / (1 + weight),
-            halfWidth: halfWidth / (1 + weight)
-        )
+    /// A bound on the probability of so high a value, if units lie between 0 and 1 and have at most this mean.
+    package func chernoffBound(mean: Double) -> Double {
+        guard self.value > mean else { return 1 }
+        guard mean > 0 else { return 0 }
+        let rest = 1 - self.value
+        let divergence =
+            self.value * Double.log(self.value / mean)
+            + (rest > 0 ? rest * Double.log(rest / (1 - mean)) : 0)
+        return Double.exp(-self.count * divergence)
     }
 }
 

@@ -145,7 +145,7 @@ extension FlagMetric {
 extension MetricSums {
     /// The size of the arm by the spread of its denominators (Kish's effective sample size).
     var effectiveUnits: Double {
-        self.yy > 0 ? Double(self.y) * Double(self.y) / Double(self.yy) : 0
+        self.yy > 0 ? self.y.double * self.y.double / self.yy.double : 0
     }
 }
 

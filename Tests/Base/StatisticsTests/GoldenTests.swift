@@ -75,13 +75,6 @@ struct GoldenTests {
         )
     }
 
-    @Test func wilson() {
-        expectClose(
-            self.control.wilsonInterval(criticalValue: Normal.quantile(0.975)).ends,
-            [0.0439810364, 0.0523660981]
-        )
-    }
-
     @Test func corrections() {
         expectClose(Correction.holm.adjust([0.03, 0.01, 0.2, 0.02]), [0.06, 0.04, 0.2, 0.06])
         expectClose(

@@ -48,11 +48,11 @@ struct BusyUnitsTests {
         let decision = try #require(step.command()?.decision)
         step.experiment.decisions.append(decision)
         #expect(decision.action == .warn && step.command(isStepDue: true) == nil)
-        #expect(step.sentence.contains("busy units") && step.sentence.contains("Measured"))
+        #expect(step.sentence.contains("not proven") && step.sentence.contains("Measured"))
         var analyzed = step.experiment
         analyzed.result = step.result
         #expect(ExperimentWording(.english).headline(analyzed) == "A guardrail predicts a breach.")
         step.add(arm: 0, units, of: units, value: 1_500, times: 1_500)
-        #expect(step.status == .undecided || step.status == .unknown)
+        #expect(step.result.guardrails[0].reason == .outage)
     }
 }

@@ -28,7 +28,7 @@ struct EarlierControlTests {
     @Test func clearHarmHoldsTheStepAndWarnsOnce() throws {
         for var step in [
             try self.lastStep("latency margin=10%", before: (4_000, 105), now: (4_000, 521)),
-            try self.lastStep("error_rate margin=1pp", before: (20, 1), now: (800, 1)),
+            try self.lastStep("error_rate margin=1pp", before: (20, 1), now: (600, 1)),
             try self.lastStep(
                 "conversion margin=5pp",
                 before: (1_200, 1),

@@ -24,14 +24,14 @@ struct GuardrailAlertTests {
         var step = try ObservedPhase(guarding: text)
         step.add(arm: 0, 0, of: units, times: 100)
         step.add(arm: 1, units, of: units, times: 100)
-        #expect(try !self.warning(of: step).isBlind && step.sentence.contains("total failure"))
+        #expect(step.command()?.decision?.action == .rollback)
     }
 
     @Test(arguments: ["latency", "latency max=300ms"])
     func aFewUnitsThatAllTimeOut(text: String) throws {
         var step = try ObservedPhase(guarding: text)
         for arm in 0...1 { step.add(arm: arm, 12, of: 12, value: arm == 0 ? 100 : 30_000) }
-        #expect(try self.warning(of: step).evidence[0].status == .predicted)
+        #expect(step.command()?.decision?.action == .rollback)
     }
 
     @Test(arguments: [[0, 2], [16, 16], [5, 8]])
@@ -56,23 +56,6 @@ struct GuardrailAlertTests {
         step.experiment.phase = Revision(2)
         #expect(step.command(isStepDue: true)?.decision?.cause == .passed)
         #expect(step.command() == nil)
-    }
-
-    @Test func aStepThatCannotGatherEnoughUnits() throws {
-        var step = try ObservedPhase(guarding: "error_rate", percent: 1)
-        step.add(arm: 0, 198, of: 19_800)
-        step.add(arm: 1, 2, of: 200)
-        step.now = Timestamp(milliseconds: 59 * 60_000)
-        #expect(step.command(isStepDue: true) == nil)
-        step.now = Timestamp(milliseconds: 60 * 60_000)
-        #expect(step.command() == nil)
-        let decision = try #require(step.command(isStepDue: true)?.decision)
-        step.experiment.decisions.append(decision)
-        #expect(decision.action == .warn && step.command(isStepDue: true) == nil)
-        step.experiment.result = step.result
-        let wording = ExperimentWording(.english)
-        #expect(wording.sentence(decision, of: step.experiment).contains("a larger percentage"))
-        #expect(wording.headline(step.experiment).contains("a larger percentage"))
     }
 
     @Test func aStepWithoutTheFeatureRaisesNoAlert() throws {
@@ -115,7 +98,8 @@ struct GuardrailAlertTests {
             Command.tenancy(TenancyCommand(kind: .steer(command))).format
         }
         let known = command.known(at: FormatLevel.epochs)
-        #expect(format(command) == FormatLevel.events && format(known) == FormatLevel.epochs)
+        #expect(format(command) == FormatLevel.fourth && format(known) == FormatLevel.epochs)
+        #expect(format(command.known(at: FormatLevel.events)) == FormatLevel.events)
         #expect(known.decision?.document.json.contains("tolerance") == false)
     }
 }

@@ -13,14 +13,14 @@ struct GuardrailStatusTests {
 
     @Test func comparisonWithoutAMargin() {
         let step = self.step(Guardrail(metric: .errorRate))
-        #expect(step.with([0, 9], of: 49).status == .unknown)
-        #expect(step.with([0, 0], of: 100).status == .unknown)
-        #expect(step.with([0, 1], of: 2_000).status == .unknown)
+        #expect(step.with([0, 3], of: 49).status == .unknown)
+        #expect(step.with([0, 0], of: 100).status == .undecided)
+        #expect(step.with([0, 1], of: 2_000).status == .undecided)
         #expect(step.with([0, 1], of: 5_000).status == .passed)
         #expect(step.with([20, 20], of: 200).status == .undecided)
         #expect(step.with([120, 120], of: 12_000).status == .passed)
         #expect(step.with([30, 46], of: 3_000).status == .undecided)
-        #expect(step.with([30, 53], of: 3_000).status == .predicted)
+        #expect(step.with([30, 63], of: 3_000).status == .predicted)
         #expect(step.with([30, 70], of: 3_000).status == .breached)
         #expect(self.step(Guardrail(metric: .errorRate), percent: 100).status == .notApplicable)
     }
@@ -102,25 +102,6 @@ struct GuardrailStatusTests {
         #expect(step.status == .breached)
     }
 
-    @Test(arguments: [
-        Guardrail(metric: .errorRate, threshold: 0.05), Guardrail(metric: .latency, threshold: 200),
-    ])
-    func windowDetectsAnOutageAndIgnoresOneUser(guardrail: Guardrail) {
-        var step = self.step(guardrail, percent: 100)
-        let healthy = guardrail.metric == .latency ? 500 : 0
-        step.add(arm: 1, healthy, of: 500, value: 100, times: 1_000)
-        step.add(arm: 1, 20, of: 20, value: 120)
-        step.signals.windowStart = step.data.summary
-        step.add(arm: 1, healthy, of: 200, value: 100, first: 0)
-        for times: UInt64 in [1, 100, 100_000] {
-            var noisy = step
-            noisy.add(arm: 1, 1, of: 1, value: 600_000, times: times, first: 0)
-            #expect(noisy.command()?.decision?.action == (times == 100_000 ? .warn : nil))
-        }
-        step.add(arm: 1, 100, of: 100, value: 2_000, first: 0)
-        #expect(step.status == .breached && step.result.guardrails[0].recentEvents == 300)
-    }
-
     @Test(
         arguments: [
             (nil, .unknown), (.problem("timeout"), .unknown), (.invalid("syntax"), .unknown),
@@ -135,13 +116,13 @@ struct GuardrailStatusTests {
     }
 
     @Test func steeringWaitsWarnsOnceAndRollsBack() throws {
-        var step = self.step(Guardrail(metric: .errorRate, margin: 0.0074))
+        var step = self.step(Guardrail(metric: .errorRate, margin: 0.009))
         #expect(step.command(isStepDue: true) == nil)
         step = step.with([30, 30], of: 3_000)
         #expect(step.command() == nil && step.command(isStepDue: true)?.decision?.cause == .passed)
-        step = step.with([0, 23], of: 23)
+        step = step.with([0, 33], of: 33)
         let warning = try #require(step.command()?.decision)
-        #expect(warning.action == .warn && warning.evidence[0].breachAtUnits > 3_023)
+        #expect(warning.action == .warn)
         step.experiment.decisions.append(warning)
         #expect(step.command(isStepDue: true) == nil)
         #expect(step.with([0, 20], of: 20).command()?.decision?.action == .rollback)

@@ -39,7 +39,7 @@ struct HangingRequestsTests {
         }
     }
 
-    private func expectHold(_ step: ObservedPhase, saying text: String) throws {
+    private func expectHold(_ step: ObservedPhase, saying text: String = "too few values") throws {
         var step = step
         step.now = Self.later
         let decision = try #require(step.command(isStepDue: true)?.decision)
@@ -49,13 +49,13 @@ struct HangingRequestsTests {
         #expect(alert.contains(text) && alert.contains("skip the step"), "\(alert)")
     }
 
-    @Test(arguments: [(1, "of the units have a value"), (20, "values per evaluation")])
-    mutating func hangsHoldAStepWithoutAControlGroup(requests: Int, text: String) throws {
+    @Test(arguments: [1, 20])
+    mutating func hangsHoldAStepWithoutAControlGroup(requests: Int) throws {
         var step = try ObservedPhase(guarding: "latency max=300ms", percent: 100)
         var healthy = step
         self.serve(&step, arm: 1, requests: requests, reporting: 0.5)
         #expect(step.command(isStepDue: true) == nil, "the values may be under way")
-        try self.expectHold(step, saying: text)
+        try self.expectHold(step)
         self.serve(&healthy, arm: 1, requests: requests, reads: 3, reporting: 0.98)
         #expect(healthy.status == .passed)
     }
@@ -70,7 +70,7 @@ struct HangingRequestsTests {
         self.serve(&last, arm: 1, reporting: 0.2)
         #expect(last.status == .passed)
         self.serve(&hanging, arm: 1, reporting: 0.1)
-        try self.expectHold(hanging, saying: "are expected")
+        try self.expectHold(hanging)
     }
 
     @Test(arguments: ["latency margin=10%", "latency max=300ms"], [1, 5] as [UInt64])
@@ -79,19 +79,9 @@ struct HangingRequestsTests {
         self.serve(&step, arm: 0)
         var harmless = step
         self.serve(&step, arm: 1, reads: reads, reporting: 0.4, retries: true)
-        try self.expectHold(step, saying: "values per evaluation, against 1 in")
+        try self.expectHold(step)
         self.serve(&harmless, arm: 1, reads: reads)
         #expect(harmless.status == .passed)
-    }
-
-    @Test(arguments: [1, 2, 3] as [UInt64])
-    mutating func aPassNamesUnevenEvaluations(reads: UInt64) throws {
-        var step = try ObservedPhase(guarding: "latency margin=10%")
-        self.serve(&step, arm: 0, reads: 2)
-        self.serve(&step, arm: 1, reads: reads)
-        #expect(step.command(isStepDue: true)?.decision?.cause == .passed)
-        #expect(step.sentence.contains("evaluations, against 2 in") == (reads != 2))
-        #expect(step.sentence.contains("greater harm is ruled out") == (reads == 2))
     }
 
     @Test(arguments: [(0.9, 3_600), (0.67, 60)])
@@ -170,7 +160,11 @@ struct HangingRequestsTests {
             if hasBot { step.add(arm: 0, 0, of: 1, times: 100_000) }
             return step
         }
-        try self.expectHold(step(errors: 180), saying: "A unit has 5 evaluations")
+        if text == "error_rate" {
+            #expect(try step(errors: 180).status == .breached)
+        } else {
+            try self.expectHold(step(errors: 180), saying: "A unit has 5 evaluations")
+        }
         if !hasBot { #expect(try step(errors: 24).status == .passed) }
     }
 

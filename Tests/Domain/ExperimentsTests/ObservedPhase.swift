@@ -2,6 +2,7 @@ import Experiments
 import FlagStore
 import Flags
 import Markup
+import Testing
 
 /// An experiment or a step of a release, with observations that a test adds.
 struct ObservedPhase {
@@ -78,6 +79,52 @@ struct ObservedPhase {
             }
             self.data.add(Observations.Row(unit: UInt64(first + index), record: record))
         }
+    }
+
+    /// Reports the requests of one unit, as a node takes them at `now`.
+    mutating func serve(
+        _ unit: Int,
+        arm: Int,
+        requests: UInt64 = 1,
+        errors: UInt64 = 0,
+        latencies: [Double] = [],
+        labels: [UnitSlice.Kind: String] = [:]
+    ) {
+        let events = self.experiment.plan.events
+        var record = UnitRecord(arms: 1 << arm, totals: [EventTotal(count: requests)])
+        record.labels = UnitLabels(texts: UnitLabels.kinds.map { labels[$0] ?? "" })
+        if let error = events.firstIndex(of: "error") {
+            record.add(EventTotal(count: errors), to: error)
+        }
+        for total in latencies.compactMap(EventTotal.init(value:)) {
+            guard let latency = events.firstIndex(of: "latency") else { break }
+            record.add(total, to: latency)
+            record.values.add(total, of: latency)
+        }
+        var stored = StoredExperiment(self.experiment)
+        swap(&stored.data, &self.data)
+        let rows = [Observations.Row(unit: UInt64(unit), record: record)]
+        let (environment, flag) = (self.experiment.environment, self.experiment.flag)
+        stored.add(
+            Observations(
+                environment: environment,
+                flag: flag,
+                phase: self.experiment.phase,
+                rows: rows
+            ),
+            now: self.now
+        )
+        swap(&stored.data, &self.data)
+    }
+
+    /// Lets time pass.
+    mutating func wait(minutes: Int64) { self.now = self.now.advanced(by: minutes * 60_000) }
+
+    /// Takes the next decision, as the state machine would.
+    mutating func requireDecision(isStepDue: Bool = false) throws -> SteeringDecision {
+        let decision = try #require(self.command(isStepDue: isStepDue)?.decision)
+        self.experiment.decisions.append(decision)
+        return decision
     }
 
     /// Adds so many units to each arm, of which `hits[arm]` have the event.

@@ -3,15 +3,18 @@ import Flags
 import Testing
 
 struct PercentileGuardrailTests {
-    @Test(arguments: [(40, GuardrailResult.Status.passed), (200, .undecided), (400, .breached)])
-    func theShareOfSlowUnitsDecides(slow: Int, status: GuardrailResult.Status) throws {
+    @Test(arguments: [(40, GuardrailResult.Status.passed), (500, .undecided), (1_000, .breached)])
+    func theShareOfSlowRequestsDecides(slow: Int, status: GuardrailResult.Status) throws {
         var phase = try ObservedPhase(guarding: "p95(latency) max=500ms")
-        phase.add(arm: 0, 4_000, of: 4_000, value: 100)
-        // Units at the threshold are within it, and those without a value do not count.
-        phase.add(arm: 1, 4_000 - slow, of: 5_000 - slow, value: 500, times: 3)
+        phase.add(arm: 0, 4_000, of: 4_000, value: 100, times: 3)
+        // Requests at the threshold are within it. Without single values, those of a unit count at their mean.
+        phase.add(arm: 1, 4_000 - slow, of: 4_000 - slow, value: 500, times: 3)
         phase.add(arm: 1, slow, of: slow, value: 501)
-        #expect(phase.status == status && phase.result.guardrails[0].value == Double(slow) / 4_000)
-        #expect(phase.sentence.contains("At most 5 % of the units may be beyond 500 ms."))
+        #expect(
+            phase.status == status
+                && phase.result.guardrails[0].value == Double(slow) / Double(12_000 - 2 * slow)
+        )
+        #expect(phase.sentence.contains("At most 5 % of the requests may be beyond 500 ms."))
     }
 
     @Test func aMinimumCountsTheUnitsBelowIt() throws {
@@ -24,9 +27,5 @@ struct PercentileGuardrailTests {
     @Test func anEventThatNobodyReportsDoesNotPass() throws {
         let phase = try ObservedPhase(guarding: "p95(count(retry)) max=3").with([0, 0], of: 5_000)
         #expect(phase.status == .unknown && phase.result.guardrails[0].unreported)
-    }
-
-    @Test func aPercentileNeedsAThreshold() {
-        #expect(throws: FlagsError.self) { try Guardrail(text: "p95(latency) margin=10%") }
     }
 }

@@ -89,7 +89,6 @@ struct RecommendationTests {
         var phase = ObservedPhase(plan)
         phase.now = Timestamp(milliseconds: 86_400_000)
         for _ in 0..<3 {
-            phase.signals.windowStart = phase.data.summary
             let size: UInt64 = pick([1, 60, 120])
             for arm: UInt64 in 0...1 {
                 let totals = (0..<pick([1, 3])).map { _ in

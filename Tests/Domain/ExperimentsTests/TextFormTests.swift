@@ -103,7 +103,7 @@ struct TextFormTests {
             "share(crash)", "share(crash) margin=1pp", "error_rate max=2s", "latency max=1e308s",
             "latency max=1 5", "latency max=2m s",
             "latency max=nan", "latency max=1e999", "latency max=", "latency max=1,5",
-            "p95(latency)",
+
             "promql(up)", "promql() max=1", "promql(up) max=1%", "error-rate", "errors", "Latency",
         ]
     )

@@ -199,7 +199,6 @@ def test_a_percentile_guardrail_sees_what_the_mean_hides(shop, slow, status, cau
     """`slow` percent of the users wait 600 ms, and the others 100 ms."""
     start = "release start shop --steps 50%,100%:1h --guardrail"
     shop.change_flag("shop", rollout_percentage=0)
-    assert "threshold" in shop.run(f"{start} 'p95(latency) margin=10%'", status=2).stderr
     change(shop, f"{start} 'p95(latency) max=500ms'")
     latencies = {"off": [100] * 100, "on": [600] * slow + [100] * (100 - slow)}
     shop.spread([user(f"{arm}{n}", "shop", arm, [("latency", latencies[arm][n % 100])]) for n in range(500) for arm in latencies])

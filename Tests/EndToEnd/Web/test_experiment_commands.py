@@ -178,7 +178,7 @@ def test_a_guarded_release_shows_its_evidence(shop):
     assert re.search("3.*write it like 2%", shop.run("release start shop -f plan.yaml", status=2).stderr)
     (shop.folder / "plan.yaml").write_text(plan + "%")
     assert "at most 10 % (relative) above" in shop.text("release start shop -f plan.yaml --guardrail 'latency margin=10%'")
-    assert re.search("waiting for the guardrails.*needs at least 50 units", shop.text("release show shop"))
+    assert re.search("waiting for the guardrails.*No exposure has arrived", shop.text("release show shop"))
     shop.observe("error", off=(300, 3), on=(300, 90))
     wait_until(lambda: re.search("rolled back.*Measured 30 %", shop.text("experiment show shop")), 60)
 
@@ -188,7 +188,7 @@ def test_a_release_says_where_its_protection_ends(shop):
     assert "requests that hang" in shop.text(f"{start} --dry-run")
     started = shop.run(f"{start} -o json")
     assert "guardrail 1 cannot check step 3" in started.stderr
-    assert re.search("although a check holds it.*error rate.*at least 50 units", shop.run("release skip shop").stderr)
+    assert re.search("although a check holds it.*error rate.*No exposure has arrived", shop.run("release skip shop").stderr)
     assert "stays at 50 % without them" in shop.run("release abort shop --dry-run").stderr
     shop.run("flag emergency-rollback shop")
     refusal = shop.run("release resume shop", status=1).stderr

@@ -135,8 +135,7 @@ def test_a_resumed_release_grows_with_the_evidence(cluster):
         assert waited.returncode == 7 and "waits for its guardrails" in waited.stderr
         flag.serve(arms=arms)
     cluster.json(f"release wait {flag.key} -e {flag.place}")
-    # A warning can follow: the errors before the pause are still in the last minute of the release.
-    eventually(lambda: flag.decisions()[:3] == [("breach", "pause"), ("passed", None), ("passed", None)])
+    eventually(lambda: flag.decisions() == [("breach", "pause"), ("passed", None), ("passed", None)])
 
 
 def test_errors_under_another_key_hold_a_step(cluster):
@@ -148,21 +147,23 @@ def test_errors_under_another_key_hold_a_step(cluster):
     flag.serve()
     eventually(lambda: flag.units() == 600)
     waited = cluster.run(f"release wait {flag.key} --timeout 1s -e {flag.place}")
-    assert waited.returncode == 7 and "90 units without an exposure" in waited.stderr
+    assert waited.returncode == 7 and "90 users without an exposure" in waited.stderr
 
 
-def test_errors_after_the_completion_raise_an_alert(cluster):
+def test_harm_to_one_company_turns_the_feature_off_for_it_alone(cluster):
     flag = Flag(cluster)
-    flag.release(ERRORS | {"threshold": 0.1}, hold_ms=0)
-    flag.serve()
-    eventually(lambda: flag.http.get(flag.path).json()["rollout_percentage"] == 100 and flag.units() == 0)
-    flag.serve(arms=["on"])
-    cluster.json(f"release wait {flag.key} -e {flag.place}")
-    errors = [{"name": "error", "flag": flag.key, "variant": "on"}]
-    send(flag.sdk, flag.environment, ({"context": {"targetingKey": new_name()}, "events": errors} for _ in range(300)))
+    flag.release(ERRORS | {"off_for_company": True})
+
+    def users(company, count, events):
+        for arm in ("off", "on") * count:
+            unit = user(new_name(), flag.key, arm, events if arm == "on" else ())
+            yield unit | {"context": unit["context"] | {"company": company}}
+
+    send(flag.sdk, flag.environment, [*users("initech", 300, ()), *users("globex", 30, ["error"])])
     (alert,) = eventually(flag.alerts)
-    cluster.json(re.search("'bandera (.*?)'", alert["message"])[1])
-    assert flag.http.get(flag.path).json()["status"] == "rolled_back"
+    assert 'Company "globex": 100 % with the feature (30 users), 0 % in the control group' in alert["message"]
+    assert flag.http.get(flag.path).json()["overrides"] == [{"level": "company", "subject": "globex", "variation": "off"}]
+    assert flag.decisions() == [("breach", "pause")]
 
 
 def test_a_bandit_moves_traffic_to_what_converts(cluster):
@@ -214,12 +215,13 @@ def test_a_bad_query_is_rejected_at_the_start(cluster, expression, problem):
     assert re.search(f"guardrail 1 no se puede revisar.*{problem}", review.text)
 
 
-def test_total_failure_of_a_few_units_warns(cluster):
+def test_the_failure_of_a_few_users_rolls_back(cluster):
     flag = Flag(cluster)
     flag.release({"metric": ERROR_RATE})
     users = (user(new_name(), flag.key, arm, ["error"] * (arm == "on")) for _ in range(16) for arm in ("off", "on"))
     send(flag.sdk, flag.environment, users)
-    assert re.search("in the control group.*total failure", flag.notification(cluster))
+    (alert,) = eventually(flag.alerts)
+    assert alert["kind"] == "emergency_rollback" and "16 of these 16 users are above 0 %" in alert["message"]
 
 
 def test_an_organization_queries_only_its_own_server(cluster):

@@ -43,7 +43,11 @@ extension Wanderer {
         let (environment, key) = (
             Self.environments[self.pick(3)], FlagKey(["a", "b", "c"][self.pick(3)])
         )
-        let guardrails = [Guardrail(metric: .errorRate, margin: 0.01)]
+        var percentile = FlagMetric.latency
+        percentile.quantile = 0.95
+        let guardrails = [
+            Guardrail(metric: .errorRate, margin: 0.01), Guardrail(metric: percentile, margin: 1),
+        ]
         let experiments = self.log.store.experiments(in: environment).map(\.experiment)
         guard let experiment = experiments.first(where: { $0.flag == key && $0.result == nil })
         else {
@@ -75,9 +79,14 @@ extension Wanderer {
         case 1, 2: return .tenancy(TenancyCommand(kind: .steer(self.steering(experiment))))
         default:
             let totals = [EventTotal(), EventTotal(count: 2, sum: Int64(self.pick(99) - 9))]
-            let row = Observations.Row(
+            var row = Observations.Row(
                 unit: .max - UInt64(self.pick(3)),
                 record: UnitRecord(arms: UInt16(self.pick(5)), totals: totals)
+            )
+            row.record.labels = UnitLabels(texts: ["on", ["", "a;b", "\"ñ\u{0}"][self.pick(3)]])
+            row.record.values.add(
+                EventTotal(count: 1, sum: Int64(self.pick(999))),
+                of: 1 + self.pick(2)
             )
             var batch = UsageBatch(node: 1)
             batch.observations = [

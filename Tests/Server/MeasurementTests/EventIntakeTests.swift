@@ -69,8 +69,8 @@ struct EventIntakeTests {
         }
         try cluster.send(report)
         cluster.settle()
-        let statistics = try #require(cluster.data?.summary.statistics(of: .errorRate))
-        #expect(statistics.unexposedSums.units == 5 && statistics.eligibleSums.units == 2)
+        let summary = try #require(cluster.data?.summary.guardrails)
+        #expect(summary.unexposed[0].units == 5 && summary.eligible[0].units == 2)
     }
 
     @Test func droppedAndLateEventsAreCountedByCause() throws {

@@ -192,7 +192,14 @@ private struct Activity {
                 self.recorder.evaluated("menu", variant, user)
                 _ = self.observer.evaluate("menu", user, now: now, in: rules)
                 guard let exposure else { break }
-                observe(exposure.arm.map { ["arm": .whole($0)] } ?? ["bypass": .string(variant)])
+                observe(
+                    exposure.arm.map {
+                        [
+                            "arm": .whole($0), "variant": .string(variant),
+                            "plan": .string(user.plan),
+                        ]
+                    } ?? ["bypass": .string(variant)]
+                )
             }
             let row = UsageKey(flag: "menu", variation: variant, plan: user.plan)
             self.sums[row, default: UsageCounts()].add(counts)

@@ -3,7 +3,7 @@ import FlagStore
 import Flags
 import Testing
 
-/// The window and the Prometheus results that a node keeps for guardrails.
+/// The Prometheus results that a node keeps for guardrails.
 struct SignalTests {
     private var experiment = Experiment(
         id: Revision(5),
@@ -20,20 +20,9 @@ struct SignalTests {
         revision: Revision(7)
     )
 
-    @Test func theWindowCoversTheLastMinute() throws {
-        var history = SignalHistory(self.experiment, start: .zero)
-        var summary = PhaseSummary(self.experiment.plan)
-        for second in 1...300 {
-            summary.add(UnitRecord(arms: 1))
-            history.observe(summary, at: .seconds(second))
-            let start = try #require(history.signals(at: .seconds(second)).windowStart)
-            #expect((min(second, 55)...60).contains(second - start.armUnits[0]))
-        }
-    }
-
     @Test mutating func aStepPassesOnlyOnACurrentResultOfItsOwnPhase() {
         self.experiment.releaseSteps = 2
-        var history = SignalHistory(self.experiment, start: .zero)
+        var history = SignalHistory(phase: self.experiment.phase)
         func cause(at second: Int) -> SteeringDecision.Cause? {
             self.steering(history.signals(at: .seconds(second))).command(isStepDue: true)?.decision?
                 .cause
@@ -70,7 +59,7 @@ struct SignalTests {
     }
 
     @Test func onlyALastingFailureIsReported() {
-        var history = SignalHistory(self.experiment, start: .zero)
+        var history = SignalHistory(phase: self.experiment.phase)
         let down = Signals.Reading.problem("down")
         let readings = [down, down, .value(0), down, .partial(0), down, down, .value(0)]
         let failing = readings.enumerated().filter { index, reading in

@@ -45,15 +45,25 @@ struct ArmMeasurement {
         self.overall = GuardrailResult(guardrail: guardrail, status: .unknown)
         self.overall = self.test(guardrail, at: position, without: self.excluded)
         self.slices = self.testSlices(slices)
-        // An outage that is over says nothing about the feature.
-        if self.overall.reason == .outage,
-            let recent = self.slices.first(where: { $0.result.slice?.kind == .recent })?.result,
-            let inputs = recent.inputs, let feature = inputs.feature, feature.events >= 30,
-            HarmTest(guardrail, inputs)?.exceedsLimit(feature.value, beside: nil) == false
-        {
+        if self.overall.reason == .outage, self.isOutageOver {
             self.overall = self.overall.saying(.undecided, nil)
         }
         if !self.hasControl, guardrail.threshold == nil { self.overall.status = .notApplicable }
+    }
+
+    /// Whether both groups together were within the threshold in the latest minute.
+    ///
+    /// A past outage says nothing about the feature.
+    private var isOutageOver: Bool {
+        guard
+            let inputs = self.slices.first(where: { $0.result.slice?.kind == .recent })?.result
+                .inputs
+        else { return false }
+        let groups = [inputs.feature, inputs.control].compactMap(\.self)
+        let events = groups.reduce(0) { $0 + $1.events }
+        let value = groups.reduce(0) { $0 + $1.value * $1.events } / events
+        return events >= 30
+            && HarmTest(self.guardrail, inputs)?.exceedsLimit(value, beside: nil) == false
     }
 
     /// Tests a guardrail of the plan, or a companion of one, on everybody.
@@ -183,7 +193,7 @@ struct ArmMeasurement {
     }
 
     private func isMassFailure(_ group: GroupFigures) -> Bool {
-        self.guardrail.metric?.isProportion == true && self.guardrail.metric?.lowerIsBetter == true
+        self.guardrail.metric.map { $0.isProportion && $0.isRatio && $0.lowerIsBetter } == true
             && min(group.value, group.typicalValue) >= Self.massFailure.share
             && group.value * group.events >= Self.massFailure.errors
     }

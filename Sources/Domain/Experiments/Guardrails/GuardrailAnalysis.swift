@@ -47,9 +47,9 @@ struct GuardrailAnalysis {
     /// A step in which nothing points to harm waits only while that tells more.
     private func wait(for result: GuardrailResult) -> (GuardrailResult.Reason, until: Timestamp?) {
         let summary = self.summary.guardrails
-        // A steady stream brings a quarter of the units in the last quarter of the time.
+        // A steady stream brings a quarter of the units in the last quarter of the time. Among few, that can be none.
         let isGrowing =
-            10 * summary.units(arrivingAfter: self.ageMilliseconds / 4 * 3)
+            10 * (summary.units(arrivingAfter: self.ageMilliseconds / 4 * 3) + 2)
             > summary.everybody.units
         let start = self.experiment.phaseStartedAt
         guard self.experiment.waivesProof else {

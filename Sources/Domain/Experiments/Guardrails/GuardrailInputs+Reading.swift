@@ -44,11 +44,11 @@ extension GuardrailInputs {
                 against: beyond[1],
                 of: control.sums.units
             )
-            guard test.score >= Self.scoreMin, test.probability < best, let cut = next()?.edge
+            guard test.score >= Self.scoreMin, test.probability < best, let cut = next()?.level
             else { continue }
             let pValue = test.pValue
             guard pValue < best else { continue }
-            (best, self.cut) = (pValue, cut)
+            (best, self.cut) = (pValue, cut.number / GroupSummary.scale)
             self.feature?.unitsBeyond = UInt64(beyond[0])
             self.control?.unitsBeyond = UInt64(beyond[1])
         }
@@ -74,14 +74,14 @@ extension GroupFigures {
     init?(_ group: GroupSummary, for guardrail: Guardrail) {
         let (metric, sums) = (guardrail.testedMetric, group.sums)
         guard sums.units > 0 else { return nil }
-        let denominator = Double(max(sums.y, Int128(EventTotal.scale)))
+        let denominator = max(sums.y.double, Double(EventTotal.scale))
         self.init(
             units: UInt64(sums.units),
             affectedUnits: UInt64(sums.nonzeroUnits),
-            events: Double(sums.y) / Double(EventTotal.scale),
-            value: Double(sums.x) / denominator,
-            typicalValue: group.mean(capping: metric.usesValues ? 1 + sums.units / 200 : 1),
-            standardError: Moments(sums).ratio?.estimate.standardError,
+            events: sums.y.double / Double(EventTotal.scale),
+            value: sums.x.double / denominator,
+            typicalValue: group.mean(capping: metric.usesValues ? 1 + sums.nonzeroUnits / 200 : 1),
+
             unitsBeyond: 0
         )
         if let level = metric.quantile {
@@ -95,7 +95,9 @@ extension GroupFigures {
                 spread < min(level, 1 - level) ? (quantiles[2] - quantiles[0]) / 4 : nil
         } else if metric.lowerIsBetter, !metric.usesValues {
             // About zero and not about the mean, so that one error less never widens the bounds.
-            self.standardError = Double(sums.xx).squareRoot() / denominator
+            self.standardError = sums.xx.double.squareRoot() / denominator
+        } else {
+            self.standardError = Moments(sums).ratio?.estimate.standardError
         }
     }
 }
@@ -109,10 +111,10 @@ extension GroupSummary {
             let skipped = min(rest, cell.units)
             (rest, capped) = (rest - skipped, capped + skipped)
             guard skipped < cell.units else { continue }
-            sum += cell.mean * Double(cell.units - skipped + capped)
+            sum += cell.sum.double / Double(cell.units) * Double(cell.units - skipped + capped)
             capped = 0
         }
-        return sum / Double(self.sums.units)
+        return sum / Double(self.sums.units) / Self.scale
     }
 }
 

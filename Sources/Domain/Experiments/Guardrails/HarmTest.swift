@@ -18,6 +18,8 @@ struct HarmTest {
     private let metric: FlagMetric
     private let inputs: GuardrailInputs
     private let feature: GroupFigures
+    /// Whether the mean of the units counts beside that of the events; a percentile is about events alone.
+    private let weighsUnits: Bool
     private var control: GroupFigures? { self.inputs.control }
 
     /// `nil` if no unit with the feature has a value.
@@ -25,6 +27,7 @@ struct HarmTest {
         guard let feature = inputs.feature else { return nil }
         (self.guardrail, self.metric) = (guardrail.tested, guardrail.testedMetric)
         (self.inputs, self.feature) = (inputs, feature)
+        self.weighsUnits = guardrail.metric?.quantile == nil
     }
 
     /// Whether the feature is too bad, and if not, why it has not passed.
@@ -41,6 +44,7 @@ struct HarmTest {
         if pValue <= Self.predictingFactor * self.inputs.alpha {
             return (.predicted, .pointsToHarm)
         }
+        if slice == nil, self.isGross { return (.predicted, .overLimit) }
         if slice == nil, self.rulesOutHarm { return (.passed, nil) }
         if pValue <= Self.holdingFactor * self.inputs.alpha { return (.undecided, .pointsToHarm) }
         if slice == nil, self.isOverThreshold { return (.undecided, self.excess) }
@@ -69,42 +73,62 @@ struct HarmTest {
     /// One busy unit or one outlier can hide harm from one of the estimates, but not from both.
     private var isHarmful: Bool {
         self.exceedsLimit(self.feature.value, beside: self.control?.value)
-            || self.exceedsLimit(self.feature.typicalValue, beside: self.control?.typicalValue)
+            || self.weighsUnits
+                && self.exceedsLimit(self.feature.typicalValue, beside: self.control?.typicalValue)
+    }
+
+    /// Whether the harm is large in all, even if it comes from too few busy units for a proof.
+    private var isGross: Bool {
+        guard self.metric.lowerIsBetter,
+            self.exceedsLimit(self.feature.value, beside: self.control?.value)
+        else { return false }
+        let usual = self.control.map { max($0.value, $0.typicalValue) } ?? 0
+        let limit = max(2 * (self.guardrail.threshold ?? 0), 5 * usual)
+        // Without a threshold, one outlier could make any amount look gross.
+        guard let event = self.metric.usesValues ? self.guardrail.threshold : 1 else {
+            return false
+        }
+        return (self.feature.value - limit) * self.feature.events >= 50 * event && event > 0
     }
 
     // MARK: Thresholds
 
+    /// Without any event, the application may not report the metric at all.
+    private var isReported: Bool {
+        self.feature.affectedUnits > 0 || self.control?.affectedUnits ?? 0 > 0
+    }
+
     private var isOverThreshold: Bool {
-        guard let threshold = self.guardrail.threshold else { return false }
+        guard self.isReported, let threshold = self.guardrail.threshold else { return false }
         // Units with few events can be worse by nature, such as by cold caches.
         let isUsual =
             self.control.map { self.harm($0.typicalValue, beside: threshold) > 0 }
             ?? self.metric.usesValues
         return self.harm(self.feature.value, beside: threshold) > 0
-            || !isUsual && self.harm(self.feature.typicalValue, beside: threshold) > 0
+            || self.weighsUnits && !isUsual
+                && self.harm(self.feature.typicalValue, beside: threshold) > 0
     }
 
     /// Whether the feature alone is significantly beyond the threshold.
     private var provesExcess: Bool {
-        guard let threshold = self.guardrail.threshold,
+        guard self.isReported, let threshold = self.guardrail.threshold,
             self.harm(self.feature.value, beside: threshold) > 0
         else { return false }
-        let z = -Normal.quantile(self.inputs.alpha)
         if self.metric.isProportion {
-            // Scores between 0 and 1 vary at most as much as coins do, so this holds for few units too.
-            let range = Sample(
-                count: Double(self.feature.units),
-                proportion: self.feature.typicalValue
-            ).wilsonInterval(criticalValue: z)
-            return self.harm(
-                self.metric.lowerIsBetter ? range.lower : range.upper,
-                beside: threshold
-            ) > 0
+            // Chernoff's bound holds for any scores between 0 and 1, and so for few units too.
+            let (score, limit) =
+                self.metric.lowerIsBetter
+                ? (self.feature.typicalValue, threshold)
+                : (1 - self.feature.typicalValue, 1 - threshold)
+            return Sample(count: Double(self.feature.units), proportion: score).chernoffBound(
+                mean: limit
+            ) <= self.inputs.alpha
         }
         guard let error = self.feature.standardError, self.feature.units >= Comparison.unitsMin,
             self.feature.affectedUnits >= Comparison.eventUnitsMin
         else { return false }
-        return self.harm(self.feature.value, beside: threshold) > z * error
+        return Normal.cdf(-self.harm(self.feature.value, beside: threshold) / error)
+            <= self.inputs.alpha
     }
 
     /// Whether the control group has had enough events to show a general outage, and shows none.
@@ -121,7 +145,9 @@ struct HarmTest {
     /// Tells an excess of the feature from one of both groups.
     private var excess: GuardrailResult.Reason {
         guard let control, let threshold = self.guardrail.threshold else { return .overLimit }
-        let isAsBad = self.harm(self.feature.value, beside: control.value) <= abs(control.value) / 4
+        let isAsBad =
+            self.harm(control.value, beside: threshold) > 0
+            || self.harm(self.feature.value, beside: control.value) <= abs(control.value) / 4
         return self.harm(self.feature.value, beside: threshold) > 0 && isAsBad
             ? .outage : .overLimit
     }
@@ -136,7 +162,7 @@ struct HarmTest {
         // An outlier must not widen it.
         let usual =
             self.metric.usesValues
-            ? min(abs(control.value), abs(control.typicalValue)) : control.value
+            ? min(abs(control.value), abs(control.typicalValue)) : abs(control.value)
         if let margin = self.guardrail.margin, usual > 0 { return margin * usual }
         // The fraction grows as events get rarer, so that the number of units that it takes stays about the same.
         let affected = Double(control.affectedUnits) / Double(control.units)
@@ -145,7 +171,7 @@ struct HarmTest {
             self.metric.lowerIsBetter ? 0.5 : 0.2
         )
         guard self.metric.lowerIsBetter, !self.metric.usesValues else {
-            return fraction * abs(control.value)
+            return fraction * usual
         }
         return max(Self.rareShare * (usual < affected ? usual / affected : 1), fraction * usual)
     }

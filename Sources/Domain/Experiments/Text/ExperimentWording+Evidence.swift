@@ -16,7 +16,8 @@ extension ExperimentWording {
         let sentences = [
             self.percentile(result.guardrail),
             self.measurement(result, tested, isRelease: isRelease), self.cap(metric),
-            self.proof(result, tested), self.bounds(result, tested), self.tolerance(result, tested),
+            self.typical(result, tested), self.proof(result, tested), self.bounds(result, tested),
+            self.tolerance(result, tested),
             self.explanation(result), isRelease ? self.remedy(result) : nil,
             // Results of earlier releases have their reason in words.
             result.problem.isEmpty ? nil : "(\(result.problem))",
@@ -117,6 +118,25 @@ extension ExperimentWording {
         }
         return "\(text), \(control) " + self.say("in the control group", "en el grupo de control")
             + " (\(units(result.controlUnits)))."
+    }
+
+    /// The values of a typical unit, if the figures of all events look harmless.
+    private func typical(_ result: GuardrailResult, _ metric: FlagMetric) -> String? {
+        guard result.status == .breached || [.pointsToHarm, .overLimit].contains(result.reason),
+            let inputs = result.inputs,
+            let feature = inputs.feature, result.reason != .missingValues,
+            HarmTest(result.guardrail, inputs)?.exceedsLimit(
+                feature.value,
+                beside: result.controlValue
+            ) == false
+        else { return nil }
+        let values = [feature.typicalValue, inputs.control?.typicalValue].map {
+            self.value($0, of: metric)
+        }
+        return self.say(
+            "Busy units or outliers hide the harm: the mean unit has \(values[0]), against \(values[1]).",
+            "Unidades muy activas o valores atípicos ocultan el daño: la unidad media tiene \(values[0]), frente a \(values[1])."
+        )
     }
 
     /// The table of the exact test, where it has found something.

@@ -81,7 +81,11 @@ struct ScoreReader: Hashable, Sendable {
     }
 
     private static func ratio(_ x: Int64, _ y: Int64) -> Int64 {
-        Int64(clamping: Int128(x) * Int128(UnitScore.scale) / Int128(max(y, EventTotal.scale)))
+        let (product, isLarge) = x.multipliedReportingOverflow(by: UnitScore.scale)
+        guard isLarge else { return product / max(y, EventTotal.scale) }
+        return Int64(
+            clamping: Int128(x) * Int128(UnitScore.scale) / Int128(max(y, EventTotal.scale))
+        )
     }
 }
 
@@ -89,15 +93,15 @@ struct ScoreReader: Hashable, Sendable {
 package struct GroupSummary: Hashable, Sendable {
     /// The units whose scores have the same level.
     package struct Cell: Hashable, Sendable {
-        fileprivate var sum: Int128 = 0
+        /// Of the scores, in millionths.
+        package fileprivate(set) var sum: Int128 = 0
         package fileprivate(set) var units = 0
         package let level: ValueLevel
 
-        /// The score at the level's outer edge, in the unit of the metric.
-        package var edge: Double { self.level.number / Double(UnitScore.scale) }
-        /// The mean score, likewise.
-        package var mean: Double { Double(self.sum) / Double(self.units) / Double(UnitScore.scale) }
     }
+
+    /// The factor from the unit of the metric to a score.
+    package static let scale = Double(UnitScore.scale)
 
     package private(set) var sums = MetricSums()
     /// In ascending order; none is empty.

@@ -14,6 +14,9 @@ extension BanderaSim {
         enum Part: String, CaseIterable, ExpressibleByArgument {
             case aa, power, harmless, regressions, tolerances, bandits
             case lateOutcomes = "late-outcomes"
+            case products
+            case grossHarms = "gross-harms"
+            case mildHarms = "mild-harms"
         }
 
         @Argument(help: "What to simulate.")
@@ -25,7 +28,13 @@ extension BanderaSim {
         @Option(help: "The seed of the simulated users.")
         var seed: UInt64 = 1
 
+        @Option(help: "The seconds between two looks at a whole release.")
+        var interval: Int64 = 15
+
         func validate() throws {
+            guard (1...60).contains(self.interval) else {
+                throw ValidationError("--interval must be from 1 to 60")
+            }
             guard (40...1_000_000).contains(self.runs) else {
                 throw ValidationError("--runs must be from 40 to 1000000")
             }
@@ -34,7 +43,11 @@ extension BanderaSim {
         func run() throws {
             var broken: [String] = []
             for part in self.parts {
-                var study = Study(runs: self.runs, seeds: SplitMix64(seed: self.seed))
+                var study = Study(
+                    runs: self.runs,
+                    seeds: SplitMix64(seed: self.seed),
+                    interval: self.interval
+                )
                 switch part {
                 case .aa: study.falseAlarms()
                 case .power: try study.power()
@@ -43,6 +56,9 @@ extension BanderaSim {
                 case .tolerances: study.tolerances()
                 case .bandits: study.bandits()
                 case .lateOutcomes: study.lateOutcomes()
+                case .products: try study.harmlessProducts()
+                case .grossHarms: try study.grossHarms()
+                case .mildHarms: try study.mildHarms()
                 }
                 broken += study.broken
             }

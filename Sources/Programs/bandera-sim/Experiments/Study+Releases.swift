@@ -105,7 +105,7 @@ extension Study {
         var warnedAt: Int?
     }
 
-    /// A look follows every 1,000 visits; the hold and the window are five looks long.
+    /// A look follows every 1,000 visits, the hold is five looks long, and each step requires proof.
     private mutating func release(_ guardrail: Guardrail, _ behavior: Traffic.Behavior) -> Outcome {
         let (percentages, visits, hold): ([UInt32], _, _) = ([1, 5, 25, 50, 100], 1_000, 5)
         var outcome = Outcome()
@@ -117,16 +117,13 @@ extension Study {
             var experiment = Experiment(simulating: plan)
             experiment.releaseSteps = UInt32(percentages.count)
             var traffic = Traffic(plan, seed: self.seeds.next())
-            var window: [PhaseSummary] = []
             let earlier = outcome.users
             for look in 1...ExperimentLimits.unitsMax / visits {
-                window = window.suffix(hold - 1) + [traffic.summary]
                 traffic.visit(visits, behavior)
                 outcome.users = earlier + traffic.summary.armUnits[1]
                 let steering = Steering(
                     experiment,
                     PhaseData(summary: traffic.summary),
-                    signals: Signals(windowStart: window.first),
                     now: experiment.startedAt
                 )
                 guard let decision = steering.command(isStepDue: look >= hold)?.decision else {

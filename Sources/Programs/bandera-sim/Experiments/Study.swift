@@ -5,6 +5,8 @@ struct Study {
     /// The number of runs of the cheapest scenarios.
     let runs: Int
     var seeds: SplitMix64
+    /// The seconds between two looks at a whole release.
+    var interval: Int64 = 15
     var broken: [String] = []
 
     /// How often something happened.
@@ -34,12 +36,14 @@ struct Study {
         }
     }
 
-    func table(_ columns: String...) {
+    func table(_ columns: String...) { self.table(columns) }
+
+    func table(_ columns: [String]) {
         print("\n| \(columns.joined(separator: " | ")) |")
         print(String(repeating: "|---", count: columns.count) + "|")
     }
 
-    func row(_ cells: any CustomStringConvertible...) {
-        print("| \(cells.map(\.description).joined(separator: " | ")) |")
-    }
+    func row(_ cells: any CustomStringConvertible...) { self.row(cells.map(\.description)) }
+
+    func row(_ cells: [String]) { print("| \(cells.joined(separator: " | ")) |") }
 }

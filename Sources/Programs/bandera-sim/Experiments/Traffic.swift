@@ -1,6 +1,5 @@
 internal import FlagStore
 internal import Flags
-internal import Glibc
 internal import Raft
 
 /// Simulated visits, and the sums that a node would keep of them.
@@ -38,8 +37,7 @@ struct Traffic {
             switch behavior {
             case .events(let rates) where self.uniform() < rates[arm]: counts[arm].with += 1
             case .skewed(let share, let sigma, let factor) where self.uniform() < share:
-                let normal = sqrt(-2 * log(1 - self.uniform())) * cos(2 * .pi * self.uniform())
-                let value = 100 * exp(sigma * normal) * (arm == 1 ? factor : 1)
+                let value = 100 * self.random.logNormal(sigma) * (arm == 1 ? factor : 1)
                 self.add(arm, EventTotal(value: value) ?? EventTotal())
             case .returning: self.visitAgain(orJoin: arm)
             default: counts[arm].without += 1

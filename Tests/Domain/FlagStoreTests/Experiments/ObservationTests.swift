@@ -1,3 +1,4 @@
+import BanderaReleases
 import FlagStore
 import Flags
 import PropertyTestKit
@@ -57,6 +58,52 @@ import Testing
         log.observe([.exposure(2, arm: 5), .outcome(2, event: 7)])
         #expect(log.stored?.data.summary.armUnits == [2, 0] && log.stored?.data.droppedEvents == 3)
         #expect(log.stored?.data.summary.sums(of: .conversion)[0].nonzeroUnits == 1)
+    }
+
+    @Test(arguments: [FormatLevel.events, FormatLevel.fourth])
+    func onlyTheFourthLevelKeepsSlicesAndWaivesProof(level: UInt32) throws {
+        var log = Log.prepared()
+        for raise in Command.formatRaises.prefix(Int(level) - 1) { log.apply(raise) }
+        log.create("checkout")
+        let plan = ReleasePlan(
+            steps: [ReleaseStep(), ReleaseStep(rollout: .all)],
+            guardrails: [Guardrail(metric: .errorRate)]
+        )
+        log.apply(.startRelease(Log.production, Log.checkout, plan))
+        var row = Observations.Row.exposure(1)
+        row.record.labels = UnitLabels(texts: ["off", "globex"])
+        log.observe([row])
+        let stored = try #require(log.stored)
+        var records: [UnitRecord] = []
+        stored.data.forEachUnit { records.append($1) }
+        #expect((records == [Observations.Row.exposure(1).record]) == (level < FormatLevel.fourth))
+        #expect(stored.data.summary.guardrails.slices.count == (level < FormatLevel.fourth ? 0 : 2))
+        #expect(stored.experiment.waivesProof == (level == FormatLevel.fourth))
+    }
+
+    @Test func aDecisionTurnsTheFeatureOffForOneCompanyAndPauses() throws {
+        var log = Log.withCheckout()
+        let plan = ReleasePlan(
+            steps: [ReleaseStep(), ReleaseStep(rollout: .all)],
+            guardrails: [Guardrail(metric: .errorRate)]
+        )
+        log.apply(.startRelease(Log.production, Log.checkout, plan))
+        #expect(
+            ["globex", ""].map { log.store.canTurnOff(Log.checkout, in: Log.production, for: $0) }
+                == [true, false]
+        )
+        guard case .steer(var command) = log.steering(.breach, .pause) else { return }
+        command.decision?.company = "globex"
+        let applied = log.apply(.steer(command))
+        #expect(
+            applied.releases.map(\.state) == [.paused] && applied.changes.count == 1
+                && applied.alerts.count == 1
+        )
+        #expect(
+            log.flag("checkout")?.targeting.overrides == [
+                Override(level: .company, subject: "globex", variation: "off")
+            ]
+        )
     }
 
     @Test func theFinalResultReplacesTheUnits() {
