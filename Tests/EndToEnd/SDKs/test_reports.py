@@ -52,6 +52,35 @@ def test_a_rejected_report_is_dropped(sdk, node):
     assert evaluations(eventually(node.accepted_reports)) == 1
 
 
+def test_exposures_have_the_labels_of_their_context(sdk, node):
+    node.serve(sdk, flag("a", revision=1, release=1, phase={"id": 1, "experiment": 1, "events": ["evaluation"]}))
+    full = {"company": "globex", "plan": "PREMIUM", "region": "MX"}
+    for labels in [full, full | {"role": "ADMIN"}, full | {"region": "AR"}, {"plan": ""}, {"company": "x" * 1025}]:
+        sdk.details("a", {"targetingKey": "ana"} | labels)
+    sdk.call("flush")
+    counts = Counter()
+    for row in rows(node.accepted_reports(), "observations"):
+        counts[tuple(map(row.get, ["variant", "company", "plan", "region"]))] += row["count"]
+    assert counts == {
+        ("on", "globex", "PREMIUM", "MX"): 2,
+        ("on", "globex", "PREMIUM", "AR"): 1,
+        ("on", None, None, None): 1,
+        ("on", "(others)", None, None): 1,
+    }
+
+
+def test_different_values_of_a_percentile_are_not_added_up(sdk, node):
+    phase = {"id": 1, "experiment": 1, "events": ["evaluation", "latency"], "percentile_events": ["latency"]}
+    node.serve(sdk, flag("a", revision=1, release=1, phase=phase))
+    for value in [8, 80, 80.001, 81, 2000]:
+        sdk.call("track", event="latency", flag="a", context=ANA, value=value)
+    sdk.call("flush")
+    found = {(row["count"], row["sum"]) for row in rows(node.accepted_reports(), "observations")}
+    # A report can leave between the two values that may be added up.
+    assert found - {(1, 8000), (1, 80_000), (1, 2_000_000)} in [{(2, 161_001)}, {(1, 80_001), (1, 81_000)}]
+    assert sum(count for count, _ in found) == 5
+
+
 def test_a_full_buffer(fresh_sdk, node):
     sdk, batch = fresh_sdk, 20_000
     node.report_status = 503

@@ -27,6 +27,7 @@ RULESET = ruleset_of(
         "flags": [
             flag("plain"),
             flag("released", release=2, phase=RELEASE, target_plans=["PRO"]),
+            flag("timed", release=2, phase=RELEASE | {"events": ["latency", "gain"], "percentile_events": ["latency", "gain"]}),
             flag("tested", weights=WEIGHTS, phase=EXPERIMENT),
         ]
     }
@@ -56,7 +57,9 @@ def test_a_report_has_usage_users_and_exposures():
             "id": "0",
             "start": 7,
             "dropped": 0,
-            "observations": [{"flag": "released", "phase": 3, "unit": "ana", "arm": 1, "time": 7, "count": 2}],
+            "observations": [
+                {"flag": "released", "phase": 3, "unit": "ana", "arm": 1, "variant": "on", "plan": "PRO", "time": 7, "count": 2}
+            ],
             "usage": [
                 {"flag": "released", "variant": "on", "plan": "PRO", "counts": {"evaluations": 2}},
                 {"flag": "tested", "role": "(others)", "counts": {"evaluations": 1}},
@@ -93,6 +96,27 @@ def test_latencies_add_up():
     report = tracked(("latency", ANA, "released", 1.5), ("latency", ANA, "released", timedelta(seconds=1)))
     assert report["usage"][0]["counts"] == {"latencies": 2, "latency_microseconds": 1_001_500}
     assert [(row["event"], row["count"], row["sum"]) for row in report["observations"]] == [("latency", 2, 1_001_500)]
+
+
+@pytest.mark.parametrize(
+    ("event", "groups"),
+    [
+        ("latency", [[0], [0.099], [0.1], [0.101, 0.11], [0.111], [0.991, 1], [1.001, 1.1], [10.001, 11], [99.001, 100]]),
+        ("gain", [[-0.11, -0.101], [-0.1], [0.1], [0.101]]),
+    ],
+)
+def test_values_of_a_percentile_add_up_only_if_two_digits_are_equal(event, groups):
+    report = tracked(*[(event, ANA, "timed", value) for group in groups for value in group])
+    rows = [(row["count"], row.get("sum", 0)) for row in report["observations"]]
+    assert rows == [(len(group), round(sum(group) * 1000)) for group in groups]
+
+
+def test_labels_beyond_the_limits_add_up_as_others():
+    recorder = Recorder()
+    for company in ["x" * 1025, "\ud800", "x" * 1024, ""]:
+        evaluate(RULESET, "released", ANA | {"company": company}, 0, recorder)
+    [report] = reports_of(recorder.drain())
+    assert [(row.get("company"), row["count"]) for row in report["observations"]] == [("(others)", 2), ("x" * 1024, 1), (None, 1)]
 
 
 def test_only_the_error_of_an_exposed_context_is_eligible():

@@ -29,6 +29,7 @@ class Phase:
         self.flag = member(flag, "key", "")
         self.id = member(phase, "id", 0)
         self.has_window = member(phase, "window_seconds", 0) > 0
+        self.percentile_events = frozenset(elements(phase, "percentile_events", str))
         self._events = frozenset(elements(phase, "events", str))
         self._is_release = optional(flag, "release", int) == member(phase, "experiment", 0)
         self._has_changed = member(flag, "revision", 0) > self.id

@@ -12,8 +12,10 @@ OTHERS = "(others)"
 
 # Flag, variant, company, plan, role and region.
 UsageKey = tuple[str, str | None, str | None, str | None, str | None, str | None]
-# Flag, phase, unit, kind, detail, and the time if rows of different times must stay apart.
-ObservationKey = tuple[str, int, str, str, int | str, int | None]
+# The variant, company, plan and region of an exposure. Other observations have none.
+Labels = tuple[str | None, ...]
+# Flag, phase, unit, kind, detail, labels, and the time and the rounded value if rows that differ in them must stay apart.
+ObservationKey = tuple[str, int, str, str, int | str, Labels, int | None, int | None]
 
 _STRING_BYTES_MAX = 1024
 _SUM_MAX = 2**53 - 1
@@ -29,6 +31,19 @@ def is_reportable(text: str) -> bool:
         return not exceeds(text, _STRING_BYTES_MAX)
     except UnicodeEncodeError:
         return False
+
+
+def reportable(label: str | None) -> str | None:
+    """Returns a label, or `(others)` if a report cannot have it."""
+    return label if label is None or is_reportable(label) else OTHERS
+
+
+def _rounded(thousandths: int) -> int:
+    """Rounds away from zero to two significant digits."""
+    digits, scale = abs(thousandths), 1 if thousandths > 0 else -1
+    while digits > 100:
+        digits, scale = (digits + 9) // 10, scale * 10
+    return digits * scale
 
 
 class Buffer:
@@ -73,19 +88,27 @@ class Buffer:
             self._add_user(flag, variant, user)
         return counts
 
-    def observe(self, observation: Observation, thousandths: int, now: int) -> None:
+    def observe(self, observation: Observation, thousandths: int, now: int, labels: Labels = ()) -> None:
         """Adds an exposure, a bypass or an outcome."""
         phase, unit, kind, detail = observation
-        key = phase.flag, phase.id, unit, kind, detail, now if phase.has_window and kind != "arm" else None
+        time = now if phase.has_window and kind != "arm" else None
+        value = _rounded(thousandths) if thousandths and detail in phase.percentile_events else None
+        key = phase.flag, phase.id, unit, kind, detail, labels, time, value
         row = self.observations.get(key)
         if row and abs(row[2] + thousandths) <= _SUM_MAX:
             self.observations[key] = min(row[0], now), row[1] + 1, row[2] + thousandths
-        elif len(self.observations) < self._observations_max and self._has_room() and is_reportable(unit):
+            return
+        texts = unit + "".join(filter(None, labels))
+        # Most rows are so short that one check covers all their texts.
+        is_short = is_reportable(texts)
+        if not is_short and (shortened := tuple(map(reportable, labels))) != labels:
+            self.observe(observation, thousandths, now, shortened)
+        elif len(self.observations) < self._observations_max and self._has_room() and (is_short or is_reportable(unit)):
             if row:
                 # Its sum would not be exact in JSON, so the row moves to a time that no event has.
-                self.observations[phase.flag, phase.id, unit, kind, detail, -len(self.observations)] = row
+                self.observations[(*key[:6], -len(self.observations), value)] = row
             self.observations[key] = now, 1, thousandths
-            self._characters += len(unit)
+            self._characters += len(texts)
             if self.start is None:
                 self.start = now
         else:
@@ -99,7 +122,7 @@ class Buffer:
     def _add_row(self, flag: str, variant: str | None, fields: Fields, now: int) -> dict[str, int] | None:
         if self.start is None:
             self.start = now
-        company, plan, role, region = (OTHERS if field and not is_reportable(field) else field for field in fields[1:])
+        company, plan, role, region = map(reportable, fields[1:])
         key: UsageKey = flag, variant, company, plan, role, region
         if key not in self.usage and (len(self.usage) >= self._usage_rows_max or not self._has_room()):
             key = flag, variant, OTHERS, OTHERS, OTHERS, OTHERS

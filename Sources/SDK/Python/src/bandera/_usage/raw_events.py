@@ -8,7 +8,7 @@ from typing import Any
 
 from .._evaluation.scope import Fields
 from .._evaluation.values import child_of, member_names, plain
-from .buffer import OTHERS, is_reportable
+from .buffer import OTHERS, is_reportable, reportable
 
 # Name, flag, variant, revision and phase.
 Subject = tuple[str, str | None, str | None, int | None, int | None]
@@ -64,13 +64,10 @@ class RawEvents:
 
 
 def _reportable(key: RawKey) -> RawKey:
-    def shorten(text: str | None) -> str | None:
-        return text if text is None or is_reportable(text) else OTHERS
-
     (name, flag, variant, revision, phase), (user, company, plan, role, region), number = key
-    subject = shorten(name) or OTHERS, shorten(flag), shorten(variant), revision, phase
+    subject = reportable(name) or OTHERS, reportable(flag), reportable(variant), revision, phase
     user = user if user and is_reportable(user) else None
-    return subject, (user, shorten(company), shorten(plan), shorten(role), shorten(region)), number
+    return subject, (user, reportable(company), reportable(plan), reportable(role), reportable(region)), number
 
 
 def encode_metadata(metadata: object) -> bytes:

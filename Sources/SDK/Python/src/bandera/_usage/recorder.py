@@ -48,10 +48,14 @@ class Recorder:
             counts = self._buffer.counts(flag, variant, fields, now)
             if counts is not None:
                 counts["evaluations"] = counts.get("evaluations", 0) + 1
-            if observation is not None:
+            phase = None
+            if observation is not None and observation.kind == "arm":
+                phase = observation.phase.id
+                _, company, plan, _, region = fields
+                self._buffer.observe(observation, 0, now, (variant, company, plan, region))
+            elif observation is not None:
                 self._buffer.observe(observation, 0, now)
             if self.raw is not None:
-                phase = observation.phase.id if observation is not None and observation.kind == "arm" else None
                 self.raw.add(("evaluation", flag, variant, revision, phase), fields, now)
 
     def count_event(self, flag: str, variant: str | None, fields: Fields, amounts: Mapping[str, int], now: int) -> None:

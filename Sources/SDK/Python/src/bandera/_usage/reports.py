@@ -18,6 +18,7 @@ _HEAD_BYTES_MAX = 512
 # Even if each byte of these keys is escaped, their row fits a report.
 _KEYS_PER_ROW = 128
 _USAGE_MEMBERS = ("flag", "variant", "company", "plan", "role", "region")
+_LABELS = ("variant", "company", "plan", "region")
 _RAW_MEMBERS = ("name", "flag", "variant", "revision", "phase", "user", "company", "plan", "role", "region")
 _SUMS = {event.sum_name for event in BUILT_IN_EVENTS.values()}
 _encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
@@ -83,8 +84,9 @@ def _report(head: dict[str, Any], tables: dict[str, list[str]], events: int) -> 
 
 def _rows(buffer: Buffer) -> Iterator[_Row]:
     # Guardrails wait for observations, so they come first.
-    for (flag, phase, unit, kind, detail, _), (time, count, total) in buffer.observations.items():
+    for (flag, phase, unit, kind, detail, labels, _, _), (time, count, total) in buffer.observations.items():
         row = {"flag": flag, "phase": phase, "unit": unit, kind: detail, "time": time, "count": count}
+        row |= {name: text for name, text in zip(_LABELS, labels, strict=False) if text}
         yield _Row("observations", row | {"sum": total} if total else row)
     for (flag, phase), count in buffer.dropped_observations.items():
         yield _Row("observations", {"flag": flag, "phase": phase, "dropped": count})

@@ -15,7 +15,7 @@ from .._evaluation.phases import Phase
 from .._evaluation.ruleset import Ruleset
 from .._evaluation.scope import Attributes, Scope
 from .._evaluation.values import field_of
-from .buffer import OTHERS, is_reportable
+from .buffer import reportable
 from .raw_events import encode_metadata
 from .recorder import Recorder
 
@@ -68,8 +68,7 @@ def track(
             if outcome is NOT_FOUND:
                 return
             amounts = {built_in.count_name: 1} | ({built_in.sum_name: amount} if built_in.sum_name else {})
-            name = field_of(variant) or outcome.variant
-            recorder.count_event(key, OTHERS if name and not is_reportable(name) else name, scope.fields, amounts, now)
+            recorder.count_event(key, reportable(field_of(variant) or outcome.variant), scope.fields, amounts, now)
         for phase in _phases(ruleset, key):
             recorder.observe(phase.observe_event(event, scope, outcome), amount, now)
         if not isinstance(event, str) or not event:
