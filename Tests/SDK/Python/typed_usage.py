@@ -1,10 +1,12 @@
 """The types that callers see. `check` runs mypy on this file."""
 
+from collections.abc import Awaitable, Callable
 from typing import Final, Literal
 
 from typing_extensions import assert_type
 
 import bandera
+from bandera.middleware import ASGIMiddleware, WSGIMiddleware
 
 MENU: Final[bandera.Flag[bool]] = bandera.Flag("menu", False)
 SEARCH: Final[bandera.Flag[Literal["words", "semantic"]]] = bandera.Flag("search", "words")
@@ -23,3 +25,12 @@ def use(flags: bandera.Flags, user: dict[str, str]) -> None:
     flags.track("click", user, flag=SEARCH)
     flags.is_enabled(SEARCH)  # type: ignore[arg-type]
     bandera.Client.from_environment(stale_after="long")  # type: ignore[arg-type]
+
+
+def wrap(flags: bandera.Flags, asgi: Callable[..., Awaitable[None]], wsgi: Callable[..., list[bytes]]) -> None:
+    async def user(scope: dict[str, str]) -> dict[str, str]:
+        return {"targetingKey": scope["user"]}
+
+    asgi = ASGIMiddleware(asgi, flags, user, is_error=lambda status, exception: status == 429)
+    WSGIMiddleware(wsgi, flags, lambda environ: None, timeout=5)
+    WSGIMiddleware(wsgi, flags, user)  # type: ignore[arg-type]

@@ -6,11 +6,11 @@ Run it with the variables of .bandera/env:
 """
 
 import os
-import time
 
-from flask import Flask, request
+from flask import Flask, Request, request
 
 import bandera
+from bandera.middleware import WSGIMiddleware
 
 SEARCH = bandera.Flag[bandera.JSON](os.environ.get("FLAG", "new_search"), None)
 
@@ -23,6 +23,11 @@ try:
 except bandera.Error as error:
     app.logger.warning("Starting without flags: %s", error)
 
+# Sets the user of each request, and reports the request's latency and any error for each flag that it reads.
+app.wsgi_app = WSGIMiddleware(  # type: ignore[method-assign]
+    app.wsgi_app, flags, lambda environ: {"targetingKey": Request(environ, populate_request=False).args.get("user")}
+)
+
 
 def find(query: str, variant: str | None) -> list[str]:
     """Stands in for a search engine. FAIL_VARIANT names a variant that is broken."""
@@ -33,15 +38,10 @@ def find(query: str, variant: str | None) -> list[str]:
 
 @app.get("/search")
 def search() -> tuple[dict[str, object], int]:
-    """Answers with the results for a user, and reports the latency and any error."""
-    with bandera.use_context({"targetingKey": request.args.get("user")}):
-        ranking = flags.details(SEARCH)
-        answer: dict[str, object] = {"variant": ranking.variant, "revision": ranking.revision}
-        start = time.perf_counter()
-        try:
-            return answer | {"results": find(request.args.get("q", "flags"), ranking.variant)}, 200
-        except RuntimeError as error:
-            flags.track("error", flag=SEARCH, variant=ranking.variant)
-            return answer | {"error": str(error)}, 500
-        finally:
-            flags.track("latency", flag=SEARCH, variant=ranking.variant, value=(time.perf_counter() - start) * 1000)
+    """Answers with the results for a user."""
+    ranking = flags.details(SEARCH)
+    answer: dict[str, object] = {"variant": ranking.variant, "revision": ranking.revision}
+    try:
+        return answer | {"results": find(request.args.get("q", "flags"), ranking.variant)}, 200
+    except RuntimeError as error:
+        return answer | {"error": str(error)}, 500

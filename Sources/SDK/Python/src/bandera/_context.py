@@ -11,7 +11,7 @@ from ._evaluation.scope import FIELD_NAMES, Attributes
 from ._types import Context
 
 _EMPTY: Context = {}
-_current: ContextVar[Attributes | None] = ContextVar("bandera.context", default=None)
+current_context: ContextVar[Attributes | None] = ContextVar("bandera.context", default=None)
 
 
 @contextmanager
@@ -21,17 +21,17 @@ def use_context(context: Context) -> Iterator[None]:
     It applies to this thread or asyncio task, and to the tasks that it creates. Blocks can nest. The context of a call
     has the highest priority, then that of the client, then that of the innermost block.
     """
-    outer = _current.get()
-    token = _current.set(context if outer is None else _Layers(context, outer))
+    outer = current_context.get()
+    token = current_context.set(context if outer is None else _Layers(context, outer))
     try:
         yield
     finally:
-        _current.reset(token)
+        current_context.reset(token)
 
 
 def combine(call: Context | None, client: Context | None) -> Attributes:
     """Returns the context of an evaluation, without copying its parts."""
-    combined = _current.get()
+    combined = current_context.get()
     if client is not None:
         combined = client if combined is None else _Layers(client, combined)
     if call is not None:

@@ -11,6 +11,7 @@ from ._context import combine
 from ._evaluation.ruleset import Ruleset
 from ._getters import Getters
 from ._types import Context, Event, Flag, State
+from ._usage.requests import current_request
 from ._usage.tracking import track
 
 _Self = TypeVar("_Self", bound="Flags")
@@ -82,7 +83,7 @@ class Flags(Getters):
             context: The user.
             flag: The flag that the event is about. A custom event with a flag counts only for that flag.
             value: The milliseconds of a latency, a feedback from 0 to 5, or the value of a custom event.
-            variant: The variant that the user received, if not the one that the flag serves now.
+            variant: The variant that the user received, if not the one that the flag has served in this request or serves now.
             metadata: Details for an environment that keeps events, which the call copies. The event is kept without them if
                 they have no JSON form, or exceed 4 KiB or 8 levels.
         """
@@ -91,7 +92,9 @@ class Flags(Getters):
             # A custom event needs no flags.
             ruleset = store.view.ruleset or Ruleset()
             key = flag.key if isinstance(flag, Flag) else flag
-            track(store.recorder, ruleset, event, combine(context, self._context), store.now(), key, value, variant, metadata)
+            attributes, request = combine(context, self._context), current_request.get()
+            served = request.variants if request and request.recorder is store.recorder else None
+            track(store.recorder, ruleset, event, attributes, store.now(), key, value, variant, metadata, served)
 
     def flush(self, timeout: float | None = 5) -> bool:
         """Reports the counts so far, and returns whether that finished in time. If not, the client keeps trying."""

@@ -10,6 +10,7 @@ from ._evaluation.evaluator import evaluate
 from ._evaluation.outcomes import Outcome, failure
 from ._store import Store, View
 from ._types import JSON, Context, Details, ErrorCode, Flag, Reason, State
+from ._usage.requests import current_request
 from ._values import Conversion, Values, as_boolean, as_integer, as_number, as_object, as_string, conversion_for
 
 _T = TypeVar("_T")
@@ -111,8 +112,11 @@ class Getters(ABC):
 
     def _evaluate(self, key: str, context: Context | None) -> tuple[Outcome, View]:
         store = self._current_store()
-        view = store.view
-        return evaluate(view.ruleset, key, combine(context, self._context), store.now(), store.recorder), view
+        view, attributes, request = store.view, combine(context, self._context), current_request.get()
+        # Another client has another recorder, and so has this one after a fork.
+        if request is not None and request.recorder is store.recorder:
+            return request.evaluate(view.ruleset, key, attributes, store.now()), view
+        return evaluate(view.ruleset, key, attributes, store.now(), store.recorder), view
 
     def _value(self, key: str, context: Context | None, default: _T, convert: Conversion) -> _T:
         value: _T | None = convert(self._evaluate(key, context)[0].value)

@@ -106,7 +106,7 @@ class Buffer:
         elif len(self.observations) < self._observations_max and self._has_room() and (is_short or is_reportable(unit)):
             if row:
                 # Its sum would not be exact in JSON, so the row moves to a time that no event has.
-                self.observations[(*key[:6], -len(self.observations), value)] = row
+                self.observations[phase.flag, phase.id, unit, kind, detail, labels, -len(self.observations), value] = row
             self.observations[key] = now, 1, thousandths
             self._characters += len(texts)
             if self.start is None:

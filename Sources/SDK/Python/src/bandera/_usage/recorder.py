@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 
 from .._evaluation.phases import Observation
 from .._evaluation.scope import Fields
@@ -23,6 +23,8 @@ class Recorder:
         """The raw events, unless the last response said that the environment does not keep them."""
         self.keeps_events = False
         """Whether the last response asked for raw events."""
+        self.timeout_checks: set[Callable[[], None]] = set()
+        """A function for each request in progress. The reporter calls them, so that no request needs a timer."""
 
     @property
     def dropped(self) -> int:

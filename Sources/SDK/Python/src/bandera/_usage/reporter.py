@@ -79,6 +79,8 @@ class Reporter:
     def _run(self) -> None:
         attempted = counted = 0
         while (requested := self._wait(attempted, self._due)) is not None:
+            for check_timeout in self._recorder.timeout_checks.copy():
+                check_timeout()
             if self._recorder.is_dropping:
                 self._store.report("dropped", UsageError("events were dropped: the usage buffer is full, or they are invalid"))
             is_filling = (raw := self._recorder.raw) is not None and raw.is_filling

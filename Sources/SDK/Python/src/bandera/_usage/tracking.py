@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from datetime import timedelta
 from typing import NamedTuple
@@ -13,7 +13,7 @@ from .._evaluation.flags import NOT_FOUND
 from .._evaluation.outcomes import UnsupportedError
 from .._evaluation.phases import Phase
 from .._evaluation.ruleset import Ruleset
-from .._evaluation.scope import Attributes, Scope
+from .._evaluation.scope import Attributes, Fields, Scope
 from .._evaluation.values import field_of
 from .buffer import reportable
 from .raw_events import encode_metadata
@@ -30,6 +30,10 @@ class BuiltInEvent(NamedTuple):
     count_name: str
     sum_name: str | None = None
     value_max: float = _VALUE_MAX
+
+    def counts(self, amount: int) -> dict[str, int]:
+        """Returns the counts of usage that one event adds."""
+        return {self.count_name: 1} | ({self.sum_name: amount} if self.sum_name else {})
 
 
 BUILT_IN_EVENTS = {
@@ -52,23 +56,27 @@ def track(
     value: float | timedelta | None,
     variant: str | None,
     metadata: object = None,
+    served: Mapping[tuple[str, Fields], str | None] | None = None,
 ) -> None:
-    """Records an event, or counts it as dropped if it is invalid. Never raises."""
+    """Records an event, or counts it as dropped if it is invalid. Never raises. `served` has the variants of its request."""
     try:
         if event in _RESERVED_EVENTS:
             return
         built_in = BUILT_IN_EVENTS.get(event)
-        amount = _amount(value, built_in)
+        amount = amount_of(value, built_in)
         if amount is None or (built_in and key is None):
             recorder.drop()
             return
         scope, outcome = Scope(ruleset, context, now), None
+        if served and isinstance(key, str):
+            variant = variant or served.get((key, scope.fields))
         if built_in and key is not None:
             outcome = evaluate(ruleset, key, context, now)
             if outcome is NOT_FOUND:
                 return
-            amounts = {built_in.count_name: 1} | ({built_in.sum_name: amount} if built_in.sum_name else {})
-            recorder.count_event(key, reportable(field_of(variant) or outcome.variant), scope.fields, amounts, now)
+            recorder.count_event(
+                key, reportable(field_of(variant) or outcome.variant), scope.fields, built_in.counts(amount), now
+            )
         for phase in _phases(ruleset, key):
             recorder.observe(phase.observe_event(event, scope, outcome), amount, now)
         if not isinstance(event, str) or not event:
@@ -86,7 +94,7 @@ def track(
         recorder.drop()
 
 
-def _amount(value: float | timedelta | None, built_in: BuiltInEvent | None) -> int | None:
+def amount_of(value: float | timedelta | None, built_in: BuiltInEvent | None) -> int | None:
     """Returns the value of an event in thousandths, or `None` if it is not valid."""
     if built_in and built_in.sum_name is None:
         return 0
