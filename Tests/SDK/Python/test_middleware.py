@@ -3,7 +3,6 @@
 import asyncio
 import contextvars
 import io
-import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -19,7 +18,20 @@ from fakes import PATIENCE, flag
 PHASE = {"id": 1, "experiment": 1, "events": ["evaluation", "error", "$eligible_error", "latency"]}
 SUCCESS = {"evaluations": 1, "latencies": 1}
 FAILURE = SUCCESS | {"errors": 1}
-TIMEOUT = 0.25
+
+
+class Clock:
+    seconds = 0
+
+    def perf_counter(self):
+        return self.seconds
+
+
+@pytest.fixture(autouse=True)
+def clock(monkeypatch):
+    """The clock of requests, which only a test advances."""
+    monkeypatch.setattr("bandera._usage.requests.time", clock := Clock())
+    return clock
 
 
 @pytest.fixture
@@ -148,14 +160,41 @@ def test_events_belong_to_the_read_after_a_rollback(serve, node, flags, rows, co
     assert kept == [(name, "on", "ana") for name in ["evaluation", "click", "latency", "error"]]
 
 
-def test_a_hanging_request_is_reported_once_while_it_hangs(serve, node, flags, counts):
+@pytest.mark.parametrize(("key", "members"), [("search", {}), ("menu", {"release": 1, "phase": PHASE})])
+def test_a_read_counts_once_if_a_phase_ends_or_begins(node, flags, counts, key, members):
+    def handler():
+        flags.is_enabled(key)
+        flags.wait_for_revision(node.put(flag(key, **members)), PATIENCE)
+        flags.is_enabled(key)
+
+    serve_wsgi(handler, flags)
+    assert counts() == SUCCESS
+
+
+def test_reads_for_different_units_stay_apart(node, flags, rows):
+    flags.wait_for_revision(node.put(flag("search", release=1, phase=PHASE, bucket_by="team")), PATIENCE)
+    serve_wsgi(lambda: all(flags.is_enabled("search", {"team": team}) for team in "aba") and 200, flags)
+    assert sorted((row["unit"], row["count"]) for row in rows("observations")) == [("a", 1), ("a", 1), ("b", 1), ("b", 1)]
+
+
+def test_a_hanging_request_is_reported_once_while_it_hangs(serve, node, flags, counts, clock):
     def handler():
         flags.is_enabled("search")
+        clock.seconds += 6
         node.wait(lambda: node.count("errors"))
         flags.is_enabled("search")
 
-    assert serve(handler, flags, timeout=TIMEOUT) == 200
-    assert counts() == FAILURE and node.count("latency_microseconds") == TIMEOUT * 1e6
+    assert serve(handler, flags, timeout=5) == 200
+    assert counts() == FAILURE and node.count("latency_microseconds") == 5_000_000
+
+
+def test_the_latency_is_the_duration(serve, node, flags, counts, clock):
+    def handler():
+        clock.seconds += 29.5
+        flags.is_enabled("search")
+
+    serve(handler, flags)
+    assert counts() == SUCCESS and node.count("latency_microseconds") == 29_500_000
 
 
 def test_the_application_can_decide_what_an_error_is(serve, flags, counts):
@@ -246,13 +285,13 @@ class HandlerError(Exception):
         pytest.param("lifespan", [], {"evaluations": 1}, id="lifespan"),
     ],
 )
-def test_the_ends_of_asgi_requests(flags, counts, kind, steps, expected):
+def test_the_ends_of_asgi_requests(flags, counts, clock, kind, steps, expected):
     async def app(scope, receive, send):
         for step in ["read", *steps]:
             if step == "read":
                 flags.is_enabled("search")
             elif step == "wait":
-                await asyncio.sleep(TIMEOUT)
+                clock.seconds += 30
             elif step == "disconnect":
                 await receive()
             elif isinstance(step, dict):
@@ -260,9 +299,8 @@ def test_the_ends_of_asgi_requests(flags, counts, kind, steps, expected):
             else:
                 raise step
 
-    timeout = TIMEOUT if "wait" in steps else PATIENCE
     with suppress(HandlerError, asyncio.CancelledError):
-        sent = asyncio.run(call_asgi(ASGIMiddleware(app, flags, user, timeout=timeout), f"{kind}.disconnect", type=kind))
+        sent = asyncio.run(call_asgi(ASGIMiddleware(app, flags, user), f"{kind}.disconnect", type=kind))
         assert sent == [step for step in steps if isinstance(step, dict)]
     assert counts() == expected
 
@@ -280,7 +318,7 @@ def test_a_send_that_fails_is_no_error(flags, counts):
 
 
 @pytest.mark.parametrize(("ending", "expected"), [("complete", SUCCESS), ("client leaves", SUCCESS), ("breaks", FAILURE)])
-def test_a_wsgi_stream_is_a_part_of_its_request(flags, rows, counts, ending, expected):
+def test_a_wsgi_stream_is_a_part_of_its_request(flags, rows, counts, clock, ending, expected):
     closed = []
 
     def app(environ, start_response):
@@ -288,20 +326,20 @@ def test_a_wsgi_stream_is_a_part_of_its_request(flags, rows, counts, ending, exp
         try:
             yield b""
             yield b"on" if flags.is_enabled("search") else b"off"
-            time.sleep(TIMEOUT)
+            clock.seconds += 30
             if ending == "breaks":
                 raise HandlerError
         finally:
             closed.append(flags.is_enabled("search"))
 
-    response = WSGIMiddleware(app, flags, user, timeout=TIMEOUT)({}, lambda *_: None)
+    response = WSGIMiddleware(app, flags, user)({}, lambda *_: None)
     chunks = iter(response)
     assert [next(chunks), next(chunks)] == [b"", b"on"]
     with suppress(HandlerError):
         assert ending == "client leaves" or list(chunks) == []
     response.close()
     assert closed == [True] and counts() == expected
-    assert [row["keys"] for row in rows("users")] == [["ana"]] * len(rows("users")) != []
+    assert {row["unit"] for row in rows("observations")} == {"ana"}
 
 
 def test_a_wsgi_server_gets_its_file_wrapper_back(flags, counts):

@@ -68,7 +68,7 @@ class Request:
             return outcome
         flag, revision, variant, fields, observation, _ = evaluation.arguments
         read = _Read(flag, variant, fields, observation.unit if observation else None)
-        if read in self._reads and not self._has_ended:
+        if not self._has_ended and self._repeats(read):
             return outcome
         if self._has_ended or self._note(read, revision, _outcomes(ruleset, flag, context, now, outcome)):
             self.recorder.count_evaluation(*evaluation.arguments)
@@ -94,13 +94,19 @@ class Request:
         self._report(time.perf_counter() - self._start, is_error=is_error)
         self.variants.clear()
 
+    def _repeats(self, read: _Read) -> bool:
+        # A phase can begin or end during the request, so a missing unit equals any other.
+        if read.unit is None and self.variants.get((read.flag, read.fields), "") == read.variant:
+            return True
+        return read in self._reads or (read.flag, read.variant, read.fields, None) in self._reads
+
     def _note(self, read: _Read, revision: int, outcomes: dict[str, list[Observation]]) -> bool:
         """Returns false if another thread of the request has just made the same read."""
         self.check_timeout()
         with self._lock:
             if self._has_ended or len(self._reads) == _READS_MAX:
                 return True
-            if read in self._reads:
+            if self._repeats(read):
                 return False
             self._reads[read] = revision, outcomes
             self.variants[read.flag, read.fields] = read.variant
