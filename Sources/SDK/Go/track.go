@@ -217,12 +217,13 @@ func (w *worker) trackOutcome(flag *evaluation.Flag, name string, thousandths in
 		return
 	}
 	if unit, ok := w.Unit(flag); ok {
-		w.observe(phase, usage.Observation{
+		w.observe(phase, &usage.Observation{
 			Unit:        unit,
 			Event:       name,
 			Thousandths: thousandths,
 			Time:        now(),
 			KeepsTime:   phase.HasWindow,
+			KeepsValue:  phase.HasPercentile(name),
 		})
 	}
 }

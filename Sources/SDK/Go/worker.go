@@ -64,9 +64,11 @@ func (w *worker) countEvaluation(result evaluation.Result) {
 			if exposure.Bypass == "" {
 				exposedIn = phase.ID
 			}
-			w.observe(phase, usage.Observation{
+			user := &w.Context
+			w.observe(phase, &usage.Observation{
 				Unit:      exposure.Unit,
 				Arm:       exposure.Arm,
+				Labels:    usage.Labels{Variant: result.Variant(), Company: user.Company, Plan: user.Plan, Region: user.Region},
 				Bypass:    exposure.Bypass,
 				Time:      w.Now(),
 				KeepsTime: exposure.Bypass != "",
@@ -85,8 +87,8 @@ func (w *worker) countEvaluation(result evaluation.Result) {
 	}
 }
 
-func (w *worker) observe(phase *evaluation.Phase, observation usage.Observation) {
+func (w *worker) observe(phase *evaluation.Phase, observation *usage.Observation) {
 	observation.Phase = usage.Phase{Flag: phase.Flag, ID: phase.ID}
-	w.usage.Lock().Observe(&observation)
+	w.usage.Lock().Observe(observation)
 	w.usage.Unlock()
 }

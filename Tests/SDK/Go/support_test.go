@@ -260,10 +260,11 @@ type report struct {
 }
 
 type observation struct {
-	Flag, Unit, Event, Bypass string
-	Arm                       *int
-	Time, Sum                 int64
-	Count, Dropped            uint64
+	Flag, Unit, Event, Bypass      string
+	Variant, Company, Plan, Region string
+	Arm                            *int
+	Time, Sum                      int64
+	Count, Dropped                 uint64
 }
 
 func merge(reports []report) (all report) {

@@ -59,6 +59,56 @@ func TestObservations(t *testing.T) {
 	})
 }
 
+// release has the members of a flag that a guarded release gives to everybody.
+const release = `"rollout_percentage": 100, "release": 1, "phase": {"id": 1, "experiment": 1,
+	"events": ["error", "$eligible_error", "latency", "order"], "percentile_events": ["order"]}`
+
+// totals adds up the rows with the same description, which can come from several shards.
+func totals(rows []observation, describe func(observation) string) map[string]uint64 {
+	counts := map[string]uint64{}
+	for _, row := range rows {
+		counts[describe(row)] += row.Count
+	}
+	return counts
+}
+
+func TestExposuresHaveLabels(t *testing.T) {
+	n := newNode(t)
+	client, _ := n.serve(t, n.config(), flag("f", release))
+	for _, u := range []user{
+		{Company: "globex", Plan: "PRO", Region: "MX"}, {Company: "globex", Plan: "PRO", Region: "MX", Role: "ADMIN"},
+		{Company: "globex", Plan: "PRO", Region: "CO"}, {Company: strings.Repeat("x", 1_025)}, {Company: "\xff"},
+	} {
+		u.TargetingKey = "ana"
+		client.IsEnabled("f", u)
+		client.Track(bandera.Event{Name: "order"}, u)
+	}
+	equal(t, totals(n.flush(t, client).Observations, func(o observation) string {
+		return strings.Join([]string{o.Event, o.Variant, o.Company, o.Plan, o.Region}, ",")
+	}), map[string]uint64{",on,globex,PRO,MX": 2, ",on,globex,PRO,CO": 1, ",on,(others),,": 2, "order,,,,": 5})
+}
+
+func TestAPercentileEventKeepsItsValues(t *testing.T) {
+	n := newNode(t)
+	client, _ := n.serve(t, n.config(), flag("f", release))
+	for _, value := range []float64{1, 2} {
+		client.Track(bandera.Event{Name: "order", Value: value}, ana)
+	}
+	sum := func(o observation) string { return fmt.Sprint(o.Sum) }
+	equal(t, totals(n.flush(t, client).Observations, sum), map[string]uint64{"1000": 1, "2000": 1})
+}
+
+func TestKeptValuesAddUpIfTwoSignificantDigitsAgree(t *testing.T) {
+	l := newLedger()
+	l.record(func(b *usage.Buffer) {
+		for _, value := range []int64{0, 99, 100, 101, 110, 111, -101, -110, 991_000, 1_000_000, 1_000_001} {
+			b.Observe(&usage.Observation{Unit: "a", Event: "order", Thousandths: value, KeepsValue: true})
+		}
+	})
+	equal(t, totals(l.drain(t).Observations, func(o observation) string { return fmt.Sprint(o.Sum) }),
+		map[string]uint64{"0": 1, "99": 1, "100": 1, "211": 2, "111": 1, "-211": 2, "1991000": 2, "1000001": 1})
+}
+
 func TestACustomEventWithAFlagCountsOnlyForIt(t *testing.T) {
 	n := newNode(t)
 	members := `"rollout_percentage": 100, ` + experiment

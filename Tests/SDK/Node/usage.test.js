@@ -125,3 +125,34 @@ test("reports stay within the limits, and together have everything", () => {
     assert.equal(reports.flatMap((one) => one.users).flatMap(({ keys }) => keys).length, users);
   }
 });
+
+test("an exposure has its variant, company, plan and region, and adds up only with equal ones", () => {
+  const { flags, report } = recording(flag("a", { release: 2, phase: { id: 3, experiment: 2, events: ["order"] } }));
+  const globex = { ...ANA, company: "globex", region: "MX", role: "ADMIN" };
+  const others = ["x".repeat(1025), "\ud800"].map((company) => ({ targetingKey: "ana", company, plan: "" }));
+  for (const context of [globex, { ...globex, role: "GUEST" }, { ...globex, region: "CO" }, ...others]) {
+    flags.isEnabled("a", context);
+  }
+  flags.track("order", globex);
+  const common = { flag: "a", phase: 3, unit: "ana" };
+  const exposure = { ...common, arm: 1, variant: "on" };
+  assert.deepEqual(report().observations, [
+    { ...exposure, company: "globex", plan: "PREMIUM", region: "MX", time: 1, count: 2 },
+    { ...exposure, company: "globex", plan: "PREMIUM", region: "CO", time: 3, count: 1 },
+    { ...exposure, company: "(others)", time: 4, count: 2 },
+    { ...common, event: "order", time: 6, count: 1 },
+  ]);
+});
+
+test("outcomes of a percentile add up only if two significant digits agree", () => {
+  const events = ["order"];
+  const { flags, report } = recording(measured("a", { events, percentile_events: events }), measured("b", { events }));
+  for (const value of [0, 0.099, 0.1, 0.101, 0.11, 0.111, -0.101, -0.11, 991, 1000, 1000.001]) {
+    flags.track("order", ANA, { value });
+  }
+  const rows = report().observations;
+  assert.deepEqual(rows.filter(({ flag }) => flag === "a").map(({ count, sum }) => [count, sum]), [
+    [1, undefined], [1, 99], [1, 100], [2, 211], [1, 111], [2, -211], [2, 1_991_000], [1, 1_000_001],
+  ]);
+  assert.equal(rows.filter(({ flag }) => flag === "b").length, 1);
+});

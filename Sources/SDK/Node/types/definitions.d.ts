@@ -37,7 +37,7 @@ export interface FlagDefinition {
   hashing?: Hashing;
   weights_hashing?: Hashing;
   release?: number;
-  phase?: { id: number; experiment: number; events?: string[]; window_seconds?: number };
+  phase?: { id: number; experiment: number; events?: string[]; percentile_events?: string[]; window_seconds?: number };
 }
 
 /** A group of users that rules can name. */

@@ -20,7 +20,8 @@ function evaluateCase(ruleset, { flag, context, time }) {
   const evaluation = new Evaluation(ruleset, { now: () => Number(time) }, context);
   const outcome = evaluation.run(flag);
   const { value, variant, reason, errorCode } = outcome;
-  const exposure = evaluation.flag?.phase?.exposureOf(evaluation, outcome);
+  const { unit, arm, bypass } = evaluation.flag?.phase?.exposureOf(evaluation, outcome) ?? {};
+  const exposure = unit === undefined ? undefined : bypass === undefined ? { unit, arm } : { unit, bypass };
   return { value, variant, reason, error: errorCode, exposure };
 }
 

@@ -106,10 +106,11 @@ type hashingDocument struct {
 }
 
 type phaseDocument struct {
-	ID            uint64
-	Experiment    uint64
-	Events        []string
-	WindowSeconds uint64
+	ID               uint64
+	Experiment       uint64
+	Events           []string
+	PercentileEvents []string
+	WindowSeconds    uint64
 }
 
 type segmentDocument struct {

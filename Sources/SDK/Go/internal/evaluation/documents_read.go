@@ -225,6 +225,8 @@ func readPhase(r *jsonread.Reader) *phaseDocument {
 			d.Experiment = r.Uint(64)
 		case "events":
 			d.Events = r.Texts()
+		case "percentile_events":
+			d.PercentileEvents = r.Texts()
 		case "window_seconds":
 			d.WindowSeconds = r.Uint(64)
 		}

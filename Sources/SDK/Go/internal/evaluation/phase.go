@@ -7,9 +7,10 @@ type Phase struct {
 	// HasWindow is whether the time of each outcome matters.
 	HasWindow bool
 
-	isRelease bool
-	events    set[string]
-	arms      []string // The variations of an experiment.
+	isRelease        bool
+	events           set[string]
+	percentileEvents set[string]
+	arms             []string // The variations of an experiment.
 }
 
 // An Exposure says that a unit has met a measured flag.
@@ -26,11 +27,12 @@ func compilePhase(d *flagDocument) *Phase {
 		return nil
 	}
 	phase := &Phase{
-		Flag:      d.Key,
-		ID:        d.Phase.ID,
-		HasWindow: d.Phase.WindowSeconds > 0,
-		isRelease: d.Release != 0 && d.Release == d.Phase.Experiment,
-		events:    setOf(d.Phase.Events),
+		Flag:             d.Key,
+		ID:               d.Phase.ID,
+		HasWindow:        d.Phase.WindowSeconds > 0,
+		isRelease:        d.Release != 0 && d.Release == d.Phase.Experiment,
+		events:           setOf(d.Phase.Events),
+		percentileEvents: setOf(d.Phase.PercentileEvents),
 	}
 	for _, weight := range d.Weights {
 		phase.arms = append(phase.arms, weight.Variation)
@@ -40,6 +42,9 @@ func compilePhase(d *flagDocument) *Phase {
 
 // Measures reports whether an event is an outcome of the phase.
 func (p *Phase) Measures(event string) bool { return p.events.has(event) }
+
+// HasPercentile reports whether the distribution of an event matters, and not only its sum.
+func (p *Phase) HasPercentile(event string) bool { return p.percentileEvents.has(event) }
 
 // Unit returns the unit of e.Context in the phase of a flag. It is valid until the evaluator is
 // used again.

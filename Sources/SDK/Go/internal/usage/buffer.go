@@ -51,11 +51,22 @@ type Observation struct {
 	Event  string
 	Bypass string
 	Arm    int
+	Labels Labels // Only of an exposure.
 	Time   int64
 	// Thousandths is the value of an outcome.
 	Thousandths int64
 	// KeepsTime prevents adding the observation to those of other times.
 	KeepsTime bool
+	// KeepsValue prevents adding an outcome to those whose value differs in two significant digits.
+	KeepsValue bool
+}
+
+// Labels name the slices that an exposure belongs to.
+type Labels struct {
+	Variant string `json:"variant,omitempty"`
+	Company string `json:"company,omitempty"`
+	Plan    string `json:"plan,omitempty"`
+	Region  string `json:"region,omitempty"`
 }
 
 type total struct {
@@ -109,6 +120,12 @@ func (b *Buffer) Observe(o *Observation) {
 	}
 	key := appendText(appendText(appendText(appendText(b.key[:0], o.Phase.Flag), o.Unit), o.Event), o.Bypass)
 	key = binary.AppendUvarint(binary.AppendUvarint(key, o.Phase.ID), uint64(o.Arm))
+	if l := &o.Labels; o.Event == "" && o.Bypass == "" {
+		key = appendText(appendText(appendText(appendText(key, l.Variant), l.Company), l.Plan), l.Region)
+	}
+	if o.KeepsValue {
+		key = binary.AppendVarint(key, roundUp(o.Thousandths))
+	}
 	if o.KeepsTime {
 		key = binary.AppendVarint(key, o.Time)
 	}
@@ -124,6 +141,18 @@ func (b *Buffer) Observe(o *Observation) {
 		}
 		key = append(key, 0) // Continues in another row.
 	}
+}
+
+// roundUp rounds away from zero to two significant digits.
+func roundUp(digits int64) int64 {
+	scale := int64(1)
+	if digits < 0 {
+		digits, scale = -digits, -1
+	}
+	for ; digits > 100; scale *= 10 {
+		digits = (digits + 9) / 10
+	}
+	return digits * scale
 }
 
 // add fails if the sum would not be exact in JSON.

@@ -36,6 +36,7 @@ type usersRow struct {
 
 type observationRow struct {
 	Phase
+	Labels
 	Unit   string  `json:"unit"`
 	Arm    *uint64 `json:"arm,omitempty"`
 	Bypass string  `json:"bypass,omitempty"`
@@ -104,9 +105,9 @@ func (w *writer) writeObservations(t *table[total]) {
 	for i := range t.rows {
 		key, total := keyReader(t.key(i)), t.rows[i].value
 		flag, unit, event, bypass, id, arm := key.text(), key.text(), key.text(), key.text(), key.number(), key.number()
-		row := observationRow{Phase{flag, id}, unit, nil, bypass, event, total.time, total.count, total.sum}
+		row := observationRow{Phase{flag, id}, Labels{}, unit, nil, bypass, event, total.time, total.count, total.sum}
 		if event == "" && bypass == "" {
-			row.Arm = &arm
+			row.Arm, row.Labels = &arm, Labels{key.field(), key.field(), key.field(), key.field()}
 		}
 		if w.hasRoom() {
 			w.add(&w.draft.observations, row, 0, row.Count)

@@ -8,7 +8,8 @@ const { toUnit } = require("./values");
 /** @typedef {import("../../types").FlagDefinition} FlagDefinition */
 /** @typedef {import("./evaluation").Evaluation} Evaluation */
 /** @typedef {import("./outcome").Outcome} Outcome */
-/** @typedef {{ unit: string, arm?: number, bypass?: string }} Exposure Has either `arm` or `bypass`. */
+/** @typedef {{ variant?: string, company?: string, plan?: string, region?: string }} Labels The slices of a unit. */
+/** @typedef {Labels & { unit: string, arm?: number, bypass?: string }} Exposure Has `arm` and labels, or `bypass`. */
 
 /** The experiment or the step of a guarded release that measures a flag. */
 class Phase {
@@ -28,6 +29,8 @@ class Phase {
     this.flag = flag.key;
     this.id = phase.id ?? 0;
     this.events = new Set(phase.events);
+    /** The events whose distribution matters, and not only their sum. */
+    this.percentileEvents = new Set(phase.percentile_events);
     /** Whether outcomes count only for some time after the exposure. */
     this.hasWindow = (phase.window_seconds ?? 0) > 0;
     this.#definition = flag;
@@ -62,12 +65,11 @@ class Phase {
   exposureOf(evaluation, { variant, reason }) {
     const unit = variant === undefined ? undefined : this.unitOf(evaluation);
     if (unit === undefined) return undefined;
-    if (this.#isRelease) {
-      return evaluation.reachedRollout ? { unit, arm: this.#isInside(unit) ? 1 : 0 } : undefined;
-    }
-    const arm = evaluation.reachedRollout ? this.#arms.indexOf(variant) : -1;
-    if (arm >= 0) return { unit, arm };
-    return this.hasWindow && this.#isBypass(evaluation, reason) ? { unit, bypass: variant } : undefined;
+    const { reachedRollout, company, plan, region } = evaluation;
+    const arm = !reachedRollout ? -1 : this.#isRelease ? Number(this.#isInside(unit)) : this.#arms.indexOf(variant);
+    if (arm >= 0) return { unit, arm, variant, company, plan, region };
+    const isBypass = !this.#isRelease && this.hasWindow && this.#isBypass(evaluation, reason);
+    return isBypass ? { unit, bypass: variant } : undefined;
   }
 
   /** @param {string} unit */

@@ -123,4 +123,4 @@ function anonymize(text) {
   return text && OTHERS;
 }
 
-module.exports = { UsageCounts, isReportable, shorten };
+module.exports = { OTHERS, UsageCounts, isReportable, shorten };

@@ -1,13 +1,20 @@
 "use strict";
 
+const { OTHERS, shorten } = require("./counts");
+
 /** @typedef {import("../evaluation/phase").Phase} Phase */
-/** @typedef {{ unit: string, arm?: number, bypass?: string, event?: string }} Kind Has one of the optional members. */
-/** @typedef {Kind & { flag: string, phase: number, time: number, count: number, sum?: number }} ObservationRow */
+/** @typedef {import("../evaluation/phase").Exposure & { event?: string }} Kind Has `arm`, `bypass` or `event`. */
+/** @typedef {{ flag: string, phase: number, time: number, count: number, sum?: number, [ROUNDED]: number }} Totals */
+/** @typedef {Kind & Totals} ObservationRow */
 /** @typedef {{ flag: string, phase: number, dropped: number }} LossRow */
 /** @typedef {{ units: Map<string, ObservationRow[]>, loss: LossRow }} PhaseRows A unit's latest row of each kind. */
 
 const ROWS_MAX = 200_000;
 const COUNT_MAX = 2 ** 32 - 1;
+/** Bounds the search among a unit's rows. Further kinds get a row for each event. */
+const KINDS_MAX = 1024;
+/** The rounded value that a row's outcomes share, or 0. JSON omits a symbol. */
+const ROUNDED = Symbol("rounded");
 
 /**
  * The exposures and outcomes that wait for a report.
@@ -41,10 +48,12 @@ class Observations {
    *
    * @param {Phase} phase @param {Kind} kind @param {number} time @param {number} [sum]
    */
-  add(phase, { unit, arm, bypass, event }, time, sum = 0) {
+  add(phase, kind, time, sum = 0) {
+    const { unit, arm, bypass, event } = kind;
+    const rounded = event !== undefined && phase.percentileEvents.has(event) ? roundUp(sum) : 0;
     const { units } = this.#of(phase);
     const latest = units.get(unit);
-    const index = latest?.findIndex((row) => row.arm === arm && row.event === event && row.bypass === bypass) ?? -1;
+    const index = latest ? indexOf(latest, kind, rounded) : -1;
     const row = index < 0 ? undefined : latest?.[index];
     const isTimed = phase.hasWindow && arm === undefined;
     if (row && (!isTimed || row.time === time) && row.count < COUNT_MAX && Number.isSafeInteger((row.sum ?? 0) + sum)) {
@@ -56,11 +65,16 @@ class Observations {
 
     const share = bypass !== undefined ? 0.5 : latest ? 1 : 0.8;
     if (this.rows.length >= this.#rowsMax * share) return false;
-    const { flag, id } = phase;
-    const added = { flag, phase: id, unit, arm, bypass, event, time, count: 1, sum: sum || undefined };
+    const added = {
+      flag: phase.flag, phase: phase.id, unit, arm, bypass, event,
+      variant: shorten(kind.variant), company: shorten(kind.company),
+      plan: shorten(kind.plan), region: shorten(kind.region),
+      time, count: 1, sum: sum || undefined, [ROUNDED]: rounded,
+    };
     this.rows.push(added);
     if (!latest) units.set(unit, [added]);
-    else latest[index < 0 ? latest.length : index] = added;
+    else if (index >= 0) latest[index] = added;
+    else if (latest.length < KINDS_MAX) latest.push(added);
     return true;
   }
 
@@ -79,6 +93,34 @@ class Observations {
     this.#flags.set(flag, (this.#flags.get(flag) ?? new Map()).set(id, rows));
     return rows;
   }
+}
+
+/** @param {ObservationRow[]} rows @param {Kind} kind @param {number} rounded */
+function indexOf(rows, { arm, bypass, event, variant, company, plan, region }, rounded) {
+  for (let index = 0; index < rows.length; index++) {
+    const row = rows[index];
+    if (row[ROUNDED] !== rounded || row.arm !== arm || row.event !== event || row.bypass !== bypass) continue;
+    const isSameSlice = isLabel(row.company, company) && isLabel(row.plan, plan) && isLabel(row.region, region);
+    if (isSameSlice && isLabel(row.variant, variant)) return index;
+  }
+  return -1;
+}
+
+/** @param {string | undefined} label @param {string | undefined} text */
+function isLabel(label, text) {
+  return label === text || (label === OTHERS && shorten(text) === OTHERS);
+}
+
+/**
+ * Rounds away from zero to two significant digits.
+ *
+ * @param {number} thousandths
+ */
+function roundUp(thousandths) {
+  let digits = Math.abs(thousandths);
+  let scale = Math.sign(thousandths);
+  for (; digits > 100; scale *= 10) digits = Math.ceil(digits / 10);
+  return digits * scale;
 }
 
 module.exports = { Observations };
