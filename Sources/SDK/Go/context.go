@@ -23,29 +23,61 @@ type EvaluationContext struct {
 	// A value means what its form in encoding/json means, and a [time.Time] is RFC 3339 in UTC with
 	// milliseconds. The client neither copies nor changes the map, and reads it only during a call.
 	Attributes map[string]any
+
+	request *request // Notes the evaluations for a [Middleware].
 }
 
 // EvaluationContextOf returns the context of a JSON object, or of a flattened context of
 // OpenFeature. The members targetingKey, company, plan, role and region set the fields.
 func EvaluationContextOf(object map[string]any) EvaluationContext {
-	return EvaluationContext(evaluation.ContextOf(object))
+	return publicContext(evaluation.ContextOf(object))
+}
+
+func publicContext(c evaluation.Context) EvaluationContext {
+	return EvaluationContext{c.TargetingKey, c.Company, c.Plan, c.Role, c.Region, c.Attributes, nil}
 }
 
 type contextKey struct{}
 
 // NewContext returns a copy of ctx that carries a user, such as the user of a request.
 func NewContext(ctx context.Context, user EvaluationContext) context.Context {
+	user.request = FromContext(ctx).request
 	return context.WithValue(ctx, contextKey{}, user)
 }
 
-// FromContext returns the user that ctx carries, or an empty context.
+// FromContext returns the user that ctx carries, or an empty context. Within a [Middleware],
+// evaluations with the result, or with a changed copy, count for the request.
 func FromContext(ctx context.Context) EvaluationContext {
 	user, _ := ctx.Value(contextKey{}).(EvaluationContext)
 	return user
 }
 
-// clone copies the map of attributes, but not its values.
+// In returns a copy of c whose evaluations count for the request of ctx. If c has no targeting key,
+// the user of ctx fills its gaps.
+func (c EvaluationContext) In(ctx context.Context) EvaluationContext {
+	user := FromContext(ctx)
+	if c.TargetingKey == "" {
+		c.TargetingKey = user.TargetingKey
+		fill(&c.Company, user.Company)
+		fill(&c.Plan, user.Plan)
+		fill(&c.Role, user.Role)
+		fill(&c.Region, user.Region)
+		if own := c.Attributes; len(own) == 0 {
+			c.Attributes = user.Attributes
+		} else if len(user.Attributes) > 0 {
+			c.Attributes = user.clone().Attributes
+			for name, value := range own {
+				c.Attributes[name] = value
+			}
+		}
+	}
+	c.request = user.request
+	return c
+}
+
+// clone copies the map of attributes, but not its values. The copy belongs to no request.
 func (c EvaluationContext) clone() EvaluationContext {
+	c.request = nil
 	if attributes := c.Attributes; attributes != nil {
 		c.Attributes = make(map[string]any, len(attributes))
 		for name, value := range attributes {

@@ -42,7 +42,8 @@ type Event struct {
 	Name string
 	// Flag is the key of the flag that the event belongs to. Only built-in events need one.
 	Flag string
-	// Variant is the variation that the user had. If it is empty, the flag is evaluated again.
+	// Variant is the variation that the user had. The default is the one that the request has read,
+	// or else the current one.
 	Variant string
 	// Value is rounded to thousandths, and must be within ±10¹².
 	Value float64
@@ -89,7 +90,14 @@ func (c *Client) TrackWithMetadata(event Event, user EvaluationContext, metadata
 	case !event.isBuiltIn():
 		w.trackCustom(event, ruleset, metadata)
 	case ruleset != nil:
-		w.trackBuiltIn(event, ruleset, metadata)
+		if result := w.Evaluate(ruleset, event.Flag); result.Flag != nil {
+			if request := user.request.of(c); request != nil {
+				fill(&event.Variant, request.variant(event.Flag, &w.Context))
+			}
+			read := w.reading(result)
+			fill(&event.Variant, read.variant)
+			w.trackBuiltIn(event, &read, w.Now, metadata)
+		}
 	}
 }
 
@@ -150,23 +158,39 @@ func (e *Event) addTo(counts *usage.Counts) {
 	}
 }
 
-func (w *worker) trackBuiltIn(event Event, ruleset *evaluation.Ruleset, metadata map[string]any) {
-	result := w.Evaluate(ruleset, event.Flag)
-	if result.Flag == nil {
-		return
+// A reading is an evaluation of a flag, as far as its built-in events depend on it.
+type reading struct {
+	flag    *evaluation.Flag
+	variant string
+	// unit is valid until the worker is used again.
+	unit               string
+	hasUnit, isExposed bool
+}
+
+// reading describes the last evaluation, whose flag exists.
+func (w *worker) reading(result evaluation.Result) reading {
+	read := reading{flag: result.Flag, variant: result.Variant()}
+	if exposure, ok := w.Exposure(result); ok {
+		read.unit, read.hasUnit, read.isExposed = exposure.Unit, true, exposure.Bypass == ""
+	} else if read.flag.Phase != nil {
+		read.unit, read.hasUnit = w.Unit(read.flag)
 	}
-	fill(&event.Variant, result.Variant())
-	event.addTo(w.usage.Lock().Count(result.Flag.Key, event.Variant, &w.Context))
+	return read
+}
+
+func (w *worker) trackBuiltIn(event Event, read *reading, now func() int64, metadata map[string]any) {
+	event.addTo(w.usage.Lock().Count(read.flag.Key, event.Variant, &w.Context))
 	w.usage.Unlock()
 
-	w.trackOutcome(result.Flag, event.Name, event.thousandths(), w.Now)
-	if event.Name == EventError {
-		if exposure, ok := w.Exposure(result); ok && exposure.Bypass == "" {
-			w.trackOutcome(result.Flag, eligibleError, 0, w.Now)
-		}
+	phase := read.flag.Phase
+	if read.hasUnit && phase.Measures(event.Name) {
+		w.trackOutcome(phase, read.unit, event.Name, event.thousandths(), now())
+	}
+	if read.isExposed && event.Name == EventError && phase.Measures(eligibleError) {
+		w.trackOutcome(phase, read.unit, eligibleError, 0, now())
 	}
 	if w.usage.CollectsRaw() {
-		w.addRaw(event, result, w.Now(), metadata)
+		w.addRaw(event, read.flag, now(), metadata)
 	}
 }
 
@@ -174,8 +198,11 @@ func (w *worker) trackBuiltIn(event Event, ruleset *evaluation.Ruleset, metadata
 func (w *worker) trackCustom(event Event, ruleset *evaluation.Ruleset, metadata map[string]any) {
 	if ruleset != nil {
 		for _, flag := range ruleset.Measured() {
-			if event.Flag == "" || event.Flag == flag.Key {
-				w.trackOutcome(flag, event.Name, event.thousandths(), w.Clock)
+			if event.Flag != "" && event.Flag != flag.Key || !flag.Phase.Measures(event.Name) {
+				continue
+			}
+			if unit, ok := w.Unit(flag); ok {
+				w.trackOutcome(flag.Phase, unit, event.Name, event.thousandths(), w.Clock())
 			}
 		}
 	}
@@ -193,10 +220,10 @@ func (w *worker) trackCustom(event Event, ruleset *evaluation.Ruleset, metadata 
 		result = w.Evaluate(ruleset, event.Flag)
 		fill(&event.Variant, result.Variant())
 	}
-	w.addRaw(event, result, w.Clock(), metadata)
+	w.addRaw(event, result.Flag, w.Clock(), metadata)
 }
 
-func (w *worker) addRaw(event Event, result evaluation.Result, now int64, metadata map[string]any) {
+func (w *worker) addRaw(event Event, flag *evaluation.Flag, now int64, metadata map[string]any) {
 	raw := usage.RawEvent{
 		Name:        event.Name,
 		Flag:        event.Flag,
@@ -205,25 +232,19 @@ func (w *worker) addRaw(event Event, result evaluation.Result, now int64, metada
 		Thousandths: event.thousandths(),
 		Metadata:    usage.EncodeMetadata(metadata),
 	}
-	if result.Flag != nil {
-		raw.Revision = result.Flag.Metadata.Revision
+	if flag != nil {
+		raw.Revision = flag.Metadata.Revision
 	}
 	w.usage.AddRaw(&raw, &w.Context)
 }
 
-func (w *worker) trackOutcome(flag *evaluation.Flag, name string, thousandths int64, now func() int64) {
-	phase := flag.Phase
-	if phase == nil || !phase.Measures(name) {
-		return
-	}
-	if unit, ok := w.Unit(flag); ok {
-		w.observe(phase, &usage.Observation{
-			Unit:        unit,
-			Event:       name,
-			Thousandths: thousandths,
-			Time:        now(),
-			KeepsTime:   phase.HasWindow,
-			KeepsValue:  phase.HasPercentile(name),
-		})
-	}
+func (w *worker) trackOutcome(phase *evaluation.Phase, unit, name string, thousandths, now int64) {
+	w.observe(phase, &usage.Observation{
+		Unit:        unit,
+		Event:       name,
+		Thousandths: thousandths,
+		Time:        now,
+		KeepsTime:   phase.HasWindow,
+		KeepsValue:  phase.HasPercentile(name),
+	})
 }

@@ -22,12 +22,14 @@ func (c *Client) newWorker() *worker {
 // worker returns a worker for a user, which the caller puts back into c.workers.
 func (c *Client) worker(user *EvaluationContext) *worker {
 	w := c.workers.Get().(*worker)
-	w.Context = evaluation.Context(*user)
-	fill(&w.Context.TargetingKey, c.defaults.TargetingKey)
-	fill(&w.Context.Company, c.defaults.Company)
-	fill(&w.Context.Plan, c.defaults.Plan)
-	fill(&w.Context.Role, c.defaults.Role)
-	fill(&w.Context.Region, c.defaults.Region)
+	to := &w.Context
+	to.TargetingKey, to.Company, to.Plan = user.TargetingKey, user.Company, user.Plan
+	to.Role, to.Region, to.Attributes = user.Role, user.Region, user.Attributes
+	fill(&to.TargetingKey, c.defaults.TargetingKey)
+	fill(&to.Company, c.defaults.Company)
+	fill(&to.Plan, c.defaults.Plan)
+	fill(&to.Role, c.defaults.Role)
+	fill(&to.Region, c.defaults.Region)
 	return w
 }
 
@@ -40,15 +42,20 @@ func fill(field *string, fallback string) {
 // evaluate evaluates and counts a flag, and also returns the view that it has used.
 func (c *Client) evaluate(key string, user *EvaluationContext) (evaluation.Result, *view) {
 	v := c.view.Load()
-	result := evaluation.Result{Failure: evaluation.NotReady}
+	result, counts := evaluation.Result{Failure: evaluation.NotReady}, true
 	if v.ruleset != nil {
 		w := c.worker(user)
-		if result = w.Evaluate(v.ruleset, key); result.Flag != nil && c.reporter != nil {
-			w.countEvaluation(result)
+		if result = w.Evaluate(v.ruleset, key); result.Flag != nil {
+			if request := user.request.of(c); request != nil {
+				counts = request.note(w, result)
+			}
+			if counts && c.reporter != nil {
+				w.countEvaluation(result)
+			}
 		}
 		c.workers.Put(w)
 	}
-	if c.records != nil {
+	if counts && c.records != nil {
 		c.records.addEvaluation(*user, newDetails[any](key, result, v, nil, asAny))
 	}
 	return result, v

@@ -53,7 +53,7 @@ def test_the_first_program_after_an_installation_from_git(shell, repository, tmp
 
 def test_the_examples_of_the_page_with_a_folder(shell, tmp_path):
     module = tmp_path / "shop"
-    imports = FIRST_PROGRAM.replace('"fmt"', '"errors"\n"fmt"\n"time"').rstrip().removesuffix("}")
+    imports = FIRST_PROGRAM.replace('"fmt"', '"errors"\n"fmt"\n"net/http"\n"time"').rstrip().removesuffix("}")
     flush = "if flags.Flush(ctx) != nil || flags.Status().Dropped > 0 { panic(flags.Status()) }"
     (module / "main.go").write_text("\n".join([imports, "ctx := context.Background()", *STATEMENTS, flush, "}"]))
     (module / "main_test.go").write_text(f'package main\nimport ("testing"; bandera "bandera.example/sdk")\n{UNIT_TEST}')

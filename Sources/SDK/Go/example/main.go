@@ -1,6 +1,6 @@
 // Example is a small service whose search is behind a flag.
 //
-// It answers GET /search?user=ID on 127.0.0.1:$PORT, and reports its latency and its errors, so that
+// It answers GET /search?user=ID on 127.0.0.1:$PORT, and the middleware reports latency and errors, so that
 // a guardrail can roll the flag back. FLAG names the flag, and FAIL_VARIANT a variation that fails.
 package main
 
@@ -41,13 +41,14 @@ func run() error {
 	}
 
 	mux := http.NewServeMux()
-	mux.Handle("/search", withUser(&search{
+	mux.Handle("/search", &search{
 		flags:   flags,
 		engine:  bandera.StringFlag{Key: variable("FLAG", "new_search"), Default: "words"},
 		failing: os.Getenv("FAIL_VARIANT"),
-	}))
+	})
+	handler := bandera.Middleware{Client: flags, User: userOf}.Wrap(mux)
 	address := net.JoinHostPort("127.0.0.1", variable("PORT", "8080"))
-	return serve(ctx, &http.Server{Addr: address, Handler: mux, ReadHeaderTimeout: 10 * time.Second})
+	return serve(ctx, &http.Server{Addr: address, Handler: handler, ReadHeaderTimeout: 10 * time.Second})
 }
 
 // serve runs a server until ctx ends, and then lets its requests finish.
@@ -64,12 +65,8 @@ func serve(ctx context.Context, server *http.Server) error {
 	return server.Shutdown(stopping)
 }
 
-// withUser lets handlers evaluate flags for the user of their request.
-func withUser(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		user := bandera.EvaluationContext{TargetingKey: r.URL.Query().Get("user")}
-		next.ServeHTTP(w, r.WithContext(bandera.NewContext(r.Context(), user)))
-	})
+func userOf(r *http.Request) bandera.EvaluationContext {
+	return bandera.EvaluationContext{TargetingKey: r.URL.Query().Get("user")}
 }
 
 type search struct {
@@ -79,17 +76,12 @@ type search struct {
 }
 
 func (s *search) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	user := bandera.FromContext(r.Context())
-	engine := s.engine.Details(s.flags, user)
-
-	start := time.Now()
+	engine := s.engine.Details(s.flags, bandera.FromContext(r.Context()))
 	results, err := s.find(engine)
-	s.flags.Track(bandera.Latency(s.engine.Key, time.Since(start)), user)
 
 	answer := map[string]any{"variant": engine.Variant, "revision": engine.Revision, "results": results}
 	w.Header().Set("Content-Type", "application/json")
 	if err != nil {
-		s.flags.Track(bandera.Event{Name: bandera.EventError, Flag: s.engine.Key, Variant: engine.Variant}, user)
 		answer["error"] = err.Error()
 		w.WriteHeader(http.StatusInternalServerError)
 	}

@@ -102,49 +102,49 @@ func (p *Provider) forward(notifications <-chan bandera.Notification, isAnnounce
 
 // Track counts an event. The attribute flag of details names the flag of a built-in event, and
 // the attribute metadata can be a map[string]any.
-func (p *Provider) Track(_ context.Context, event string, user of.EvaluationContext, details of.TrackingEventDetails) {
+func (p *Provider) Track(ctx context.Context, event string, user of.EvaluationContext, details of.TrackingEventDetails) {
 	converted := bandera.EvaluationContextOf(user.Attributes())
 	if key := user.TargetingKey(); key != "" {
 		converted.TargetingKey = key
 	}
 	attributes := details.Attributes()
 	metadata, _ := attributes["metadata"].(map[string]any)
-	p.client.TrackWithMetadata(bandera.EventOf(event, details.Value(), attributes), converted, metadata)
+	p.client.TrackWithMetadata(bandera.EventOf(event, details.Value(), attributes), converted.In(ctx), metadata)
 }
 
 // BooleanEvaluation evaluates a Boolean flag.
 func (p *Provider) BooleanEvaluation(
-	_ context.Context, flag string, fallback bool, user of.FlattenedContext,
+	ctx context.Context, flag string, fallback bool, user of.FlattenedContext,
 ) of.BoolResolutionDetail {
-	return resolution(p.client.BoolDetails(flag, bandera.EvaluationContextOf(user), fallback))
+	return resolution(p.client.BoolDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
 }
 
 // StringEvaluation evaluates a string flag.
 func (p *Provider) StringEvaluation(
-	_ context.Context, flag string, fallback string, user of.FlattenedContext,
+	ctx context.Context, flag string, fallback string, user of.FlattenedContext,
 ) of.StringResolutionDetail {
-	return resolution(p.client.StringDetails(flag, bandera.EvaluationContextOf(user), fallback))
+	return resolution(p.client.StringDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
 }
 
 // IntEvaluation evaluates a flag with whole numbers.
 func (p *Provider) IntEvaluation(
-	_ context.Context, flag string, fallback int64, user of.FlattenedContext,
+	ctx context.Context, flag string, fallback int64, user of.FlattenedContext,
 ) of.IntResolutionDetail {
-	return resolution(p.client.IntDetails(flag, bandera.EvaluationContextOf(user), fallback))
+	return resolution(p.client.IntDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
 }
 
 // FloatEvaluation evaluates a number flag.
 func (p *Provider) FloatEvaluation(
-	_ context.Context, flag string, fallback float64, user of.FlattenedContext,
+	ctx context.Context, flag string, fallback float64, user of.FlattenedContext,
 ) of.FloatResolutionDetail {
-	return resolution(p.client.FloatDetails(flag, bandera.EvaluationContextOf(user), fallback))
+	return resolution(p.client.FloatDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
 }
 
 // ObjectEvaluation evaluates a flag with objects or lists.
 func (p *Provider) ObjectEvaluation(
-	_ context.Context, flag string, fallback any, user of.FlattenedContext,
+	ctx context.Context, flag string, fallback any, user of.FlattenedContext,
 ) of.InterfaceResolutionDetail {
-	return resolution(p.client.ObjectDetails(flag, bandera.EvaluationContextOf(user), fallback))
+	return resolution(p.client.ObjectDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
 }
 
 func resolution[T any](d bandera.Details[T]) of.GenericResolutionDetail[T] {

@@ -1,6 +1,6 @@
 "use strict";
 
-// A search service behind a flag. It reports its latency and its errors, so that a guardrail can roll the flag back.
+// A search service behind a flag. The middleware reports latency and errors, so that a guardrail can roll it back.
 //
 //   PORT          the port on 127.0.0.1 (3000)
 //   FLAG          the key of the flag (new_search)
@@ -18,17 +18,14 @@ function search(variant, query) {
   return query ? [`${query}, by ${variant}`] : [];
 }
 
+app.use(flags.middleware((request) => ({ targetingKey: request.query.user })));
+
 app.get("/search", (request, response) => {
-  const user = { targetingKey: request.query.user };
-  const { variant, reason, revision } = flags.details(flag, user);
-  const start = performance.now();
+  const { variant, reason, revision } = flags.details(flag);
   try {
     response.json({ variant: variant ?? null, reason, revision, results: search(variant, request.query.q) });
   } catch (error) {
-    flags.track("error", user, { flag, variant });
     response.status(500).json({ variant, revision, error: error.message });
-  } finally {
-    flags.track("latency", user, { flag, variant, value: performance.now() - start });
   }
 });
 

@@ -1,8 +1,10 @@
 "use strict";
 
+const { AsyncLocalStorage } = require("node:async_hooks");
 const { Evaluation } = require("./evaluation/evaluation");
 const { FAILURES } = require("./evaluation/outcome");
 const { evaluateAll, toBootstrap, toFlagValues } = require("./front-end");
+const { createMiddleware } = require("./middleware");
 const { BUILT_IN_EVENTS } = require("./usage/events");
 
 /** @typedef {import("../types").Context} Context */
@@ -45,6 +47,8 @@ class Flags {
   #store;
   #recorder;
   #defaults;
+  /** @type {AsyncLocalStorage<import("./request-scope").RequestScope> | undefined} Exists only with a middleware. */
+  #scopes;
 
   /**
    * @param {import("./store").Store} store
@@ -139,7 +143,7 @@ class Flags {
   /** @param {Context} [context] */
   bootstrap(context) {
     const outcomes = this.#evaluateAll(context);
-    return outcomes && toBootstrap(outcomes, context);
+    return outcomes && toBootstrap(outcomes, this.#complete(context));
   }
 
   /** @param {string} name @param {Context} [context] @param {import("../types").TrackOptions} [options] */
@@ -148,8 +152,15 @@ class Flags {
     const evaluation = this.#begin(context);
     const flagKey = flag ? keyOf(flag) : undefined;
     const outcome = flagKey !== undefined && BUILT_IN_EVENTS.has(name) ? this.#run(flagKey, evaluation) : undefined;
-    const event = { name, value, flagKey, variant: variant ?? outcome?.variant, metadata, outcome };
+    const had = outcome && this.#scopes?.getStore()?.variantOf(/** @type {string} */ (flagKey), evaluation);
+    const event = { name, value, flagKey, variant: variant ?? had ?? outcome?.variant, metadata, outcome };
     this.#recorder?.tracked(event, evaluation);
+  }
+
+  /** @type {import("../types").Flags["middleware"]} */
+  middleware(contextOf, options = {}) {
+    const scopes = (this.#scopes ??= new AsyncLocalStorage());
+    return createMiddleware({ scopes, recorder: this.#recorder, notifier: this.#store.notifier }, contextOf, options);
   }
 
   waitUntilReady(timeout = TIMEOUT) {
@@ -209,7 +220,8 @@ class Flags {
   #evaluate(key, context) {
     const evaluation = this.#begin(context);
     const outcome = this.#run(key, evaluation);
-    this.#recorder?.evaluated(key, evaluation, outcome);
+    const isRepeated = this.#scopes?.getStore()?.note(key, evaluation, outcome) === false;
+    if (!isRepeated) this.#recorder?.evaluated(key, evaluation, outcome);
     return outcome;
   }
 
@@ -220,7 +232,12 @@ class Flags {
 
   /** @param {Context | undefined} context */
   #begin(context) {
-    return new Evaluation(this.#store.ruleset, this.#store.clock, context, this.#defaults);
+    return new Evaluation(this.#store.ruleset, this.#store.clock, this.#complete(context), this.#defaults);
+  }
+
+  /** @param {Context | undefined} context */
+  #complete(context) {
+    return this.#scopes?.getStore()?.complete(context) ?? context;
   }
 
   /** @param {string} key @param {Evaluation} evaluation */

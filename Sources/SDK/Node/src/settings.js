@@ -54,6 +54,12 @@ const TYPES = {
   logger: ["an object with the method warn", (value) => typeof value?.warn === "function"],
 };
 
+/** @type {Record<keyof import("../types").MiddlewareOptions<unknown>, Type>} */
+const MIDDLEWARE_TYPES = {
+  timeout: ["a positive number of milliseconds", (value) => typeof value === "number" && value > 0],
+  isError: ["a function", (value) => typeof value === "function"],
+};
+
 /**
  * Completes options with environment variables. A token file has priority over a token, which `.bandera/env` sets.
  *
@@ -79,16 +85,24 @@ function withVariables(options, variables) {
 /**
  * Throws for an unknown option, and for one of the wrong type.
  *
- * @param {Options} options
+ * @param {object} options @param {Record<string, Type>} types
  */
-function checkOptions(options) {
+function checkOptions(options, types = TYPES) {
   if (!isObject(options)) throw new BanderaError("invalidConfiguration", "the options must be an object");
   for (const [key, value] of Object.entries(options)) {
     const name = /** @type {keyof Options} */ (key);
-    if (!Object.hasOwn(TYPES, name)) throw invalid(name, `is not one of the options: ${Object.keys(TYPES).join(", ")}`);
-    const [description, check] = TYPES[name];
+    if (!Object.hasOwn(types, name)) throw invalid(name, `is not one of the options: ${Object.keys(types).join(", ")}`);
+    const [description, check] = types[name];
     if (value !== undefined && !check(value)) throw invalid(name, `must be ${description}`);
   }
+}
+
+/** @param {unknown} contextOf @param {object} options */
+function checkMiddleware(contextOf, options) {
+  if (typeof contextOf !== "function") {
+    throw new BanderaError("invalidConfiguration", "the middleware needs a function from a request to its context");
+  }
+  checkOptions(options, MIDDLEWARE_TYPES);
 }
 
 /**
@@ -142,4 +156,4 @@ function invalid(name, problem) {
   return new BanderaError("invalidConfiguration", `${name}${variable} ${problem}`);
 }
 
-module.exports = { checkOptions, checked, clusterSettings, withVariables };
+module.exports = { checkMiddleware, checkOptions, checked, clusterSettings, withVariables };

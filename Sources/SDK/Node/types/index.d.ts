@@ -113,7 +113,7 @@ export interface TrackOptions {
   flag?: FlagKey;
   /** Milliseconds for `latency`, a score from 0 to 5 for `feedback`, or the amount of a custom event. */
   value?: number;
-  /** The variant that the user received. The default is the one that the flag serves now. */
+  /** The variant that the user received. The default is the one that the request read, or else the current one. */
   variant?: string;
   /**
    * Details for an environment that keeps events, which the call copies. The event is kept without them if they have no
@@ -121,6 +121,24 @@ export interface TrackOptions {
    */
   metadata?: object;
 }
+
+/** The end of an HTTP request. */
+export interface RequestResult {
+  status: number;
+  /** Whether the handler threw, or the server cut the response. Express turns most exceptions into a status instead. */
+  threw: boolean;
+}
+
+/** The settings of a middleware. */
+export interface MiddlewareOptions<Request> {
+  /** Milliseconds after which a request whose response has not begun counts as an error. The default is 30,000. */
+  timeout?: number;
+  /** Whether a request has failed. The default is `threw || status >= 500`. */
+  isError?: (result: RequestResult, request: Request) => boolean;
+}
+
+/** A middleware for Express, Connect and `node:http`. It calls `next` at once, and passes on its result or error. */
+export type Middleware<Request, Response> = <T>(request: Request, response: Response, next: () => T) => T;
 
 /**
  * The methods that `Client` and `InMemoryFlags` share. Write your code against this type.
@@ -170,6 +188,17 @@ export interface Flags {
 
   /** Counts a built-in event of `options.flag`, or a custom event for all experiments that measure it. Never throws. */
   track(event: BuiltInEvent | (string & {}), context?: Context, options?: TrackOptions): void;
+  /**
+   * Returns a middleware that reports the latency and the failure of each request, for every flag that it reads.
+   * Repeated reads of a flag with the same user and variant count as one evaluation.
+   *
+   * @param contextOf Returns the request's context, which completes every context without a `targetingKey`.
+   * @throws {BanderaError} `invalidConfiguration`. The middleware itself never throws.
+   */
+  middleware<Request = any, Response = any>(
+    contextOf: (request: Request, response: Response) => Context | undefined,
+    options?: MiddlewareOptions<Request>,
+  ): Middleware<Request, Response>;
 
   /**
    * Waits until the flags are live. The wait ends early if the cluster rejects the client.

@@ -40,6 +40,10 @@ export function use(flags: Index.Flags, account: Account): ["light" | "dark", nu
   // @ts-expect-error: the flag is no Boolean.
   flags.isEnabled(theme);
   flags.isEnabled({ key: "menu", default: false }, { targetingKey: new Date() });
+  const measure = flags.middleware((request: { account: Account }) => request.account, {
+    isError: ({ status }, request) => status === 429 && request.account.targetingKey > 0,
+  });
+  measure({ account }, {}, () => "result").toUpperCase();
   // @ts-expect-error: there is no such event.
   flags.on("change", () => {});
   return [flags.details(theme, account).value, flags.details("seats", {}, { default: 5 }).value, flags.details("a").value];

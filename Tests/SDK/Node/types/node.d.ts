@@ -52,6 +52,13 @@ declare const URL: new (text: string) => Record<
   string
 >;
 
+declare module "node:async_hooks" {
+  class AsyncLocalStorage<Store> {
+    getStore(): Store | undefined;
+    run<T>(store: Store, callback: () => T): T;
+  }
+}
+
 declare module "node:crypto" {
   interface Hash {
     update(data: string | Uint8Array): this;
@@ -101,6 +108,14 @@ declare module "node:http" {
   interface IncomingMessage extends Readable {
     statusCode?: number;
     headers: IncomingHttpHeaders;
+    httpVersionMajor: number;
+    socket: Socket;
+  }
+  interface ServerResponse extends Record<"destroyed" | "headersSent" | "writableEnded", boolean> {
+    errored: Error | null;
+    end(...values: unknown[]): unknown;
+    write(...values: unknown[]): unknown;
+    once(event: "close" | "pipe", listener: () => void): this;
   }
   interface RequestOptions {
     method: string;
@@ -129,6 +144,8 @@ declare module "node:https" {
 
 declare module "node:net" {
   interface Socket {
+    errored: Error | null;
+    readableEnded: boolean;
     setNoDelay(): this;
     unref(): this;
     destroy(): this;

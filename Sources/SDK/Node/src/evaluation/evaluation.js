@@ -11,7 +11,7 @@ const STEPS_MAX = 10_000;
 /** @type {Attributes} */
 const EMPTY = Object.freeze({});
 
-/** The state of one evaluation. It never copies the context, and reads only what the flag names. */
+/** The state of one evaluation. It reads only what the flag names, and copies the context only in `detach`. */
 class Evaluation {
   /** @type {Flag | undefined} The flag, if it exists. */
   flag;
@@ -45,6 +45,20 @@ class Evaluation {
   /** The cluster's time, which is the same throughout the evaluation. */
   get time() {
     return (this.#time ??= this.#clock.now());
+  }
+
+  /** Makes `time` the current time again, for a later event. */
+  resetTime() {
+    this.#time = undefined;
+  }
+
+  /** Copies the context, which its owner may change before a later event. Never throws. */
+  detach() {
+    try {
+      this.context = { ...this.context };
+    } catch {
+      // A getter threw. The flag does not need it, or has failed already.
+    }
   }
 
   /**
