@@ -4,8 +4,8 @@ const { OTHERS, shorten } = require("./counts");
 
 /** @typedef {import("../evaluation/phase").Phase} Phase */
 /** @typedef {import("../evaluation/phase").Exposure & { event?: string }} Kind Has `arm`, `bypass` or `event`. */
-/** @typedef {{ flag: string, phase: number, time: number, count: number, sum?: number, [key: symbol]: number }} Totals */
-/** @typedef {Kind & Totals} ObservationRow */
+/** @typedef {{ flag: string, phase: number, time: number, count: number, sum?: number, [key: symbol]: number }} Sums */
+/** @typedef {Kind & Sums} ObservationRow */
 /** @typedef {{ flag: string, phase: number, dropped: number }} LossRow */
 /** @typedef {{ units: Map<string, ObservationRow[]>, loss: LossRow }} PhaseRows A unit's latest row of each kind. */
 
