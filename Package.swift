@@ -95,7 +95,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
         ),
         library("BanderaTesting", "BanderaClient Flags"),
-        library("BanderaHummingbird", "BanderaClient Flags Hummingbird"),
+        library("BanderaHummingbird", "BanderaClient Flags Hummingbird NIOHTTP1"),
     ],
     "Server": [
         library("SQLite", "CSQLite", safe: false),

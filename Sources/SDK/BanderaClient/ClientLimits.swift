@@ -104,6 +104,10 @@ package enum ClientLimits {
     package static let unitsPendingMax = 200_000
     /// Successive contexts of a client without rules whose events wait to be reported.
     package static let activitiesPendingMax = 64
+    /// Combinations of flag and context that a middleware reports for one request.
+    package static let readsPerRequestMax = 256
+    /// The longest time after which a middleware reports a request that has not ended.
+    static let requestTimeoutMax = Duration.seconds(86_400)
     /// How long the first connection waits for the last-known-good file.
     static let fileWaitMilliseconds: Int64 = 1_000
 }

@@ -15,6 +15,9 @@ extension EvaluationContext {
     /// Whether there may be a context of the task or of the program.
     static var isSurrounded: Bool { self.hasSurroundings.load(ordering: .relaxed) }
 
+    /// Makes all later evaluations look at the task and the program.
+    static func leaveFastPath() { self.hasSurroundings.store(true, ordering: .relaxed) }
+
     /// The context of the current task, such as the user of a request, or `nil` if none is set.
     public static var current: EvaluationContext? {
         self.isSurrounded ? self.ofTask : nil
@@ -25,7 +28,7 @@ extension EvaluationContext {
         get { self.ofProgram.withLock { $0 } }
         set {
             self.ofProgram.withLock { $0 = newValue }
-            self.hasSurroundings.store(true, ordering: .relaxed)
+            self.leaveFastPath()
         }
     }
 
@@ -34,7 +37,7 @@ extension EvaluationContext {
         _ context: EvaluationContext,
         operation: () throws -> Success
     ) rethrows -> Success {
-        self.hasSurroundings.store(true, ordering: .relaxed)
+        self.leaveFastPath()
         return try self.$ofTask.withValue(
             self.ofTask?.merging(context) ?? context,
             operation: operation
@@ -46,7 +49,7 @@ extension EvaluationContext {
         _ context: EvaluationContext,
         operation: () async throws -> Success
     ) async rethrows -> Success {
-        self.hasSurroundings.store(true, ordering: .relaxed)
+        self.leaveFastPath()
         return try await self.$ofTask.withValue(
             self.ofTask?.merging(context) ?? context,
             operation: operation

@@ -57,9 +57,7 @@ struct EvaluationCall {
         for context: borrowing EvaluationContext
     ) -> (EvaluationAnswer?, EvaluationDetails<Value>?) {
         let whole = context.whole(over: self.flags.contextDefaults)
-        guard !self.hooks.isEmpty else {
-            return (self.flags.evaluate(self.key, context: whole), nil)
-        }
+        guard !self.hooks.isEmpty else { return (self.answer(for: whole), nil) }
         let call = HookContext(
             flagKey: self.key,
             defaultValue: fallback.flagValue,
@@ -92,7 +90,7 @@ struct EvaluationCall {
                 guard let added = try self.hooks[index].before(call) else { continue }
                 call.context = call.context.merging(added)
             }
-            let answer = self.flags.evaluate(self.key, context: call.context)
+            let answer = self.answer(for: call.context)
             revision = answer.revision
             if let failure = failure(answer) { throw failure }
             let details = answer.told(of: self.key)
@@ -109,6 +107,12 @@ struct EvaluationCall {
             for index in self.hooks.indices.reversed() { self.hooks[index].finally(call, details) }
             return (nil, details)
         }
+    }
+
+    /// Evaluates the flag, through the request that a middleware measures if there is one.
+    private func answer(for context: EvaluationContext) -> EvaluationAnswer {
+        RequestReads.current?.evaluate(self.key, context, by: self.flags)
+            ?? self.flags.evaluate(self.key, context: context)
     }
 
     private func failure(_ code: EvaluationErrorCode) -> EvaluationFailure {
