@@ -485,8 +485,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "GatewayTests",
             """
-            BanderaClient BanderaClientProtocol BanderaValues BanderaWire CBanderaZlib Doors
-            FlagStore Flags Gateway NIOCore NIOEmbedded NIOHTTP1 Node PropertyTestKit
+            BanderaClient BanderaClientProtocol BanderaCompression BanderaValues BanderaWire
+            CBanderaZlib Doors FlagStore Flags Gateway NIOCore NIOEmbedded NIOHTTP1 Node PropertyTestKit
             RepositoryTestKit Service
             """
         ),
@@ -511,7 +511,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             VirtualCluster
             """
         ),
-        tests("RelayTests", "BanderaCrypto ClusterTestKit LocalCluster VirtualCluster"),
+        tests("RelayTests", "BanderaCrypto ClusterTestKit Flags LocalCluster VirtualCluster"),
     ],
     "Tools": [
         tests(

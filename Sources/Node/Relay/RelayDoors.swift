@@ -22,6 +22,7 @@ extension MountedDoors {
             host: relay,
             doors: [
                 OFREPDoor(host: relay),
+                OTLPDoor(host: relay, joiner: TraceJoiner()),
                 APIDoor(host: relay, streams: SDKStreams(node: id, region: region)),
                 RelayMonitoringDoor(relay: relay),
             ],
@@ -44,7 +45,7 @@ private struct RelayMonitoringDoor: WebDoor {
         let names = call.request.address.path
         guard names.count == 1, let path = MonitoringPath(rawValue: names[0]) else {
             let message =
-                "this is a relay, which serves /ofrep/v1, gRPC and SDKs; the rest is on the nodes"
+                "this is a relay, which serves /ofrep/v1, /v1/traces, gRPC and SDKs; the rest is on the nodes"
             return call.refuse(Status(code: .notFound, message: message))
         }
         guard call.request.verb == "GET" else { return call.refuse(.notAllowed(["GET", "HEAD"])) }

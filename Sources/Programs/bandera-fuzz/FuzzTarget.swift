@@ -46,6 +46,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("history") { HistoryFuzz.run($0) },
         FuzzTarget("web-request") { WebFuzz.run($0) },
         FuzzTarget("grpc") { GRPCFuzz.run($0) },
+        FuzzTarget("traces") { TraceFuzz.run($0) },
         FuzzTarget("mcp") { MCPFuzz.run($0) },
         FuzzTarget("guardrail") { GuardrailFuzz.run($0) },
         FuzzTarget("rule") { RuleFuzz.run($0) },

@@ -7,6 +7,7 @@ internal import Raft
 /// The state that the doors of all client loops share.
 final class DoorServices: Sendable {
     let streams: SDKStreams
+    let traces = TraceJoiner()
     let signIn: SignInSettings
     let drills: DrillFaults?
     let drillReports: DrillFolder?

@@ -31,6 +31,7 @@ package struct MountedDoors {
             doors: [
                 APIDoor(host: loop, streams: shared.streams),
                 OFREPDoor(host: loop),
+                OTLPDoor(host: loop, joiner: shared.traces),
                 MCPDoor(host: loop, tasks: tasks, version: ProductVersion.text),
                 PublishedDoor(host: loop),
                 PanelDoor(loop: loop, tasks: tasks, shared: shared),

@@ -4,13 +4,14 @@ internal import Service
 struct ResponseCounts: Sendable {
     /// The part of the HTTP port that a request was for.
     enum Door: UInt8, CaseIterable, Sendable {
-        case api, ofrep, grpc, mcp, panel, monitoring, other
+        case api, ofrep, otlp, grpc, mcp, panel, monitoring, other
 
         /// - Parameter root: the first part of the path.
         init(_ root: String?) {
             self =
                 switch root {
                 case "ofrep": .ofrep
+                case "v1": .otlp
                 case "api": .api
                 case "mcp": .mcp
                 case "panel": .panel

@@ -50,7 +50,8 @@ package enum OFREPRouter {
         )
     }
 
-    private static func environment(
+    /// The environment of the token, or the one that a header names.
+    static func environment(
         of request: WebRequest,
         _ authority: Authority
     ) throws(Status) -> EnvironmentID {

@@ -3,7 +3,7 @@ package final class RequestTasks {
     /// The limit that a request counts against.
     package struct Share: Hashable, Sendable {
         /// Kinds have separate limits, so that neither open tabs nor assistants block a change.
-        package enum Kind: Sendable { case page, livePage, assistant }
+        package enum Kind: Sendable { case page, livePage, assistant, traces }
 
         let organization: String
         let kind: Kind
@@ -14,6 +14,14 @@ package final class RequestTasks {
         }
 
         var isLive: Bool { self.kind == .livePage }
+
+        var limit: Int {
+            switch self.kind {
+            case .page, .assistant: GatewayLimits.tasksPerOrganizationMax
+            case .livePage: GatewayLimits.followedAnswersPerOrganizationMax
+            case .traces: OTLPLimits.batchesPerOrganizationMax
+            }
+        }
     }
 
     private var tasks: [ObjectIdentifier: Task<Void, Never>] = [:]
@@ -29,12 +37,8 @@ package final class RequestTasks {
     /// Counts a request against the limits of its organization and of this loop, if there is room.
     package func admit(_ call: WebCall, to share: Share) -> Bool {
         let others = self.shares.values
-        let ownMax =
-            share.isLive
-            ? GatewayLimits.followedAnswersPerOrganizationMax
-            : GatewayLimits.tasksPerOrganizationMax
         guard others.count(where: { $0.isLive == share.isLive }) < GatewayLimits.followedAnswersMax,
-            others.count(where: { $0 == share }) < ownMax
+            others.count(where: { $0 == share }) < share.limit
         else { return false }
         self.shares[ObjectIdentifier(call)] = share
         return true
