@@ -60,6 +60,6 @@ extension FlagStore {
 
 extension Proposal {
     fileprivate func releases(_ key: FlagKey) -> Bool {
-        self.plan != nil && self.subject == key.rawValue
+        self.plan != nil && !self.changesGuardrails && self.subject == key.rawValue
     }
 }

@@ -8,6 +8,14 @@ package struct ReleaseGate: Hashable, Sendable {
     package let approvalsMissing: UInt32
     /// How many evaluations must still be reported.
     package let evaluationsMissing: UInt64
+    /// The hours in which the next step can begin; `nil` for any time.
+    package var hours: WorkingHours?
+
+    /// When the next step can begin, at `now` or later, if only time is missing.
+    package func opening(from now: Timestamp) -> Timestamp {
+        let time = max(now, self.holdsUntil)
+        return self.hours?.opening(from: time) ?? time
+    }
 
     /// Whether only time is missing, or nothing.
     package var waitsForTimeOnly: Bool {
@@ -16,13 +24,17 @@ package struct ReleaseGate: Hashable, Sendable {
 
     /// Whether nothing is missing at `now`.
     package func isOpen(at now: Timestamp) -> Bool {
-        self.waitsForTimeOnly && self.holdsUntil <= now
+        self.waitsForTimeOnly && self.opening(from: now) == now
     }
 
     /// What is missing at `now`, for people; empty when nothing is.
     package func description(at now: Timestamp) -> String {
         var parts: [String] = []
         if self.holdsUntil > now { parts.append("its hold, until \(self.holdsUntil.rfc3339)") }
+        let opening = self.opening(from: now)
+        if opening > max(now, self.holdsUntil) {
+            parts.append("its working hours, until \(opening.rfc3339)")
+        }
         if self.approvalsMissing > 0 {
             parts.append(Self.counted(UInt64(self.approvalsMissing), "more approval"))
         }
@@ -77,7 +89,8 @@ extension Release {
         return ReleaseGate(
             holdsUntil: self.stepStartedAt.advanced(by: max(0, step.holdMilliseconds)),
             approvalsMissing: step.approvalsNeeded - min(step.approvalsNeeded, given),
-            evaluationsMissing: step.evaluationsMin - min(step.evaluationsMin, counted)
+            evaluationsMissing: step.evaluationsMin - min(step.evaluationsMin, counted),
+            hours: self.plan.hours(after: Int(self.step))
         )
     }
 
@@ -90,6 +103,6 @@ extension Release {
     package func nextDue(evaluations: UInt64) -> Timestamp? {
         guard self.state == .running, !self.isGuarded else { return nil }
         let gate = self.gate(evaluations: evaluations)
-        return gate.waitsForTimeOnly ? gate.holdsUntil : nil
+        return gate.waitsForTimeOnly ? gate.opening(from: gate.holdsUntil) : nil
     }
 }

@@ -102,6 +102,19 @@ extension Release {
         return .none
     }
 
+    /// Replaces the guardrails, and begins the hold again, so that they get a whole step of data.
+    package mutating func replaceGuardrails(
+        with guardrails: [Guardrail],
+        requireProof: Bool,
+        at now: Timestamp,
+        revision: Revision
+    ) {
+        (self.plan.guardrails, self.plan.requireProof) = (guardrails, requireProof)
+        self.stepStartedAt = now
+        if self.pausedAt != nil { self.pausedAt = now }
+        self.revision = revision
+    }
+
     /// Stops its clock; does nothing when it does not run.
     package mutating func pause(at now: Timestamp, revision: Revision) {
         guard self.state == .running else { return }
@@ -214,8 +227,10 @@ extension Release {
         var effect = StepEffect.none
         repeat {
             let startsAt = self.currentStep.flatMap { step -> Timestamp? in
-                // When people or evaluations opened a gate is not known: it is now.
-                guard step.approvalsNeeded == 0, step.evaluationsMin == 0, !self.isGuarded else {
+                // When people, evaluations or working hours opened a gate is not known: it is now.
+                guard step.approvalsNeeded == 0, step.evaluationsMin == 0, !self.isGuarded,
+                    self.plan.hours.isEmpty
+                else {
                     return nil
                 }
                 return self.gate(evaluations: evaluations).holdsUntil

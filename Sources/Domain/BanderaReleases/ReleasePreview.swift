@@ -28,7 +28,8 @@ extension ReleasePlan {
         var previews: [ReleasePreview] = []
         for (index, step) in self.steps.enumerated() {
             StepEffect(step).apply(to: &flag)
-            let end = time.advanced(by: max(0, step.holdMilliseconds))
+            let held = time.advanced(by: max(0, step.holdMilliseconds))
+            let end = self.hours(after: index)?.opening(from: held) ?? held
             previews.append(
                 ReleasePreview(
                     step: UInt32(index),

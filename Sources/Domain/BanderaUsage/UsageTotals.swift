@@ -39,6 +39,9 @@ package struct UsageTotals: Hashable, Sendable {
         self.lastUpdated = lastUpdated
     }
 
+    /// Whether a latency was ever reported.
+    package var hasLatencies: Bool { self.variations.contains { $0.counts.latencies > 0 } }
+
     /// Evaluations of all variations.
     package var evaluations: UInt64 {
         self.variations.reduce(0) { sum, variation in

@@ -87,6 +87,14 @@ extension FlagStore {
             try self.startExperiment(plan, of: key, in: environment, stamp)
         case .stopExperiment(let environment, let key, let winner):
             try self.stopExperiment(of: key, in: environment, winner: winner, stamp)
+        case .changeGuardrails(let environment, let key, let guardrails, let requireProof):
+            try self.changeGuardrails(
+                of: key,
+                in: environment,
+                to: guardrails,
+                requireProof: requireProof,
+                stamp
+            )
         case .steer(let command): try self.steer(command, stamp)
         case .putCodeScan(let scan): try self.put(scan, stamp)
         case .removeCodeScan(let environment, let repository):

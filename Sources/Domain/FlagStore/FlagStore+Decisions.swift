@@ -229,6 +229,15 @@ extension Proposal {
     package var change: SingleChange {
         let key = FlagKey(self.subject)
         if let command = self.experimentCommand { return .command(.tenancy(command)) }
+        if let plan = self.plan, self.changesGuardrails {
+            let kind = TenancyCommand.Kind.changeGuardrails(
+                self.environment,
+                key,
+                plan.guardrails,
+                requireProof: plan.requireProof
+            )
+            return .command(.tenancy(TenancyCommand(kind: kind)))
+        }
         if let plan = self.plan { return .command(.startRelease(self.environment, key, plan)) }
         if let segment = self.segment { return .command(.putSegment(self.environment, segment)) }
         if let setting = self.setting { return .command(.putEnvironment(setting)) }

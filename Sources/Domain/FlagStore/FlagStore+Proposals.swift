@@ -102,7 +102,8 @@ extension FlagStore {
         for effect in effects {
             switch effect {
             case .flag(let row)
-            where row.action == .releaseStart || self.changesServedValues(row):
+            where row.action == .releaseStart || self.changesGuardrails(row)
+                || self.changesServedValues(row):
                 return row.environment
             case .segment(let environment, let segment)
             where self.isServed(segment: segment.key, in: environment):
@@ -213,6 +214,11 @@ extension FlagStore {
                 if case .startRelease(_, _, let plan) = command {
                     var proposal = make(row.environment, .release, key, row.action, base: base)
                     proposal.plan = plan
+                    return proposal
+                }
+                if self.changesGuardrails(row) {
+                    var proposal = make(row.environment, .release, key, row.action, base: base)
+                    for case .release(let release) in effects { proposal.plan = release.plan }
                     return proposal
                 }
                 if case .tenancy(let command) = command, row.before?.phase != row.after.phase {

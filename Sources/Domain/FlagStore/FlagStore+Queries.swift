@@ -116,6 +116,11 @@ extension FlagStore {
         return (tenant.environments.count, tenant.companies.count, tenant.members.count)
     }
 
+    /// The distinct users of all flags of an organization, estimated.
+    package func users(of organization: String) -> UInt64 {
+        self.tenants[organization]?.users.estimate ?? 0
+    }
+
     /// A company of an organization; `nil` when there is none.
     package func company(_ id: String, of organization: String) -> Company? {
         self.tenants[organization]?.companies[id]
@@ -198,6 +203,13 @@ extension FlagStore {
     /// Everything that was ever reported of the environment's flags, sorted by flag.
     package func totals(in environment: EnvironmentID) -> [UsageTotals] {
         (self.states[environment]?.totals.values).map { $0.sorted { $0.flag < $1.flag } } ?? []
+    }
+
+    /// Whether latencies were reported of a flag of the environment whose last report is not older than `time`.
+    package func hasLatencies(in environment: EnvironmentID, since time: Timestamp) -> Bool {
+        self.states[environment]?.totals.values.contains {
+            $0.lastUpdated >= time && $0.hasLatencies
+        } ?? false
     }
 
     /// Everything that was ever reported of one flag; `nil` when nothing was.

@@ -8,7 +8,9 @@ extension FlagStore {
     /// Costs as much as there is due. A command that is proposed twice changes something once.
     package func due(now: Timestamp, limit: Int) -> [Command] {
         let early = self.earlyRecords(limit: limit)
-        let due = self.agenda.due(at: now, limit: limit - early.count)
+        let due = self.agenda.due(at: now, limit: limit - early.count) {
+            self.isWithinHours($0, at: now)
+        }
         // Sets that are due together get a bounded number of revisions, so that other writes go between them.
         var parts = 0
         let set = self.changeSets.deadlines.prefix(limit - early.count - due.count) { deadline in
@@ -17,6 +19,16 @@ extension FlagStore {
         }
         return early + due.compactMap { self.command(for: $0) }
             + set.map { .tenancy(TenancyCommand(kind: .runChangeSet($0.organization, $0.id))) }
+    }
+
+    /// False for a step whose approvals, evaluations or leader came after working hours.
+    private func isWithinHours(_ item: Agenda.Item, at now: Timestamp) -> Bool {
+        guard item.matter == .release,
+            let id = self.flag(item.environment, item.flag)?.flag.release,
+            let release = self.release(id, of: item.environment.organization),
+            let hours = release.plan.hours(after: Int(release.step))
+        else { return true }
+        return hours.opening(from: now) == now
     }
 
     private func command(for item: Agenda.Item) -> Command? {

@@ -117,6 +117,12 @@ extension FlagsLimits {
     public static let schemaStepsMax = 200_000
     /// The maximum number of steps in one release.
     public static let releaseStepsMax = 100
+    /// The bytes of the working hours of a release plan.
+    package static let hoursBytesMax = 128
+    /// The offsets from UTC in a release plan.
+    package static let utcOffsetsMax = 64
+    /// The days for which a release plan has the offsets of its time zone; the last one applies afterwards.
+    package static let utcOffsetDays: Int64 = 3 * 366
     /// The maximum number of allowed web origins for an environment's HTTP APIs.
     public static let webOriginsMax = 32
     /// The maximum number of approvals that one release step can require.

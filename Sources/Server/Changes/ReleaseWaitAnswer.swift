@@ -4,7 +4,7 @@ internal import BanderaReleases
 package import BanderaWire
 internal import Experiments
 package import FlagStore
-internal import Flags
+package import Flags
 internal import Measurement
 internal import Service
 
@@ -15,7 +15,7 @@ extension ReleaseWaitRequest {
         among waiters: ConcurrencyLimit
     ) async throws(Status) -> ReleaseWaitResponse {
         var timeout = Duration.milliseconds(try self.timeoutMilliseconds())
-        let first = try self.progress(in: context.store, isLast: timeout == .zero)
+        let first = try self.progress(in: context.store, at: context.now, isLast: timeout == .zero)
         guard first.outcome == .timedOut, timeout > .zero else { return first }
         try context.enter(waiters, for: self.environment.organization)
         if try await !context.call.extendDeadline(by: timeout) {
@@ -31,7 +31,7 @@ extension ReleaseWaitRequest {
             // The token may have been revoked since.
             let store = try await context.call.reauthorize(.waitForRelease(pinned))
             let isLast = runtime.uptime >= deadline
-            let progress = try pinned.progress(in: store, isLast: isLast)
+            let progress = try pinned.progress(in: store, at: context.host.now, isLast: isLast)
             if progress.outcome != .timedOut || isLast { return progress }
         }
     }
@@ -41,6 +41,7 @@ extension ReleaseWaitRequest {
     /// - Parameter isLast: whether the time is over. Only then is a held step analyzed.
     package func progress(
         in store: FlagStore,
+        at now: Timestamp? = nil,
         isLast: Bool = true
     ) throws(Status) -> ReleaseWaitResponse {
         let isLatest = self.release == .zero
@@ -55,6 +56,7 @@ extension ReleaseWaitRequest {
                     : "there is no release \(self.release) of flag \(self.key) in \(self.environment)"
             )
         }
+        let now = max(store.time, now ?? store.time)
         switch attempt {
         case .started(let release):
             return ReleaseWaitResponse(
@@ -62,7 +64,8 @@ extension ReleaseWaitRequest {
                 id: release.id,
                 summary: "release \(release.id) of flag \(self.key) is \(release.state.rawValue) "
                     + "at step \(Int(release.step) + 1) of \(release.plan.steps.count)"
-                    + Self.guardrailNote(on: release, in: store, explains: isLast),
+                    + (Self.hoursNote(on: release, at: now)
+                        ?? Self.guardrailNote(on: release, in: store, explains: isLast)),
                 release: release
             )
         case .proposed(let proposal):
@@ -81,6 +84,14 @@ extension ReleaseWaitRequest {
                         ? "has failed" : "is \(isOutdated ? "outdated" : set.state.rawValue)")
             )
         }
+    }
+
+    /// Until when working hours delay the next step; `nil` if they do not.
+    private static func hoursNote(on release: Release, at now: Timestamp) -> String? {
+        let gate = release.gate(evaluations: 0)
+        let opening = gate.opening(from: now)
+        guard release.state == .running, opening > max(now, gate.holdsUntil) else { return nil }
+        return " and waits for its working hours, until \(opening.rfc3339)"
     }
 
     /// Why guardrails hold the release or have stopped it; otherwise empty.

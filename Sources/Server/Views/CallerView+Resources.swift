@@ -11,7 +11,7 @@ extension CallerView {
     package func releasePlans(in environment: EnvironmentID) -> [NamedReleasePlan] {
         guard self.hasEnvironment(environment) else { return [] }
         return self.store(.readReleases, in: environment)?
-            .releasePlans(of: environment.organization) ?? []
+            .releasePlans(in: environment, at: self.now) ?? []
     }
 }
 

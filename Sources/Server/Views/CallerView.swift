@@ -73,7 +73,7 @@ extension CallerView {
     package func plan(_ writes: [WriteRequest]) throws(Status) -> PlanView {
         let completed = try writes.map { write throws(Status) in
             try write.checkCommand(at: self.format)
-            return try write.completed(on: self.store) ?? write
+            return try write.completed(on: self.store, node: self.node) ?? write
         }
         return try self.proposingIfNeeded { isProposal throws(Status) in
             var writes = completed

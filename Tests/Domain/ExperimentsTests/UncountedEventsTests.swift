@@ -81,10 +81,11 @@ struct UncountedEventsTests {
         #expect(text.contains("The late events") && text.contains("900 events arrived after"))
     }
 
-    @Test(arguments: [("error_rate margin=1pp", true), ("error_rate max=2%", false)])
-    func aStartNamesWhatItCannotSee(text: String, isUnchecked: Bool) throws {
-        let advice = self.wording.advice(on: [try Guardrail(text: text)], lastRollout: .all)
+    @Test(arguments: [true, false])
+    func aStartNamesWhatItCannotSee(endsWithAll: Bool) throws {
+        let guardrails = [try Guardrail(text: "error_rate max=2%")]
+        let advice = self.wording.advice(on: guardrails, lastRollout: endsWithAll ? .all : nil)
             .joined()
-        #expect(advice.contains("longest timeout") && advice.contains("100 %") == isUnchecked)
+        #expect(advice.contains("longest timeout") && advice.contains("100 %") == endsWithAll)
     }
 }

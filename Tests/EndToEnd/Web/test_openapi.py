@@ -118,7 +118,10 @@ def visit_releases(call):
     call("saveReleasePlan", {"plan": {"steps": steps}}, name="halves")
     call("releasePlans")
     call("fitReleasePlan", name="halves")
-    call.read("previewRelease", "startRelease")
+    call("previewRelease")
+    guardrails = [{"metric": {"event": "latency", "aggregation": "mean", "lower_is_better": True}, "threshold": 500}]
+    call("startRelease", {"steps": steps, "guardrails": guardrails, "hours": "Mon-Fri 09:00-17:00"})
+    call("changeGuardrails", {"guardrails": guardrails, "require_proof": True})
     call("controlRelease", {"step": 0}, action="pause")
     call("waitForRelease", **{"for": "paused"})
     call.read("releases", "getFlag", "emergencyRollback", "alertsPlatform")

@@ -36,7 +36,7 @@ struct ReleasePlanTests {
         #expect(plan["guardrails"].array.count == 1)
         try admin.run("release plan remove", "Día a día")
         let names = try admin.run("release plan list")["release_plans"].each("name")
-        #expect(names == ["careful", "quick"])
+        #expect(names == ["guarded", "careful", "quick"])
     }
 
     @Test func aPlanIsFittedAndStartedOverHTTP() throws {

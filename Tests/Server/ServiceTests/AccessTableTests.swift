@@ -155,6 +155,10 @@ struct AccessTableTests {
             (.emergencyRollback(Self.own, key), .releaseManager),
             (.tenancy(.init(kind: .startExperiment(Self.own, key, .init()))), .releaseManager),
             (.tenancy(.init(kind: .stopExperiment(Self.own, key, winner: ""))), .releaseManager),
+            (
+                .tenancy(.init(kind: .changeGuardrails(Self.own, key, [], requireProof: false))),
+                .releaseManager
+            ),
             (.controlRelease(Self.own, key, .pause, step: 0), .releaseManager),
             (
                 .setOverride(

@@ -290,6 +290,9 @@ struct RoleTableSamples {
         "release start": Self.write {
             .startRelease($0, Self.live, ReleasePlan(steps: [ReleaseStep(rollout: .all)]))
         },
+        "release guardrails": Self.tenancy {
+            .changeGuardrails($0, Self.live, [Guardrail(metric: .errorRate)], requireProof: false)
+        },
         "experiment start": Self.tenancy {
             .startExperiment($0, Self.live, ExperimentPlan(goal: .conversion))
         },

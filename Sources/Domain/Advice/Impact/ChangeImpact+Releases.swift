@@ -85,13 +85,14 @@ extension Release {
     fileprivate func stretches(from flag: Flag, at time: Timestamp) -> [Stretch] {
         let gate = self.gate(evaluations: self.evaluationsBefore)
         var needsPerson = gate.approvalsMissing > 0
-        var milliseconds = max(0, gate.holdsUntil.milliseconds(since: time))
+        var start = gate.opening(from: time)
         var flag = flag
         var stretches: [Stretch] = []
         for (index, step) in self.plan.steps.enumerated().dropFirst(Int(self.step) + 1) {
             defer {
                 needsPerson = needsPerson || step.approvalsNeeded > 0
-                milliseconds += step.holdMilliseconds
+                start = start.advanced(by: step.holdMilliseconds)
+                start = self.plan.hours(after: index)?.opening(from: start) ?? start
             }
             var before = flag
             StepEffect(step).apply(to: &flag)
@@ -107,7 +108,7 @@ extension Release {
                     before: before,
                     after: flag,
                     number: index + 1,
-                    milliseconds: milliseconds,
+                    milliseconds: start.milliseconds(since: time),
                     needsPerson: needsPerson,
                     narrows: narrows
                 )

@@ -12,6 +12,13 @@ extension FlagStore {
             return self.exceptionWarnings(of: key, in: environment)
                 + plan.guardrailWarnings(for: flag)
         case .tenancy(let command):
+            if case .changeGuardrails(let environment, let key, let guardrails, _) = command.kind {
+                guard let flag = self.flag(environment, key)?.flag, let id = flag.release,
+                    var plan = self.release(id, of: environment.organization)?.plan
+                else { return [] }
+                plan.guardrails = guardrails
+                return plan.guardrailWarnings(for: flag)
+            }
             guard case .startExperiment(let environment, let key, let plan) = command.kind else {
                 return []
             }
@@ -22,12 +29,10 @@ extension FlagStore {
             )
                 + plan.guardrails.capWarnings
         case .updateFlag(let environment, let key, let patch):
-            guard self.hasOpenExperiments, let flag = self.flag(environment, key)?.flag,
-                flag.phase != nil
+            guard self.hasOpenExperiments, self.flag(environment, key)?.flag.phase != nil
             else { return [] }
             let hasExceptions = patch.rules?.isEmpty == false || patch.targets?.isEmpty == false
-            let weights = flag.release == nil ? [] : patch.weights ?? []
-            return (hasExceptions ? [Self.unmeasured(key)] : []) + weights.poolingWarnings(for: key)
+            return hasExceptions ? [Self.unmeasured(key)] : []
         case .setOverride(let environment, let key, _):
             return self.flag(environment, key)?.flag.phase == nil ? [] : [Self.unmeasured(key)]
         default: return []

@@ -8,22 +8,17 @@ extension ReleasePlan {
         guard !self.guardrails.isEmpty else { return [] }
         let previews = self.preview(from: flag, startingAt: Timestamp(milliseconds: 0))
         let causes = [
-            self.comparisonWarnings(previews.map(\.rollout)), self.audienceWarnings(previews),
-            self.lastStepWarnings(previews),
+            self.comparisonWarnings(previews), self.audienceWarnings(previews),
+            self.controlWarnings(previews),
         ]
         return (causes.first { !$0.isEmpty } ?? []) + self.holdWarnings
             + self.guardrails.capWarnings
-            + flag.targeting.weights.poolingWarnings(for: flag.key)
     }
 
     /// The steps before the last that end as soon as they begin, counted from 0.
     package var stepsWithoutWait: [Int] {
         guard self.guardrails.isEmpty else { return [] }
-        return self.steps.indices.dropLast().filter {
-            let step = self.steps[$0]
-            return step.holdMilliseconds == 0 && step.evaluationsMin == 0
-                && step.approvalsNeeded == 0
-        }
+        return self.steps.indices.dropLast().filter { self.steps[$0].isBrief }
     }
 
     /// Names the step at which each run of such steps ends.
@@ -51,25 +46,21 @@ extension ReleasePlan {
         if !self.comparisons.isEmpty, rest.allSatisfy({ $0.rollout == .all }) {
             return self.comparisons.map { .guardrailMissesNewUsers($0 + 1, step + 1) }
         }
-        return rest.allSatisfy(\.isBrief) ? [.newUsersUnwatched(step + 1)] : []
+        return self.steps[step...].allSatisfy(\.isBrief) ? [.newUsersUnwatched(step + 1)] : []
     }
 
-    /// Warns of a last step at 100 % that ends before a comparison has data.
-    private func lastStepWarnings(_ previews: [ReleasePreview]) -> [Phrase] {
-        guard let last = previews.last, last.rollout == .all, last.isBrief else { return [] }
-        return self.comparisons.map { .guardrailLacksTime($0 + 1, previews.count) }
+    /// Warns of a step that waits at 100 %; a last step that ends at once needs no control group.
+    private func controlWarnings(_ previews: [ReleasePreview]) -> [Phrase] {
+        guard self.guardrails.contains(where: { $0.metric != nil }) else { return [] }
+        let step = previews.indices.first {
+            previews[$0].rollout == .all && !self.steps[$0].isBrief
+        }
+        return step.map { [.stepLacksControl($0 + 1)] } ?? []
     }
 
-    private func comparisonWarnings(_ rollouts: [RolloutPercentage]) -> [Phrase] {
-        guard rollouts.contains(where: { $0.thousandths > 0 && $0 != .all }) else {
-            return self.comparisons.map { .guardrailNeverChecked($0 + 1) }
-        }
-        let unwatched = zip(rollouts, self.steps).enumerated().first {
-            $1.0 == .all && $1.1.holdMilliseconds > 0
-        }
-        return unwatched.map { step in
-            self.comparisons.map { .guardrailLacksControl($0 + 1, step.offset + 1) }
-        } ?? []
+    private func comparisonWarnings(_ previews: [ReleasePreview]) -> [Phrase] {
+        previews.contains { $0.rollout.thousandths > 0 && $0.rollout != .all }
+            ? [] : self.comparisons.map { .guardrailNeverChecked($0 + 1) }
     }
 
     private var holdWarnings: [Phrase] {
@@ -81,11 +72,10 @@ extension ReleasePlan {
     }
 }
 
-extension ReleasePreview {
-    /// Whether the step waits for nothing but its guardrails.
+extension ReleaseStep {
+    /// Whether it waits for nothing but its guardrails.
     fileprivate var isBrief: Bool {
-        self.earliestEnd == self.earliestStart && self.approvals == 0 && !self.isManual
-            && self.evaluationsMin == 0
+        self.holdMilliseconds == 0 && self.evaluationsMin == 0 && self.approvalsNeeded == 0
     }
 }
 
@@ -106,12 +96,5 @@ extension [Guardrail] {
     /// Warns of caps that keep a guardrail from ever passing.
     var capWarnings: [Phrase] {
         self.indices.filter { self[$0].isDisabledByCap }.map { .guardrailDisabledByCap($0 + 1) }
-    }
-}
-
-extension [WeightedVariation] {
-    /// Warns that a guarded release measures several variations as one arm.
-    func poolingWarnings(for key: FlagKey) -> [Phrase] {
-        self.count { $0.weight > 0 } > 1 ? [.variationsPooled(key)] : []
     }
 }

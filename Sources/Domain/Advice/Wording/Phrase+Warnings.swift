@@ -144,23 +144,11 @@ extension Phrase {
         es:
             "el guardrail {0} nunca puede cumplirse: su tope (cap) no supera su máximo; sube o quita el tope"
     )
-    static let variationsPooled = Phrase(
+    static let stepLacksControl = Phrase(
         en:
-            "the guardrails measure all variations of {0} together, so harm in a small one can pass unless its error rate shows it; an experiment checks each of them",
+            "step {0} waits at 100 %, without a control group: a threshold cannot tell an outage from harm, and a comparison cannot roll back; wait at 90 % instead, and end with 100 %",
         es:
-            "los guardrails miden juntas todas las variaciones de {0}, así que el daño en una pequeña puede pasar inadvertido si su tasa de errores no lo muestra; un experimento revisa cada una"
-    )
-    static let guardrailLacksControl = Phrase(
-        en:
-            "guardrail {0} can only hold step {1} and warn: at 100 % it compares with an earlier control group; to roll back, add a guardrail with a threshold",
-        es:
-            "el guardrail {0} solo puede retener el paso {1} y advertir: al 100 % compara con un grupo de control anterior; para hacer rollback, agrega un guardrail con un umbral"
-    )
-    static let guardrailLacksTime = Phrase(
-        en:
-            "guardrail {0} cannot check step {1}: at 100 % it does not wait for data; give that step a hold time",
-        es:
-            "el guardrail {0} no puede revisar el paso {1}: al 100 % no espera datos; dale a ese paso un tiempo de espera"
+            "el paso {0} espera al 100 %, sin grupo de control: un umbral no distingue una caída general de un daño, y una comparación no puede hacer rollback; espera al 90 % y termina con 100 %"
     )
     static let guardrailNeverChecked = Phrase(
         en:

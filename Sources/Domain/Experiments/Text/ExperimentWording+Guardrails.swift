@@ -110,12 +110,11 @@ extension ExperimentWording {
                 )
             )
         }
-        if lastRollout == .all, !guardrails.isEmpty, guardrails.allSatisfy({ $0.threshold == nil })
-        {
+        if lastRollout == .all, !guardrails.isEmpty {
             advice.append(
                 self.say(
-                    "No guardrail can roll back at 100 %: there is no control group. For that, add a threshold and a hold time.",
-                    "Ningún guardrail puede hacer rollback al 100 %: no hay grupo de control. Para eso, agrega un umbral y un tiempo de espera."
+                    "The guardrails end with the release: afterwards, they do not watch the flag at 100 %.",
+                    "Los guardrails terminan con el lanzamiento: después no vigilan el flag al 100 %."
                 )
             )
         }

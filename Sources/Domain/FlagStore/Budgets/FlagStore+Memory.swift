@@ -90,6 +90,7 @@ extension FlagStore {
         case .changeOverrides(let environment, let key, _, let set):
             self.bytes(addedBy: set, to: key, in: environment, &isSpare)
         case .startExperiment(_, _, let plan): Weights.record + plan.packedWeight
+        case .changeGuardrails(_, _, let guardrails, _): guardrails.packedWeight
         case .putCodeScan(let scan):
             scan.weight - (self.states[scan.environment]?.codeScans[scan.repository]?.weight ?? 0)
         case .commentOnProposal(_, _, let message): Weights.record + message.utf8.count

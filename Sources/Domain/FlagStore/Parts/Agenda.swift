@@ -33,8 +33,14 @@ struct Agenda: Sendable {
     var first: Timestamp? { self.items.first?.time }
 
     /// What is due at `now`, in order, at most so many.
-    func due(at now: Timestamp, limit: Int) -> [Item] {
-        self.items.prefix(limit) { $0.time <= now }
+    func due(at now: Timestamp, limit: Int, where isReady: (Item) -> Bool) -> [Item] {
+        var due: [Item] = []
+        self.items.visit { item in
+            guard due.count < limit, item.time <= now else { return false }
+            if isReady(item) { due.append(item) }
+            return true
+        }
+        return due
     }
 
     /// Moves a matter from one time to another; `nil` means that it is not on the agenda.

@@ -98,6 +98,18 @@ extension Phrase {
         es:
             "el flag {0} está {1}: un lanzamiento solo avanza mientras su flag está activo y encendido"
     )
+    static let releaseUnguarded = Phrase(
+        en:
+            "release {0} of flag {1} has no guardrails, and cannot get any: abort it, and start one with guardrails",
+        es:
+            "el lanzamiento {0} del flag {1} no tiene guardrails y no se le pueden agregar: abórtalo e inicia uno con guardrails"
+    )
+    static let lastGuardrailStays = Phrase(
+        en:
+            "release {0} of flag {1} must keep a guardrail: add the action warn to one that should not hold or stop the release",
+        es:
+            "el lanzamiento {0} del flag {1} debe conservar un guardrail: usa la acción warn en uno que no deba retener ni detener el lanzamiento"
+    )
     static let releaseRuns = Phrase(
         en:
             "release {0} decides who gets flag {1}: abort it first (release abort), or roll the flag back",

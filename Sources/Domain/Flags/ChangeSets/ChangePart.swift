@@ -41,7 +41,9 @@ package struct ChangePart: Hashable, Sendable {
             .flag
         case .tenancy(let command):
             switch command.kind {
-            case .deleteFlag, .changeOverrides, .startExperiment, .stopExperiment: .flag
+            case .deleteFlag, .changeOverrides, .startExperiment, .stopExperiment,
+                .changeGuardrails:
+                .flag
             default: nil
             }
         default: nil

@@ -262,6 +262,10 @@ extension TenancyCommand {
         case startExperiment(EnvironmentID, FlagKey, ExperimentPlan)
         /// Stop the experiment of a flag.
         case stopExperiment(EnvironmentID, FlagKey, winner: String)
+        /// Replace the guardrails of a running release.
+        ///
+        /// Its current step starts again, with fresh data.
+        case changeGuardrails(EnvironmentID, FlagKey, [Guardrail], requireProof: Bool)
         /// Only for nodes: record a decision or a result of an experiment.
         case steer(SteeringCommand)
         /// Only for nodes: store parts of a change set that is too large for one log entry.
@@ -298,6 +302,7 @@ extension TenancyCommand {
         case .setRetention: nil
         case .startExperiment(let environment, _, _): environment
         case .stopExperiment(let environment, _, _): environment
+        case .changeGuardrails(let environment, _, _, _): environment
         case .steer(let value): value.environment
         case .stageChanges: nil
         case .submitChanges: nil
@@ -325,6 +330,7 @@ extension TenancyCommand {
         case .setRetention: ""
         case .startExperiment(let environment, _, _): environment.organization
         case .stopExperiment(let environment, _, _): environment.organization
+        case .changeGuardrails(let environment, _, _, _): environment.organization
         case .steer(let value): value.environment.organization
         case .stageChanges(let value): value.organization
         case .submitChanges(let value): value.organization
@@ -355,6 +361,7 @@ extension TenancyCommand {
         case .setRetention: .managePlatform
         case .startExperiment: .release
         case .stopExperiment: .release
+        case .changeGuardrails: .release
         case .steer: .manageCluster
         case .stageChanges: .openSession
         case .submitChanges: .openSession
@@ -383,6 +390,7 @@ extension TenancyCommand {
         case .setRetention: ("set", "retention", "")
         case .startExperiment(_, let flag, _): ("start", "experiment", flag.rawValue)
         case .stopExperiment(_, let flag, _): ("stop", "experiment", flag.rawValue)
+        case .changeGuardrails(_, let flag, _, _): ("change", "guardrails", flag.rawValue)
         case .steer(let value): ("steer", "experiment", value.flag.rawValue)
         case .stageChanges: ("stage", "change_set", "")
         case .submitChanges: ("submit", "change_set", "")

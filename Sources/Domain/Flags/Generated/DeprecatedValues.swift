@@ -329,36 +329,61 @@ public struct ReleasePlan: Hashable, Sendable {
     ///
     /// That can take thousands of users.
     public var requireProof: Bool
+    /// The working hours in which steps after the first begin, such as `Mon-Fri 09:00-17:00
+    /// Europe/Madrid`.
+    ///
+    /// The default time zone is the organization's. Empty = at any time.
+    public var hours: String
+    /// The offsets of that time zone, in order.
+    ///
+    /// The node sets them when it receives the start of a release.
+    public var utcOffsets: [UtcOffset]
 
     /// Creates a value without validating it.
     public init(
         steps: [ReleaseStep],
         guardrails: [Guardrail] = [],
         serversOnly: Bool = false,
-        requireProof: Bool = false
+        requireProof: Bool = false,
+        hours: String = "",
+        utcOffsets: [UtcOffset] = []
     ) {
         self.steps = steps
         self.guardrails = guardrails
         self.serversOnly = serversOnly
         self.requireProof = requireProof
+        self.hours = hours
+        self.utcOffsets = utcOffsets
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.steps == rhs.steps && lhs.guardrails == rhs.guardrails
+            && lhs.serversOnly == rhs.serversOnly && lhs.requireProof == rhs.requireProof
+            && lhs.hours.isSame(as: rhs.hours) && lhs.utcOffsets == rhs.utcOffsets
     }
 }
 
 extension ReleasePlan: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 4 + self.steps.packedBytesMax + self.guardrails.packedBytesMax
+        fieldBytesMax * 6 + self.steps.packedBytesMax + self.guardrails.packedBytesMax
+            + self.hours.packedBytesMax + self.utcOffsets.packedBytesMax
     }
 }
 
 extension ReleasePlan: Documented {
-    private static let names = ["steps", "guardrails", "servers_only", "require_proof"]
+    private static let names = [
+        "steps", "guardrails", "servers_only", "require_proof", "hours", "utc_offsets",
+    ]
 
-    /// An object of `steps`, `guardrails`, `servers_only`, `require_proof`.
+    /// An object of `steps`, `guardrails`, `servers_only`, `require_proof`, `hours`,
+    /// `utc_offsets`.
     public var document: Value {
         .document([
             "steps": .array(self.steps.map(\.document)), "guardrails": .documents(self.guardrails),
             "servers_only": .ifTrue(self.serversOnly), "require_proof": .ifTrue(self.requireProof),
+            "hours": .text(self.hours), "utc_offsets": .documents(self.utcOffsets),
         ])
     }
 
@@ -373,8 +398,51 @@ extension ReleasePlan: Documented {
             steps: try reader.items("steps"),
             guardrails: try reader.items("guardrails"),
             serversOnly: try reader.bool("servers_only", default: false),
-            requireProof: try reader.bool("require_proof", default: false)
+            requireProof: try reader.bool("require_proof", default: false),
+            hours: try reader.text("hours", default: ""),
+            utcOffsets: try reader.items("utc_offsets")
         )
+    }
+}
+
+/// The offset of a time zone from UTC, from a time on.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
+public struct UtcOffset: Hashable, Sendable {
+    /// The time from which it applies.
+    public var since: Timestamp
+    /// The minutes by which the zone is ahead of UTC.
+    public var minutes: Int64
+
+    /// Creates a value without validating it.
+    public init(since: Timestamp, minutes: Int64) {
+        self.since = since
+        self.minutes = minutes
+    }
+}
+
+extension UtcOffset: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 2 }
+}
+
+extension UtcOffset: Documented {
+    private static let names = ["since", "minutes"]
+
+    /// An object of `since`, `minutes`.
+    public var document: Value {
+        .document(["since": .moment(self.since), "minutes": .whole(self.minutes)])
+    }
+
+    /// Creates a value from its document.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "an offset from UTC", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(since: try reader.moment("since"), minutes: try reader.whole("minutes"))
     }
 }
 

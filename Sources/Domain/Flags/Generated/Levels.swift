@@ -50,6 +50,7 @@ extension TenancyCommand {
         case .setRetention: 4
         case .startExperiment(_, _, let plan): max(2, plan.formatLevel)
         case .stopExperiment: 2
+        case .changeGuardrails(_, _, let guardrails, _): max(4, guardrails.formatLevel)
         case .steer(let value): max(2, value.formatLevel)
         case .stageChanges(let value): max(3, value.formatLevel)
         case .submitChanges(let value): max(3, value.formatLevel)
@@ -146,6 +147,8 @@ extension ReleasePlan {
         for one in self.guardrails { level = Swift.max(level, one.formatLevel) }
         if self.serversOnly { level = Swift.max(level, 3) }
         if self.requireProof { level = Swift.max(level, 4) }
+        if !self.hours.isEmpty { level = Swift.max(level, 4) }
+        if !self.utcOffsets.isEmpty { level = Swift.max(level, 4) }
         return level
     }
 }

@@ -8,6 +8,10 @@ extension ReleasePlan {
         }
         try TextRules.checkCount(self.steps.count, .steps, max: FlagsLimits.releaseStepsMax)
         try Guardrail.validate(self.guardrails)
+        if !self.hours.isEmpty { _ = try WorkingHours(text: self.hours) }
+        guard self.utcOffsets.count <= FlagsLimits.utcOffsetsMax,
+            self.utcOffsets.allSatisfy({ $0.minutes.magnitude <= 24 * 60 })
+        else { throw FlagsError(.invalidPlan, .invalidOffsets) }
         for index in self.steps.indices {
             do {
                 try self.steps[index].validate()

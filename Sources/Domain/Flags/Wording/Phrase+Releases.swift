@@ -2,6 +2,16 @@ internal import BanderaValues
 
 /// Releases, proposals and approvals.
 extension Phrase {
+    static let invalidHours = Phrase(
+        en:
+            "invalid working hours {0}: write days, a span within one day, and optionally a time zone, such as Mon-Fri 09:00-17:00 Europe/Madrid",
+        es:
+            "horario laboral no válido {0}: escribe los días (en inglés), un intervalo dentro de un día y, si quieres, una zona horaria, como Mon-Fri 09:00-17:00 Europe/Madrid"
+    )
+    static let invalidOffsets = Phrase(
+        en: "invalid utc_offsets in the release plan: omit them, because the node sets them",
+        es: "utc_offsets no válidos en el plan de lanzamiento: omítelos, porque los define el nodo"
+    )
     static let noSteps = Phrase(
         en: "a release plan needs at least one step",
         es: "un plan de lanzamiento necesita al menos un paso"

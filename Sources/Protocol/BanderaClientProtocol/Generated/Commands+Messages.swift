@@ -513,6 +513,15 @@ extension TenancyCommand.Kind {
                 message.flag = arena.flagID(environment, flag)
                 message.winner = arena.bytes(winner)
             }
+        case .changeGuardrails(let environment, let flag, let guardrails, let requireProof):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_GUARDRAILS
+            message.change_guardrails = arena.message(bandera__v1__change_guardrails__init) {
+                message in
+                message.flag = arena.flagID(environment, flag)
+                message.n_guardrails = guardrails.count
+                message.guardrails = arena.messages(guardrails)
+                message.require_proof = requireProof ? 1 : 0
+            }
         case .steer(let value):
             message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_STEER
             message.steer = value.build(in: arena)
@@ -627,6 +636,19 @@ extension TenancyCommand.Kind {
                 try readPlace(of: raw.flag),
                 try readKey(of: raw.flag),
                 winner: try raw.winner.identifier("winner")
+            )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_GUARDRAILS:
+            let raw = try require(message.change_guardrails, "change guardrails").pointee
+            self = .changeGuardrails(
+                try readPlace(of: raw.flag),
+                try readKey(of: raw.flag),
+                try readMessages(
+                    raw.n_guardrails,
+                    raw.guardrails,
+                    max: ListMax.guardrail,
+                    "guardrails"
+                ),
+                requireProof: raw.require_proof != 0
             )
         case BANDERA__V1__TENANCY_COMMAND__KIND_STEER:
             self = .steer(try readMessage(message.steer, "steer"))

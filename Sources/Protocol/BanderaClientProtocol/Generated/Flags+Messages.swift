@@ -407,6 +407,9 @@ extension ReleasePlan: WireStruct {
         message.guardrails = arena.messages(self.guardrails)
         message.servers_only = self.serversOnly ? 1 : 0
         message.require_proof = self.requireProof ? 1 : 0
+        message.hours = arena.bytes(self.hours)
+        message.n_utc_offsets = self.utcOffsets.count
+        message.utc_offsets = arena.messages(self.utcOffsets)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ReleasePlan>) throws(WireError) {
@@ -420,8 +423,32 @@ extension ReleasePlan: WireStruct {
                 "guardrails"
             ),
             serversOnly: raw.servers_only != 0,
-            requireProof: raw.require_proof != 0
+            requireProof: raw.require_proof != 0,
+            hours: try raw.hours.identifier("hours"),
+            utcOffsets: try readMessages(
+                raw.n_utc_offsets,
+                raw.utc_offsets,
+                max: ListMax.utcOffset,
+                "utc offsets"
+            )
         )
+    }
+}
+
+extension UtcOffset: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__UtcOffset>?)
+    {
+        bandera__flags__v1__utc_offset__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__UtcOffset, in arena: Arena) {
+        message.since_ms = self.since.milliseconds
+        message.minutes = self.minutes
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__UtcOffset>) throws(WireError) {
+        let raw = message.pointee
+        self.init(since: Timestamp(milliseconds: raw.since_ms), minutes: raw.minutes)
     }
 }
 

@@ -16,6 +16,7 @@ package enum ListMax {
     package static let clause = 256
     package static let segmentRule = 1_024
     package static let segment = 16_384
+    package static let utcOffset = 64
     package static let guardrail = 64
     package static let releaseStep = 1_024
     package static let releaseApproval = 16_384

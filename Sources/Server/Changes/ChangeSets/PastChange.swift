@@ -73,6 +73,31 @@ struct PastChange {
         }
     }
 
+    /// The plan of a release before and after this change of its flag; `nil` if the release did not change.
+    func plans(
+        ofRelease id: Revision,
+        in organization: String,
+        _ ledger: Ledger
+    ) throws(Status) -> (before: ReleasePlan, after: ReleasePlan)? {
+        var selection = AuditSelection(
+            organization: organization,
+            kind: ObjectHistoryRow.Kind.release.rawValue,
+            subject: id.description
+        )
+        selection.after = HistoryRowID(firstOf: self.revisions.lowerBound).rawValue - 1
+        selection.before = HistoryRowID(after: self.revisions.upperBound).rawValue
+        let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
+        func plan(_ json: String?) -> ReleasePlan? {
+            json.flatMap { try? Self.members($0)["plan"] }.flatMap {
+                try? ReleasePlan(document: $0)
+            }
+        }
+        guard let before = plan(page.rows.first?.link.before),
+            let after = plan(page.rows.last?.link.after)
+        else { return nil }
+        return (before, after)
+    }
+
     private static func revisions(
         of id: Revision,
         in organization: String,

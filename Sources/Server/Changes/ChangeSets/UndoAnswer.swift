@@ -123,8 +123,8 @@ extension AuditRow {
 private struct Undoing {
     /// The order of the writes: an object returns before, and goes after, those that refer to it.
     enum Stage: CaseIterable {
-        case restorePlans, restoreObjects, unarchiveFlags, updateFlags, archiveFlags, removeObjects
-        case removePlans
+        case restorePlans, restoreObjects, unarchiveFlags, updateFlags, restoreGuardrails
+        case archiveFlags, removeObjects, removePlans
     }
 
     /// The members that every change sets.
@@ -244,6 +244,9 @@ private struct Undoing {
             return try self.archive(present, created: later, change, in: environment)
         }
         try self.checkProcesses(earlier, later, present, change)
+        if let id = later.release, id == earlier.release, earlier.phase != later.phase {
+            try self.addGuardrails(ofRelease: id, change, in: environment)
+        }
         var current = present.definition
         var wanted = try self.reverting(current, from: later.definition, to: earlier, change)
         if present.isArchived {
@@ -271,6 +274,38 @@ private struct Undoing {
             from: current,
             at: present.revision,
             in: environment
+        )
+    }
+
+    /// Gives a release the guardrails that it had before the change, if that replaced them.
+    private mutating func addGuardrails(
+        ofRelease id: Revision,
+        _ change: PastChange,
+        in environment: EnvironmentID
+    ) throws(Status) {
+        func same(_ one: ReleasePlan, _ other: ReleasePlan) -> Bool {
+            one.guardrails == other.guardrails && one.requireProof == other.requireProof
+        }
+        guard
+            let (before, after) = try change.plans(
+                ofRelease: id,
+                in: self.organization,
+                self.ledger
+            ),
+            !same(before, after)
+        else { return }
+        guard let release = self.context.store.release(id, of: self.organization),
+            release.isUnfinished, !same(release.plan, before)
+        else { return }
+        try change.checkUnchanged(same(release.plan, after) ? [] : ["guardrails"])
+        let kind = TenancyCommand.Kind.changeGuardrails(
+            environment,
+            release.flag,
+            before.guardrails,
+            requireProof: before.requireProof
+        )
+        self.stages[.restoreGuardrails, default: []].append(
+            WriteRequest(command: .tenancy(TenancyCommand(kind: kind)))
         )
     }
 

@@ -139,7 +139,12 @@ extension ChangePlan {
             }
             try write.checkCommand(at: run.store.cluster.format)
             let past = try context.flag(restoredBy: write.command, in: run.store)
-            return try write.completed(on: run.store, restoring: past, &patterns) ?? write
+            return try write.completed(
+                on: run.store,
+                node: context.node,
+                restoring: past,
+                &patterns
+            ) ?? write
         } catch {
             throw Status(
                 code: error.code,

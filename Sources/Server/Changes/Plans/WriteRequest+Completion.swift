@@ -4,25 +4,27 @@ package import BanderaWire
 package import FlagStore
 package import Flags
 internal import Measurement
-internal import Service
+package import Service
 
 /// The steps that single writes and the parts of change sets share.
 extension WriteRequest {
     /// The write as a node logs it; `nil` if it stays as it is.
     ///
     /// - Parameter past: the flag that it restores, from the records.
-    /// - Throws: if a regular expression does not compile, or a saved metric does not exist.
+    /// - Throws: if a regular expression does not compile, or a saved metric or a time zone does not exist.
     package func completed(
         on store: FlagStore,
+        node: NodeProfile,
         restoring past: Flag? = nil
     ) throws(Status) -> WriteRequest? {
         var patterns = PatternBudget()
-        return try self.completed(on: store, restoring: past, &patterns)
+        return try self.completed(on: store, node: node, restoring: past, &patterns)
     }
 
     /// The same for one of several writes that share a budget.
     func completed(
         on store: FlagStore,
+        node: NodeProfile,
         restoring past: Flag?,
         _ patterns: inout PatternBudget
     ) throws(Status) -> WriteRequest? {
@@ -50,6 +52,10 @@ extension WriteRequest {
         } catch {
             throw .invalid(error.phrase)
         }
+        if case .startRelease(let environment, let key, let given) = command ?? self.command {
+            let plan = try given.resolvingHours(of: environment.organization, in: store, node: node)
+            if plan != given { command = .startRelease(environment, key, plan) }
+        }
         guard let command else { return nil }
         var completed = self
         completed.command = command
@@ -71,6 +77,14 @@ extension WriteRequest {
         )
         all += store.startDateWarnings(about: self.command, now: time)
         all += store.skipWarnings(about: self.command, source: context.signals, now: time)
+        if case .startRelease(let environment, let key, let plan) = self.command {
+            all += store.detectionWarnings(
+                about: plan,
+                of: key,
+                in: environment,
+                for: context.caller.authority
+            )
+        }
         all += context.clientLevels.warnings(about: self.command, in: store)
         if self.writesFloats, let lost = store.lostFloatsWarning(about: self.command) {
             all.append(lost)

@@ -1,6 +1,7 @@
 package import BanderaClientProtocol
+internal import Experiments
 internal import FlagStore
-internal import Flags
+package import Flags
 
 extension NamedReleasePlan {
     /// The saved plans of an organization.
@@ -10,15 +11,27 @@ extension NamedReleasePlan {
     /// The bytes of a plan as JSON.
     static let bytesMax = 16 << 10
 
+    /// The plan of a release that names none.
+    package static let defaultName = "guarded"
+    /// For how long the latencies of one flag suggest that the environment reports them for all.
+    fileprivate static let latencyMemoryMilliseconds: Int64 = 86_400_000
+
     /// The plans that every organization has.
     static let builtIn = [
+        // The step at 90 % keeps a control group until the last hold, to tell an outage from harm.
+        Self.builtIn(
+            Self.defaultName,
+            [(5, 30, 0), (25, 60, 0), (50, 60, 0), (90, 30, 0), (100, 0, 0)],
+            guardrails: [Guardrail(metric: .errorRate, threshold: 0.02)]
+        ),
         Self.builtIn("careful", [(5, 1_440, 0), (25, 1_440, 1), (50, 2_880, 0), (100, 0, 0)]),
         Self.builtIn("quick", [(10, 30, 0), (50, 60, 0), (100, 0, 0)]),
     ]
 
     private static func builtIn(
         _ name: String,
-        _ steps: [(percent: UInt32, minutes: Int64, approvals: UInt32)]
+        _ steps: [(percent: UInt32, minutes: Int64, approvals: UInt32)],
+        guardrails: [Guardrail] = []
     ) -> NamedReleasePlan {
         let steps = steps.map {
             ReleaseStep(
@@ -27,7 +40,11 @@ extension NamedReleasePlan {
                 approvals: $0.approvals
             )
         }
-        return NamedReleasePlan(name: name, plan: ReleasePlan(steps: steps), isBuiltIn: true)
+        return NamedReleasePlan(
+            name: name,
+            plan: ReleasePlan(steps: steps, guardrails: guardrails),
+            isBuiltIn: true
+        )
     }
 
     /// Whether it has this name, in any letter case.
@@ -74,7 +91,31 @@ extension FlagStore {
     package func releasePlans(of organization: String) -> [NamedReleasePlan] {
         let saved = self.resources(NamedReleasePlan.kind, of: organization)
             .compactMap { NamedReleasePlan($0) }
-        return NamedReleasePlan.builtIn
+        // A plan that was saved before a built-in one got its name stays in use.
+        return NamedReleasePlan.builtIn.filter { own in !saved.contains { $0.isNamed(own.name) } }
             + saved.sorted { $0.name.lowercased() < $1.name.lowercased() }
+    }
+
+    /// The same for an environment: the default plan also guards latency if that is reported.
+    ///
+    /// A guardrail whose event never comes would hold the first step.
+    package func releasePlans(
+        in environment: EnvironmentID,
+        for key: FlagKey? = nil,
+        at now: Timestamp
+    ) -> [NamedReleasePlan] {
+        var plans = self.releasePlans(of: environment.organization)
+        let latency = try? Guardrail(text: "p95(latency) margin=25%")
+        let lately = now.advanced(by: -NamedReleasePlan.latencyMemoryMilliseconds)
+        if let latency, self.cluster.format >= FormatLevel.fourth,
+            let index = plans.firstIndex(where: {
+                $0.isBuiltIn && $0.name == NamedReleasePlan.defaultName
+            }),
+            key.flatMap({ self.totals(environment, $0) })?.hasLatencies == true
+                || self.hasLatencies(in: environment, since: lately)
+        {
+            plans[index].plan.guardrails.append(latency)
+        }
+        return plans
     }
 }

@@ -21,8 +21,8 @@ extension FitReleasePlanRequest: ServedRequest {
         guard let flag = store.flag(self.environment, self.key)?.flag else {
             throw .noFlag(self.key, self.environment)
         }
-        guard
-            let named = store.releasePlans(of: organization).first(where: { $0.isNamed(self.name) })
+        let plans = store.releasePlans(in: self.environment, for: self.key, at: context.now)
+        guard let named = plans.first(where: { $0.isNamed(self.name) })
         else { throw .noReleasePlan(self.name, of: organization) }
         guard let plan = named.plan.fitted(to: flag, at: context.now) else {
             throw Status(
@@ -43,6 +43,7 @@ extension SaveReleasePlanRequest: ServedRequest {
             throw .invalid(error.phrase)
         }
         let store = context.store
+        _ = try self.plan.resolvingHours(of: self.organization, in: store, node: context.node)
         let kind = NamedReleasePlan.kind
         let present = try store.resource(ofReleasePlan: self.name, of: self.organization)
         let countMax = NamedReleasePlan.countMax
@@ -86,12 +87,13 @@ extension FlagStore {
         ofReleasePlan name: String,
         of organization: String
     ) throws(Status) -> Resource? {
-        guard !NamedReleasePlan.builtIn.contains(where: { $0.isNamed(name) }) else {
-            throw .invalid(.releasePlanBuiltIn(TextRules.quoted(name)))
-        }
-        return self.resources(NamedReleasePlan.kind, of: organization).first {
+        let saved = self.resources(NamedReleasePlan.kind, of: organization).first {
             NamedReleasePlan($0)?.isNamed(name) == true
         }
+        guard saved != nil || !NamedReleasePlan.builtIn.contains(where: { $0.isNamed(name) }) else {
+            throw .invalid(.releasePlanBuiltIn(TextRules.quoted(name)))
+        }
+        return saved
     }
 }
 

@@ -16,10 +16,19 @@ extension PreviewReleaseRequest: ServedRequest {
         guard let flag = context.store.flag(self.environment, self.key)?.flag else {
             throw .noFlag(self.key, self.environment)
         }
-        let now = context.now
+        let (now, store, authority) = (context.now, context.store, context.caller.authority)
+        let organization = self.environment.organization
+        let plan = try self.plan.resolvingHours(of: organization, in: store, node: context.node)
         // Every step repeats the flag's audience, which can be long.
-        return try await context.compute(for: self.environment.organization) {
-            PreviewReleaseResponse(self.plan, of: flag, in: self.environment, now: now)
+        return try await context.compute(for: organization) {
+            var response = PreviewReleaseResponse(plan, of: flag, in: self.environment, now: now)
+            response.warnings += store.detectionWarnings(
+                about: plan,
+                of: self.key,
+                in: self.environment,
+                for: authority
+            ).map(\.english)
+            return response
         }
     }
 }
@@ -27,7 +36,7 @@ extension PreviewReleaseRequest: ServedRequest {
 extension PreviewReleaseResponse {
     /// Previews a release that starts now.
     ///
-    /// The command line runs this itself, because released nodes lack the method.
+    /// The command line runs this itself for released nodes that lack the method.
     package init(_ plan: ReleasePlan, of flag: Flag, in environment: EnvironmentID, now: Timestamp)
     {
         // The first step's time begins when the flag does.

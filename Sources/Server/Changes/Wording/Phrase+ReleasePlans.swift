@@ -38,6 +38,38 @@ extension Phrase {
         en: "cannot list release plans: there is no organization {0}",
         es: "no se pueden listar los planes de lanzamiento: no existe la organización {0}"
     )
+    static let unknownZoneOfHours = Phrase(
+        en:
+            "unknown time zone {0} in the working hours: use a name such as Europe/Madrid, or install tzdata on the node",
+        es:
+            "zona horaria desconocida {0} en el horario laboral: usa un nombre como Europe/Madrid, o instala tzdata en el nodo"
+    )
+    static let userUnits = Phrase(
+        en: "users",
+        es: "usuarios"
+    )
+    static let companyUnits = Phrase(
+        en: "companies",
+        es: "empresas"
+    )
+    static let detects = Phrase(
+        en:
+            "with about {0} {1}, step {2} can at best prove harm if the feature fails for at least {3} % of those who have it; milder harm can pass",
+        es:
+            "con cerca de {0} {1}, el paso {2} puede, en el mejor caso, demostrar un daño si la funcionalidad falla para al menos el {3} % de quienes la tienen; un daño menor puede pasar"
+    )
+    static let detectsNothing = Phrase(
+        en:
+            "with about {0} {1}, the guardrails cannot prove harm against the control group; watch the release yourself",
+        es:
+            "con cerca de {0} {1}, los guardrails no pueden demostrar un daño frente al grupo de control; vigila el lanzamiento por tu cuenta"
+    )
+    static let noTrafficYet = Phrase(
+        en:
+            "flag {0} has no traffic yet: its guardrails hold the first step until your application reports evaluations",
+        es:
+            "el flag {0} aún no tiene tráfico: sus guardrails retienen el primer paso hasta que tu aplicación reporte evaluaciones"
+    )
     static let releasePlanPassed = Phrase(
         en: "flag {0} is already at {1} %, so the release plan {2} has no step left",
         es: "el flag {0} ya está al {1} %, así que al plan de lanzamiento {2} no le quedan pasos"

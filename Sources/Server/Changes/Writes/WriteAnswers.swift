@@ -51,7 +51,7 @@ extension ChangesFeature {
         let work = context.store.work(applying: write.command)
         guard work <= FlagsLimits.loopWorkMax else { return nil }
         try self.validate(write, in: context.store)
-        let completed = try write.completed(on: context.store)
+        let completed = try write.completed(on: context.store, node: context.node)
         var prepared = try self.plan(write, completed: completed, work: work, in: context)
         prepared.reservation = try context.node.admission.admit(prepared.growth, in: context.store)
         return prepared
@@ -123,7 +123,7 @@ extension ChangesFeature {
             }
         }
         let complete = { @Sendable [flag] () throws(Status) in
-            try write.completed(on: context.store, restoring: flag) ?? write
+            try write.completed(on: context.store, node: context.node, restoring: flag) ?? write
         }
         guard write.command.hasPatterns || flag?.targeting.rules.hasPatterns == true else {
             return try complete()

@@ -34,7 +34,8 @@ struct ReportedPhases {
         return phase
     }
 
-    /// All phases of an experiment have the same events, also those that this node has not applied yet.
+    /// Other phases get the present events. Their rows count only as late, so it does no harm that changed
+    /// guardrails can have others.
     private func compile(_ id: Revision, of compiled: CompiledFlag) -> CompiledPhase? {
         var flag = compiled.flag
         let experiment = self.store.experiments(in: self.environment).lazy.map(\.experiment).first {

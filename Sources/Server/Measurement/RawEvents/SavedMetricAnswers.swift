@@ -99,11 +99,19 @@ extension FlagStore {
             )
             resolved = .startRelease(environment, key, plan)
         case .tenancy(let tenancy):
-            guard case .startExperiment(let environment, let key, let plan) = tenancy.kind else {
-                return nil
+            let kind: TenancyCommand.Kind
+            switch tenancy.kind {
+            case .startExperiment(let environment, let key, let plan):
+                let whole = try self.metricDefinitions(of: environment.organization).resolve(plan)
+                kind = .startExperiment(environment, key, whole)
+            case .changeGuardrails(let environment, let key, let guardrails, let requireProof):
+                let whole = try self.metricDefinitions(of: environment.organization).resolve(
+                    guardrails
+                )
+                kind = .changeGuardrails(environment, key, whole, requireProof: requireProof)
+            default: return nil
             }
-            let whole = try self.metricDefinitions(of: environment.organization).resolve(plan)
-            resolved = .tenancy(TenancyCommand(kind: .startExperiment(environment, key, whole)))
+            resolved = .tenancy(TenancyCommand(kind: kind))
         default: return nil
         }
         return resolved == command ? nil : resolved

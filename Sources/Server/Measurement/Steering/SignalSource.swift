@@ -93,7 +93,11 @@ extension Command {
         switch self {
         case .startRelease(_, _, let plan): plan.guardrails
         case .tenancy(let command):
-            if case .startExperiment(_, _, let plan) = command.kind { plan.guardrails } else { [] }
+            switch command.kind {
+            case .startExperiment(_, _, let plan): plan.guardrails
+            case .changeGuardrails(_, _, let guardrails, _): guardrails
+            default: []
+            }
         default: []
         }
     }

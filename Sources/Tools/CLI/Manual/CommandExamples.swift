@@ -109,6 +109,9 @@ enum CommandExamples {
         + bandera release start quick_pay --steps '50%:approvals=1, 100%'
         @ bandera release approve quick_pay
         bandera release wait quick_pay
+        + bandera flag create new_cart
+        bandera release start new_cart --turn-on
+        bandera release guardrails new_cart --guardrail 'error_rate max=1% off_for_company'
         + bandera flag off quick_pay --at 2d
         bandera schedule list
         bandera schedule show 42

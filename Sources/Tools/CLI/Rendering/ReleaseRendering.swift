@@ -30,12 +30,16 @@ enum ReleaseRendering {
     /// Named release plans, a row each.
     static func document(_ response: ReleasePlansResponse) -> Document {
         let table = Table(
-            [.words("NAME"), .words("KIND"), .words("STEPS"), .words("GUARDRAILS")],
+            [
+                .words("NAME"), .words("KIND"), .words("STEPS"), .words("GUARDRAILS"),
+                .words("SETTINGS"),
+            ],
             rows: response.releasePlans.map { named in
                 [
                     named.name, named.isBuiltIn ? "built-in" : "saved",
                     named.plan.steps.map(PlanText.text).joined(separator: ", "),
                     named.plan.guardrails.map(\.text).joined(separator: "; "),
+                    self.settings(named.plan).joined(separator: "; "),
                 ]
             }
         )
@@ -70,7 +74,6 @@ enum ReleaseRendering {
             }
         )
         let waits = release.isUnfinished ? self.waits(release, evaluations, now: now) : ""
-        let source = release.plan.serversOnly ? "only reports of servers count" : ""
         let problem =
             release.problem.isEmpty
             ? ""
@@ -78,9 +81,19 @@ enum ReleaseRendering {
                 "problem: \(release.problem); take it over with 'bandera release resume \(release.flag)'"
             )
         let lines =
-            [heading, table.text, waits, problem, source] + self.guardrails(of: release, measured)
+            [heading, table.text, waits, problem] + self.settings(release.plan)
+            + self.guardrails(of: release, measured)
         let text = lines.filter { !$0.isEmpty }.joined(separator: "\n")
         return Document(text: text, json: release.document)
+    }
+
+    /// The settings of a plan that differ from the defaults.
+    private static func settings(_ plan: ReleasePlan) -> [String] {
+        [
+            plan.hours.isEmpty ? "" : "steps begin \(plan.hours)",
+            plan.requireProof ? "each step waits for proof that there is no harm" : "",
+            plan.serversOnly ? "only reports of servers count" : "",
+        ].filter { !$0.isEmpty }
     }
 
     /// Whether the guardrails hold the step, and their evidence.

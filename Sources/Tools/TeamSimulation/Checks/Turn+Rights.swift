@@ -21,6 +21,12 @@ extension Turn {
                 }
             }
         }
+        if let call = self.done, call.operation == .changeGuardrails, let id = call.flag,
+            ran.isEmpty,
+            self.before.flag(id)?.phase != self.after.flag(id)?.phase, self.advanced.isEmpty
+        {
+            self.checkRights(of: call, over: id)
+        }
         let authors = ran.isEmpty ? [self.call?.token ?? ""] : ran.map(\.request.call.token)
         for id in self.edited
         where !authors.contains(where: { self.roster.may($0, .lock, in: id.name) }) {

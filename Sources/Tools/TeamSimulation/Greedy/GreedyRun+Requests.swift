@@ -224,11 +224,16 @@ extension GreedyRun {
             "steps": Self.list(100) {
                 ["rollout_percentage": .whole($0 + 1), "manual": true, "audience": audience]
             },
-            "guardrails": Self.guardrails,
+            "guardrails": Self.guardrails, "hours": "Mon-Sun 00:00-24:00",
         ]
         try self.create("released", ["rollout_percentage": 0])
         try self.send("previewRelease", ["released"], plan)
         try self.send("startRelease", ["released"], plan)
+        try self.send(
+            "changeGuardrails",
+            ["released"],
+            ["guardrails": Self.guardrails, "require_proof": true]
+        )
         try self.send("controlRelease", ["released", "pause"], ["step": 0])
         let alert = try self.send("emergencyRollback", ["released"])["revision"]
         try self.send("acknowledgeAlert", [alert.text])

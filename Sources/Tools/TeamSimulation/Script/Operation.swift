@@ -3,7 +3,7 @@ package enum Operation: String, CaseIterable, Sendable {
     case createFlag, updateFlag, putFlag, archiveFlag, deleteFlag, cloneFlag, restoreFlag,
         emergencyRollback
     case setOverride, removeOverride, putSegment, removeSegment, addToSegment, removeFromSegment
-    case startRelease, controlRelease, startExperiment, stopExperiment
+    case startRelease, controlRelease, changeGuardrails, startExperiment, stopExperiment
     case makeChanges, promoteFlags, applyFile, exportFile, undo
     case decideProposal, commentOnProposal, cancelChangeSet, acknowledgeAlert
     case putMember, removeMember, erasePerson, createToken, revokeToken, invite, withdrawInvitation
@@ -20,7 +20,7 @@ package enum Operation: String, CaseIterable, Sendable {
         case .applyFile, .controlRelease, .switchFlag: 40
         case .createFlag, .startRelease, .retryRelease, .setOverride: 20
         case .restoreFlag, .promoteFlags, .undo, .makeChanges, .putSegment, .createToken,
-            .putMember, .stopExperiment:
+            .putMember, .stopExperiment, .changeGuardrails:
             12
         case .emergencyRollback, .archiveFlag, .deleteFlag, .removeOverride, .exportFile,
             .removeMember, .erasePerson, .updateEnvironment:
@@ -40,7 +40,7 @@ package enum Operation: String, CaseIterable, Sendable {
             .putSegment, .removeSegment, .startRelease, .startExperiment, .stopExperiment,
             .makeChanges, .promoteFlags,
             .applyFile, .undo, .updateEnvironment, .retryRelease, .switchFlag, .undoLast,
-            .addToSegment, .removeFromSegment:
+            .addToSegment, .removeFromSegment, .changeGuardrails:
             true
         default: false
         }

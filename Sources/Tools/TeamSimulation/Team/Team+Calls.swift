@@ -81,6 +81,19 @@ extension Team {
                 release.state == .paused
                 ? "resume" : self.pick(["approve", "approve", "approve", "skip", "pause", "abort"])
             return onFlag("POST", "/release/\(action)", ["step": .whole(release.step)])
+        case .changeGuardrails:
+            let guarded = FlagID.all.filter {
+                self.world.present.release(self.world.present.flag($0)?.release)?.isGuarded == true
+            }
+            return self.any(of: guarded).map {
+                Call(
+                    operation,
+                    "PUT",
+                    "\($0.path)/release-guardrails",
+                    ["guardrails": self.guardrails()],
+                    flag: $0
+                )
+            }
         case .startExperiment: return onFlag("POST", "/experiment", ["goal": ["event": "order"]])
         case .stopExperiment:
             return self.any(of: FlagID.all.filter { self.world.present.flag($0)?.phase != nil }).map

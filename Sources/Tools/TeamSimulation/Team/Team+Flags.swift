@@ -100,13 +100,21 @@ extension Team {
             ["approvals": 1, "hold": "24h"], ["manual": true],
             ["hold": "1h", "audience": ["plans": ["PRO"]]],
         ]
-        return [
+        var plan: Value = [
             "steps": .array(
                 self.pick(shares).map {
                     ($0 == 100 ? [:] : self.pick(gates)).setting("rollout_percentage", to: $0)
                 }
             )
         ]
+        if self.chance(20) { plan = plan.setting("guardrails", to: self.guardrails()) }
+        if self.chance(10) { plan = plan.setting("hours", to: "Mon-Fri 09:00-17:00") }
+        return plan
+    }
+
+    func guardrails() -> Value {
+        let metric: Value = ["event": "latency", "aggregation": "mean", "lower_is_better": true]
+        return [["metric": metric, "threshold": self.pick([200, 300, 500])]]
     }
 
     func segment() -> Value {

@@ -22,8 +22,8 @@ extension APIRoute {
         .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
         .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
         .erasePerson, .signOutMember, .putCodeScan, .removeCodeScan, .setRetention,
-        .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal, .addNode,
-        .promoteNode, .removeNode, .replaceNode, .transferNode,
+        .startExperiment, .stopExperiment, .changeGuardrails, .cancelChangeSet, .commentOnProposal,
+        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -41,7 +41,7 @@ extension APIRoute {
     static let switches: Set<String> = [
         "access", "approve", "disabled", "discard", "dry_run", "explain", "include_acknowledged",
         "include_archived", "include_finished", "linearizable", "newest_first", "partial",
-        "scheduled", "tail", "without_companies",
+        "require_proof", "scheduled", "tail", "without_companies",
     ]
 
     private static let rankOrganizations = APIRoute(
@@ -1890,6 +1890,29 @@ extension APIRoute {
                         try reader.environment("environment"),
                         try FlagKey(reader.text("flag")),
                         winner: try reader.text("winner", default: "")
+                    )
+                )
+            )
+        )
+    }
+
+    private static let changeGuardrails = APIRoute(
+        .put,
+        [
+            .word("environments"), .pair("environment"), .word("flags"), .name("flag"),
+            .word("release-guardrails"),
+        ],
+        body: .members,
+        names: ["environment", "flag", "guardrails", "require_proof"]
+    ) { reader throws(FlagsError) in
+        .change(
+            .tenancy(
+                TenancyCommand(
+                    kind: .changeGuardrails(
+                        try reader.environment("environment"),
+                        try FlagKey(reader.text("flag")),
+                        try reader.items("guardrails"),
+                        requireProof: try reader.bool("require_proof", default: false)
                     )
                 )
             )

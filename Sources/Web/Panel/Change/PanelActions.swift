@@ -13,7 +13,7 @@ enum PanelActions {
             ExperimentStartAction.self, ExperimentStopAction.self,
             FlagPromoteAction.self, FlagCloneAction.self, ProposalCommentAction.self,
             ChangeSetCancelAction.self, ChangeUndoAction.self, ChangeResubmitAction.self,
-            ReleaseRetryAction.self, FlagImportAction.self,
+            ReleaseRetryAction.self, ReleaseGuardrailsAction.self, FlagImportAction.self,
 
             // Monitoring.
             TransferAction.self, FinalizeUpgradeAction.self, RetentionAction.self,

@@ -181,6 +181,9 @@ struct ChangeSetView: PanelView {
             let text = self.say("Start an experiment on \(key)", "Iniciar un experimento de \(key)")
             return
                 "<p class=\"diff\">\(text)</p>\(ExperimentPlanView(context: self.context, plan: plan).html)"
+        case .changeGuardrails(_, let key, let guardrails, let requireProof):
+            return
+                "<p class=\"diff\">\(key.rawValue): \(self.sentence(changingTo: guardrails, requireProof: requireProof))</p>"
         case .stopExperiment(_, let key, _):
             let text = self.say("Stop the experiment on \(key)", "Detener el experimento de \(key)")
             return "<p class=\"diff\">\(text)</p>"

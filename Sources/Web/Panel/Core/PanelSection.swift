@@ -40,6 +40,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case (.playground, 0): PlaygroundPage.self
         case (.releases, 0): ReleasesPage.self
         case (.releases, 1) where rest[0] == "new": ReleaseStartPage.self
+        case (.releases, 1) where rest[0] == "guardrails": ReleaseGuardrailsPage.self
         case (.releases, 1): ChangeSetPage.self
         case (.approvals, 0): ApprovalsPage.self
         case (.experiments, 0): ExperimentsPage.self

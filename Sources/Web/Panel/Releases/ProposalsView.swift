@@ -101,7 +101,9 @@ struct ProposalsView: PanelView {
                 "<p class=\"diff\">\(ExperimentStartPage(self.context).title)</p>\(ExperimentPlanView(context: self.context, plan: plan).html)"
         }
         let text: String
-        if let plan = proposal.plan {
+        if let plan = proposal.plan, proposal.changesGuardrails {
+            text = self.sentence(changingTo: plan.guardrails, requireProof: plan.requireProof)
+        } else if let plan = proposal.plan {
             text =
                 self.say("Start a release: ", "Iniciar un lanzamiento: ")
                 + ReleaseWords(context: self.context).plan(plan)

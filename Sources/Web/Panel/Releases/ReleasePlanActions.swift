@@ -37,7 +37,10 @@ struct ReleasePlanSaveAction: PanelAction {
         }
         let named = NamedReleasePlan(
             name: form["plan_name"],
-            plan: try ReleasePlanFields(context: self.context).read(form)
+            plan: ReleaseHoursField(context: self.context).apply(
+                form,
+                to: try ReleasePlanFields(context: self.context).read(form)
+            )
         )
         let request = SaveReleasePlanRequest(
             organization: self.environment.organization,

@@ -17,7 +17,10 @@ struct ReleaseStartAction: PanelAction {
             try form.has("experiment")
             ? ExperimentStopAction(context: self.context).handover(form)
             : ([], self.flag(named: form["key"]))
-        let plan = try ReleasePlanFields(context: self.context).read(form, for: flag)
+        let plan = ReleaseHoursField(context: self.context).apply(
+            form,
+            to: try ReleasePlanFields(context: self.context).read(form, for: flag)
+        )
         var writes = try self.writes(
             starting: .startRelease(self.environment, flag.key, plan),
             of: flag

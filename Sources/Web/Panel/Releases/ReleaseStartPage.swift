@@ -89,6 +89,7 @@ struct ReleaseStartPage: PanelPage {
             \(HTML.hidden(self.subject))\(self.notices(flag))\(cards.html)\(ReleasePlanFields(context: self.context).html(for: flag))
             \(guardrails.html(self.experiment?.plan.guardrails ?? []))
             \(if: self.hasChangeSets, ScheduleField(context: self.context).html())
+            \(ReleaseHoursField(context: self.context).html)
             <div class="acts"><button class="button go"\(self.needs(self.proposable(.release)))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>
             <a class="button" href="\(self.link(.releases))">\(self.say("Cancel", "Cancelar"))</a></div>
             \(ReleasePlanSaveAction(context: self.context).fields)</form>\(cards.dialogs)

@@ -55,6 +55,14 @@ struct ReleaseWords: PanelView {
                 )
             )
         }
+        if !plan.hours.isEmpty {
+            rules.append(
+                self.say(
+                    "Steps begin \(plan.hours).",
+                    "Los pasos empiezan en el horario \(plan.hours)."
+                )
+            )
+        }
         return rules.isEmpty ? steps : steps + ". " + rules.joined(separator: " ")
     }
 
@@ -88,18 +96,16 @@ extension Release {
         var starts = [self.startedAt]
         for (index, step) in self.plan.steps.enumerated() {
             if index == self.step, index > 0 { starts[index] = self.stepStartedAt }
-            let end = starts[index].advanced(by: step.holdMilliseconds)
+            var end = starts[index].advanced(by: step.holdMilliseconds)
             if index == self.step {
                 let paused = self.pausedAt.map { now.milliseconds(since: $0) } ?? 0
-                starts.append(
-                    max(
-                        now,
-                        self.stepStartedAt.advanced(by: step.holdMilliseconds).advanced(by: paused)
-                    )
+                end = max(
+                    now,
+                    self.stepStartedAt.advanced(by: step.holdMilliseconds).advanced(by: paused)
                 )
-            } else {
-                starts.append(index < self.step ? min(end, self.stepStartedAt) : end)
             }
+            end = self.plan.hours(after: index)?.opening(from: end) ?? end
+            starts.append(index < self.step ? min(end, self.stepStartedAt) : end)
         }
         return starts
     }

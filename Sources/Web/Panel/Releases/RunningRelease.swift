@@ -206,7 +206,7 @@ struct RunningRelease: PanelView {
         }
         return """
             <form method="post" action="\(self.link(to: ReleaseControlAction.self))">\
-            \(HTML.hidden([("release", release.id.description), ("step", String(release.step))]))<ul class="moves">\(moves)
+            \(HTML.hidden([("release", release.id.description), ("step", String(release.step))]))<ul class="moves">\(moves)\(ReleaseGuardrailsPage(self.context).button(release))
             <li><a class="button stop" href="\(self.link(.emergency, release.flag.rawValue))"\(self.needs(.release))>\(icon: .undo)\(self.say("Roll back…", "Revertir…"))</a>\
             <small>\(self.say("off for everybody, now", "apagado para todos, ya"))</small></li></ul></form>
             """

@@ -55,31 +55,17 @@ import Testing
         #expect(log.apply(command).refusal == .stale && log.stored?.experiment.decisions.count == 1)
     }
 
-    @Test func capsAndWeightsThatDefeatAGuardrailAreReported() throws {
+    @Test func capsThatDefeatAGuardrailAreReported() throws {
         var metric = FlagMetric.errorRate
         metric.cap = 0.01
         let plan = ReleasePlan(
             steps: [ReleaseStep(rollout: .all)],
             guardrails: [Guardrail(metric: metric, threshold: 0.02)]
         )
-        var flag = try #require(Log.withCheckout().store.flag(Log.production, Log.checkout)).flag
-        flag.targeting.weights = ["a", "b"].map {
-            WeightedVariation(variation: $0, weight: WeightedVariation.total / 2)
-        }
-        let warnings = plan.guardrailWarnings(for: flag).map(\.english).joined()
-        #expect(warnings.contains("can never pass") && warnings.contains("checkout together"))
-    }
-
-    @Test func weightsThatAreSetDuringAReleaseAreReported() {
-        var patch = FlagPatch()
-        patch.weights = ["off", "on"].map {
-            WeightedVariation(variation: $0, weight: WeightedVariation.total / 2)
-        }
-        let command = Command.updateFlag(Log.production, Log.checkout, patch)
-        for (log, isGuarded) in [(self.started(), true), (Log.withCheckout(), false)] {
-            let warnings = log.store.warnings(about: command).map(\.english).joined()
-            #expect(warnings.contains("checkout together") == isGuarded)
-        }
+        let flag = try #require(Log.withCheckout().flag("checkout"))
+        #expect(
+            plan.guardrailWarnings(for: flag).map(\.english).joined().contains("can never pass")
+        )
     }
 
     @Test(arguments: [false, true]) func theThirdFormatLevelAddsEligibleErrorsAndLaterWarnings(
@@ -123,11 +109,14 @@ import Testing
         #expect(warnings([all], threshold: 0.02).isEmpty)
         #expect(warnings([half, all]).contains("step 1 holds for less than a minute"))
         half.holdMilliseconds = 60_000
-        #expect(warnings([half, all]).hasPrefix("guardrail 1 cannot check step 2"))
+        #expect(warnings([half, all]).isEmpty)
         #expect(warnings([half, all], threshold: 0.02).isEmpty)
         var held = all
         held.holdMilliseconds = 60_000
-        #expect(warnings([half, held]).hasPrefix("guardrail 1 can only hold step 2"))
+        #expect(warnings([half, held]).hasPrefix("step 2 waits at 100 %"))
+        #expect(
+            warnings([half, held], threshold: 0.02).contains("cannot tell an outage from harm")
+        )
     }
 
     @Test func usersWhoJoinUncheckedAreReported() throws {

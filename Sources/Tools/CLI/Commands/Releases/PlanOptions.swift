@@ -34,7 +34,24 @@ struct PlanOptions: ParsableArguments {
     )
     var file: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "The working hours in which steps after the first begin, such as 'Mon-Fri 09:00-17:00'. "
+                + "Add a time zone, such as Europe/Madrid, to replace the organization's. "
+                + "Guardrails and 'release skip' act at any time.",
+            valueName: "hours"
+        )
+    )
+    var hours: String?
+
     @OptionGroup var guardrails: GuardrailOptions
+
+    @ArgumentParser.Flag(help: Self.proofHelp)
+    var requireProof = false
+
+    static var proofHelp: ArgumentHelp {
+        "End a step only when its guardrails have ruled out harm. That can take thousands of users."
+    }
 
     /// The plan, checked.
     func checked() throws(CommandFailure) -> ReleasePlan {
@@ -59,14 +76,19 @@ struct PlanOptions: ParsableArguments {
                 plan.steps[index].holdMilliseconds = milliseconds
             }
         }
-        return try self.addingGuardrails(to: plan)
+        return try self.applied(to: plan)
     }
 
-    /// The plan with the guardrails of the options, checked.
-    fileprivate func addingGuardrails(to plan: ReleasePlan) throws(CommandFailure) -> ReleasePlan {
+    /// The plan with the guardrails and the settings of the options, checked.
+    fileprivate func applied(to plan: ReleasePlan) throws(CommandFailure) -> ReleasePlan {
         var plan = plan
         plan.guardrails += try self.guardrails.checked()
         if self.guardrails.serversOnly { plan.serversOnly = true }
+        if self.requireProof { plan.requireProof = true }
+        plan.hours = self.hours ?? plan.hours
+        guard !self.requireProof || !plan.guardrails.isEmpty else {
+            throw .usage("--require-proof needs a guardrail", next: "add one with --guardrail")
+        }
         do throws(FlagsError) {
             try plan.validate()
             return plan
@@ -81,8 +103,8 @@ struct FlagPlanOptions: ParsableArguments {
     @Option(
         name: .customLong("plan"),
         help: ArgumentHelp(
-            "A saved release plan, or careful or quick. Steps that the flag has passed become one "
-                + "step at its current percentage. See 'bandera release plan list'.",
+            "A saved release plan, or guarded (the default), careful or quick. Steps that the flag "
+                + "has passed become one step at its current percentage. See 'bandera release plan list'.",
             valueName: "name"
         )
     )
@@ -90,9 +112,13 @@ struct FlagPlanOptions: ParsableArguments {
 
     @OptionGroup var explicit: PlanOptions
 
-    /// The explicit steps, checked; `nil` for a named plan.
+    /// The explicit steps, checked; `nil` for a named plan or the default one.
     func checked() throws(CommandFailure) -> ReleasePlan? {
-        guard self.name != nil else { return try self.explicit.checked() }
+        guard self.name != nil else {
+            let isDefault = [self.explicit.steps, self.explicit.file, self.explicit.hold].allSatisfy
+            { $0 == nil }
+            return isDefault ? nil : try self.explicit.checked()
+        }
         guard self.explicit.hold == nil else {
             throw .usage(Texts.cannotCombine("--plan", "--hold"))
         }
@@ -115,9 +141,17 @@ struct FlagPlanOptions: ParsableArguments {
     ) async throws -> (plan: ReleasePlan, basis: Revision?) {
         guard let explicit else {
             let fitted = try await session.client.call(
-                FitReleasePlanRequest(environment: environment, key: key, name: self.name ?? "")
+                FitReleasePlanRequest(
+                    environment: environment,
+                    key: key,
+                    name: self.name ?? NamedReleasePlan.defaultName
+                )
             )
-            return (try self.explicit.addingGuardrails(to: fitted.plan), fitted.flagRevision)
+            var plan = fitted.plan
+            if self.name == nil, !self.explicit.guardrails.list.texts.isEmpty {
+                plan.guardrails = []
+            }
+            return (try self.explicit.applied(to: plan), fitted.flagRevision)
         }
         guard explicit.dependsOnAudience else { return (explicit, nil) }
         let flag = try await session.client.getFlag(key, in: environment).flag

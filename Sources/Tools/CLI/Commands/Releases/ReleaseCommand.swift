@@ -14,6 +14,7 @@ struct ReleaseCommand: AsyncParsableCommand {
             ReleaseControlCommand<ReleaseControls.Resume>.self,
             ReleaseControlCommand<ReleaseControls.Skip>.self,
             ReleaseControlCommand<ReleaseControls.Abort>.self, ReleaseRetryCommand.self,
+            ReleaseGuardrailsCommand.self,
             ReleasePlanCommand.self,
         ]
     )

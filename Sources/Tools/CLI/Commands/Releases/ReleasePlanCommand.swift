@@ -16,7 +16,7 @@ struct ReleasePlanCommand: AsyncParsableCommand {
               bandera release plan save 'Premium first' --steps 'plans=PREMIUM:100%:1d, plans=*'
               bandera release start new_search --plan 'Premium first'
 
-            The plans careful and quick are built in.
+            The plans guarded, careful and quick are built in.
             """,
         subcommands: [Save.self, List.self, Remove.self]
     )

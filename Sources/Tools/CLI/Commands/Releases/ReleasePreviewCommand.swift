@@ -38,8 +38,16 @@ struct ReleasePreviewCommand: AsyncParsableCommand {
         in environment: EnvironmentID,
         _ session: ClusterSession
     ) async throws {
-        let flag = try await session.client.getFlag(key, in: environment).flag
-        var answer = PreviewReleaseResponse(plan, of: flag, in: environment, now: SystemClock.now)
+        var answer: PreviewReleaseResponse
+        do {
+            answer = try await session.client.call(
+                PreviewReleaseRequest(environment: environment, key: key, plan: plan)
+            )
+        } catch  where plan.hours.isEmpty {
+            // Earlier releases lack the method. Other errors come again here.
+            let flag = try await session.client.getFlag(key, in: environment).flag
+            answer = PreviewReleaseResponse(plan, of: flag, in: environment, now: SystemClock.now)
+        }
         for warning in answer.warnings { StandardStreams.warn(warning) }
         answer.warnings = []
         session.answer(ReleaseRendering.document(answer))

@@ -10,6 +10,14 @@ struct ReleaseStartCommand: AsyncParsableCommand {
         commandName: "start",
         abstract: "Start a release of a flag.",
         discussion: """
+            Without steps, it uses the plan guarded: 5%:30m, 25%:1h, 50%:1h, 90%:30m, 100%, with \
+            'error_rate max=2%', and 'p95(latency) margin=25%' if your application reports \
+            latencies. --guardrail replaces these guardrails:
+
+              bandera release start new_search
+              bandera release start new_search --hours 'Mon-Fri 09:00-17:00' \\
+                --guardrail 'error_rate max=1% off_for_company'
+
             The first step starts immediately. The next step starts when the minimum duration of \
             the current one is over and its conditions are met:
 
@@ -18,10 +26,8 @@ struct ReleaseStartCommand: AsyncParsableCommand {
                 --steps 'regions=MX:100%:1d, regions=CO+AR:1d, regions=*'
               bandera release start new_search --plan careful
 
-            With guardrails, a step also waits until they pass, and a breach stops the release:
-
-              bandera release start new_search --steps '5%:30m, 25%:1h, 100%' \\
-                --guardrail 'error_rate max=2%' --guardrail 'latency margin=10% pause'
+            A breached guardrail stops the release. Guardrails also hold a step while data are \
+            missing or point to harm, and for a limited time while new users still arrive.
 
             While a release is running, it controls the flag's rollout, audience and weights, and \
             the flag cannot be completed. To stop the release, use 'bandera release pause' or \

@@ -1447,6 +1447,51 @@ void   bandera__flags__v1__release_plan__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__release_plan__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__utc_offset__init
+                     (Bandera__Flags__V1__UtcOffset         *message)
+{
+  static const Bandera__Flags__V1__UtcOffset init_value = BANDERA__FLAGS__V1__UTC_OFFSET__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__utc_offset__get_packed_size
+                     (const Bandera__Flags__V1__UtcOffset *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__utc_offset__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__utc_offset__pack
+                     (const Bandera__Flags__V1__UtcOffset *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__utc_offset__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__utc_offset__pack_to_buffer
+                     (const Bandera__Flags__V1__UtcOffset *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__utc_offset__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__UtcOffset *
+       bandera__flags__v1__utc_offset__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__UtcOffset *)
+     protobuf_c_message_unpack (&bandera__flags__v1__utc_offset__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__utc_offset__free_unpacked
+                     (Bandera__Flags__V1__UtcOffset *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__utc_offset__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__flag_metric__init
                      (Bandera__Flags__V1__FlagMetric         *message)
 {
@@ -6597,7 +6642,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_id__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__flag_id__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_descriptors[6] =
 {
   {
     "steps",
@@ -6647,18 +6692,44 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "hours",
+    62,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ReleasePlan, hours),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "utc_offsets",
+    63,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__ReleasePlan, n_utc_offsets),
+    offsetof(Bandera__Flags__V1__ReleasePlan, utc_offsets),
+    &bandera__flags__v1__utc_offset__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__release_plan__field_indices_by_name[] = {
   1,   /* field[1] = guardrails */
+  4,   /* field[4] = hours */
   3,   /* field[3] = require_proof */
   2,   /* field[2] = servers_only */
   0,   /* field[0] = steps */
+  5,   /* field[5] = utc_offsets */
 };
 static const ProtobufCIntRange bandera__flags__v1__release_plan__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 60, 2 },
-  { 0, 4 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor =
 {
@@ -6668,11 +6739,62 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor =
   "Bandera__Flags__V1__ReleasePlan",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ReleasePlan),
-  4,
+  6,
   bandera__flags__v1__release_plan__field_descriptors,
   bandera__flags__v1__release_plan__field_indices_by_name,
   2,  bandera__flags__v1__release_plan__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__release_plan__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__utc_offset__field_descriptors[2] =
+{
+  {
+    "since_ms",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__UtcOffset, since_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "minutes",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__UtcOffset, minutes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__utc_offset__field_indices_by_name[] = {
+  1,   /* field[1] = minutes */
+  0,   /* field[0] = since_ms */
+};
+static const ProtobufCIntRange bandera__flags__v1__utc_offset__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__utc_offset__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.UtcOffset",
+  "UtcOffset",
+  "Bandera__Flags__V1__UtcOffset",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__UtcOffset),
+  2,
+  bandera__flags__v1__utc_offset__field_descriptors,
+  bandera__flags__v1__utc_offset__field_indices_by_name,
+  1,  bandera__flags__v1__utc_offset__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__utc_offset__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__flag_metric__field_descriptors[8] =

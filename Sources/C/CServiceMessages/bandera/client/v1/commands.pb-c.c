@@ -457,6 +457,51 @@ void   bandera__v1__stop_experiment__free_unpacked
   assert(message->base.descriptor == &bandera__v1__stop_experiment__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__change_guardrails__init
+                     (Bandera__V1__ChangeGuardrails         *message)
+{
+  static const Bandera__V1__ChangeGuardrails init_value = BANDERA__V1__CHANGE_GUARDRAILS__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__change_guardrails__get_packed_size
+                     (const Bandera__V1__ChangeGuardrails *message)
+{
+  assert(message->base.descriptor == &bandera__v1__change_guardrails__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__change_guardrails__pack
+                     (const Bandera__V1__ChangeGuardrails *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__change_guardrails__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__change_guardrails__pack_to_buffer
+                     (const Bandera__V1__ChangeGuardrails *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__change_guardrails__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ChangeGuardrails *
+       bandera__v1__change_guardrails__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ChangeGuardrails *)
+     protobuf_c_message_unpack (&bandera__v1__change_guardrails__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__change_guardrails__free_unpacked
+                     (Bandera__V1__ChangeGuardrails *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__change_guardrails__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__remove_environment__init
                      (Bandera__V1__RemoveEnvironment         *message)
 {
@@ -2652,7 +2697,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[21] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[22] =
 {
   {
     "delete_flag",
@@ -2906,9 +2951,22 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "change_guardrails",
+    59,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, change_guardrails),
+    &bandera__v1__change_guardrails__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   13,   /* field[13] = cancel_change_set */
+  21,   /* field[21] = change_guardrails */
   16,   /* field[16] = change_overrides */
   15,   /* field[15] = change_resources */
   14,   /* field[14] = comment_on_proposal */
@@ -2936,7 +2994,7 @@ static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[4 + 1
   { 30, 17 },
   { 50, 18 },
   { 58, 20 },
-  { 0, 21 }
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -2946,7 +3004,7 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  21,
+  22,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
   4,  bandera__v1__tenancy_command__number_ranges,
@@ -3489,6 +3547,70 @@ const ProtobufCMessageDescriptor bandera__v1__stop_experiment__descriptor =
   bandera__v1__stop_experiment__field_indices_by_name,
   1,  bandera__v1__stop_experiment__number_ranges,
   (ProtobufCMessageInit) bandera__v1__stop_experiment__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__change_guardrails__field_descriptors[3] =
+{
+  {
+    "flag",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeGuardrails, flag),
+    &bandera__flags__v1__flag_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "guardrails",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ChangeGuardrails, n_guardrails),
+    offsetof(Bandera__V1__ChangeGuardrails, guardrails),
+    &bandera__flags__v1__guardrail__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "require_proof",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeGuardrails, require_proof),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__change_guardrails__field_indices_by_name[] = {
+  0,   /* field[0] = flag */
+  1,   /* field[1] = guardrails */
+  2,   /* field[2] = require_proof */
+};
+static const ProtobufCIntRange bandera__v1__change_guardrails__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__change_guardrails__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ChangeGuardrails",
+  "ChangeGuardrails",
+  "Bandera__V1__ChangeGuardrails",
+  "bandera.v1",
+  sizeof(Bandera__V1__ChangeGuardrails),
+  3,
+  bandera__v1__change_guardrails__field_descriptors,
+  bandera__v1__change_guardrails__field_indices_by_name,
+  1,  bandera__v1__change_guardrails__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__change_guardrails__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__remove_environment__field_descriptors[1] =

@@ -47,6 +47,7 @@ typedef struct Bandera__Flags__V1__SegmentRule Bandera__Flags__V1__SegmentRule;
 typedef struct Bandera__Flags__V1__Segment Bandera__Flags__V1__Segment;
 typedef struct Bandera__Flags__V1__FlagId Bandera__Flags__V1__FlagId;
 typedef struct Bandera__Flags__V1__ReleasePlan Bandera__Flags__V1__ReleasePlan;
+typedef struct Bandera__Flags__V1__UtcOffset Bandera__Flags__V1__UtcOffset;
 typedef struct Bandera__Flags__V1__FlagMetric Bandera__Flags__V1__FlagMetric;
 typedef struct Bandera__Flags__V1__Guardrail Bandera__Flags__V1__Guardrail;
 typedef struct Bandera__Flags__V1__BanditPlan Bandera__Flags__V1__BanditPlan;
@@ -1571,10 +1572,41 @@ struct  Bandera__Flags__V1__ReleasePlan
    * Whether a step ends only when its guardrails have ruled out harm. That can take thousands of users.
    */
   protobuf_c_boolean require_proof;
+  /*
+   * The working hours in which steps after the first begin, such as `Mon-Fri 09:00-17:00 Europe/Madrid`. The default
+   * time zone is the organization's. Empty = at any time.
+   */
+  ProtobufCBinaryData hours;
+  /*
+   * The offsets of that time zone, in order. The node sets them when it receives the start of a release.
+   */
+  size_t n_utc_offsets;
+  Bandera__Flags__V1__UtcOffset **utc_offsets;
 };
 #define BANDERA__FLAGS__V1__RELEASE_PLAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__release_plan__descriptor) \
-    , 0,NULL, 0,NULL, 0, 0 }
+    , 0,NULL, 0,NULL, 0, 0, {0,NULL}, 0,NULL }
+
+
+/*
+ * The offset of a time zone from UTC, from a time on.
+ */
+struct  Bandera__Flags__V1__UtcOffset
+{
+  ProtobufCMessage base;
+  /*
+   * The time from which it applies.
+   * Unit: milliseconds since 1970 (UTC).
+   */
+  int64_t since_ms;
+  /*
+   * The minutes by which the zone is ahead of UTC.
+   */
+  int64_t minutes;
+};
+#define BANDERA__FLAGS__V1__UTC_OFFSET__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__utc_offset__descriptor) \
+    , 0, 0 }
 
 
 typedef enum {
@@ -4417,6 +4449,25 @@ Bandera__Flags__V1__ReleasePlan *
 void   bandera__flags__v1__release_plan__free_unpacked
                      (Bandera__Flags__V1__ReleasePlan *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__UtcOffset methods */
+void   bandera__flags__v1__utc_offset__init
+                     (Bandera__Flags__V1__UtcOffset         *message);
+size_t bandera__flags__v1__utc_offset__get_packed_size
+                     (const Bandera__Flags__V1__UtcOffset   *message);
+size_t bandera__flags__v1__utc_offset__pack
+                     (const Bandera__Flags__V1__UtcOffset   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__utc_offset__pack_to_buffer
+                     (const Bandera__Flags__V1__UtcOffset   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__UtcOffset *
+       bandera__flags__v1__utc_offset__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__utc_offset__free_unpacked
+                     (Bandera__Flags__V1__UtcOffset *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__FlagMetric methods */
 void   bandera__flags__v1__flag_metric__init
                      (Bandera__Flags__V1__FlagMetric         *message);
@@ -5503,6 +5554,9 @@ typedef void (*Bandera__Flags__V1__FlagId_Closure)
 typedef void (*Bandera__Flags__V1__ReleasePlan_Closure)
                  (const Bandera__Flags__V1__ReleasePlan *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__UtcOffset_Closure)
+                 (const Bandera__Flags__V1__UtcOffset *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__FlagMetric_Closure)
                  (const Bandera__Flags__V1__FlagMetric *message,
                   void *closure_data);
@@ -5709,6 +5763,7 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__segment_rule__descri
 extern const ProtobufCMessageDescriptor bandera__flags__v1__segment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__flag_id__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__utc_offset__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__flag_metric__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__guardrail__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__bandit_plan__descriptor;

@@ -29,6 +29,7 @@ typedef struct Bandera__V1__ChangeOverrides Bandera__V1__ChangeOverrides;
 typedef struct Bandera__V1__CommentOnProposal Bandera__V1__CommentOnProposal;
 typedef struct Bandera__V1__StartExperiment Bandera__V1__StartExperiment;
 typedef struct Bandera__V1__StopExperiment Bandera__V1__StopExperiment;
+typedef struct Bandera__V1__ChangeGuardrails Bandera__V1__ChangeGuardrails;
 typedef struct Bandera__V1__RemoveEnvironment Bandera__V1__RemoveEnvironment;
 typedef struct Bandera__V1__RemoveOrganization Bandera__V1__RemoveOrganization;
 typedef struct Bandera__V1__ErasePerson Bandera__V1__ErasePerson;
@@ -347,6 +348,7 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_SET_RETENTION = 58,
   BANDERA__V1__TENANCY_COMMAND__KIND_START_EXPERIMENT = 8,
   BANDERA__V1__TENANCY_COMMAND__KIND_STOP_EXPERIMENT = 9,
+  BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_GUARDRAILS = 59,
   BANDERA__V1__TENANCY_COMMAND__KIND_STEER = 10,
   BANDERA__V1__TENANCY_COMMAND__KIND_STAGE_CHANGES = 11,
   BANDERA__V1__TENANCY_COMMAND__KIND_SUBMIT_CHANGES = 12,
@@ -418,6 +420,10 @@ struct  Bandera__V1__TenancyCommand
      * Stop the experiment of a flag.
      */
     Bandera__V1__StopExperiment *stop_experiment;
+    /*
+     * Replace the guardrails of a running release. Its current step starts again, with fresh data.
+     */
+    Bandera__V1__ChangeGuardrails *change_guardrails;
     /*
      * Only for nodes: record a decision or a result of an experiment.
      */
@@ -647,6 +653,28 @@ struct  Bandera__V1__StopExperiment
 #define BANDERA__V1__STOP_EXPERIMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__stop_experiment__descriptor) \
     , NULL, {0,NULL} }
+
+
+/*
+ * Replaces the guardrails of a running release.
+ */
+struct  Bandera__V1__ChangeGuardrails
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__FlagId *flag;
+  /*
+   * All guardrails that the release has afterwards; at least one.
+   */
+  size_t n_guardrails;
+  Bandera__Flags__V1__Guardrail **guardrails;
+  /*
+   * As in `ReleasePlan`.
+   */
+  protobuf_c_boolean require_proof;
+};
+#define BANDERA__V1__CHANGE_GUARDRAILS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_guardrails__descriptor) \
+    , NULL, 0,NULL, 0 }
 
 
 /*
@@ -1500,6 +1528,25 @@ Bandera__V1__StopExperiment *
 void   bandera__v1__stop_experiment__free_unpacked
                      (Bandera__V1__StopExperiment *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__ChangeGuardrails methods */
+void   bandera__v1__change_guardrails__init
+                     (Bandera__V1__ChangeGuardrails         *message);
+size_t bandera__v1__change_guardrails__get_packed_size
+                     (const Bandera__V1__ChangeGuardrails   *message);
+size_t bandera__v1__change_guardrails__pack
+                     (const Bandera__V1__ChangeGuardrails   *message,
+                      uint8_t             *out);
+size_t bandera__v1__change_guardrails__pack_to_buffer
+                     (const Bandera__V1__ChangeGuardrails   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ChangeGuardrails *
+       bandera__v1__change_guardrails__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__change_guardrails__free_unpacked
+                     (Bandera__V1__ChangeGuardrails *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__RemoveEnvironment methods */
 void   bandera__v1__remove_environment__init
                      (Bandera__V1__RemoveEnvironment         *message);
@@ -2216,6 +2263,9 @@ typedef void (*Bandera__V1__StartExperiment_Closure)
 typedef void (*Bandera__V1__StopExperiment_Closure)
                  (const Bandera__V1__StopExperiment *message,
                   void *closure_data);
+typedef void (*Bandera__V1__ChangeGuardrails_Closure)
+                 (const Bandera__V1__ChangeGuardrails *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__RemoveEnvironment_Closure)
                  (const Bandera__V1__RemoveEnvironment *message,
                   void *closure_data);
@@ -2342,6 +2392,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__change_overrides__descripto
 extern const ProtobufCMessageDescriptor bandera__v1__comment_on_proposal__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__start_experiment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__stop_experiment__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__change_guardrails__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_environment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_organization__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__erase_person__descriptor;

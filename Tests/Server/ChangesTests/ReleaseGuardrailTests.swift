@@ -1,0 +1,95 @@
+import ClusterTestKit
+import FlagStore
+import Flags
+import Testing
+import VirtualCluster
+
+struct ReleaseGuardrailTests {
+    private let change = "release guardrails pay --guardrail"
+
+    @Test func aStartWithoutAPlanIsGuarded() throws {
+        let admin = try Acme.start()
+        try admin.run("flag create cart")
+        try admin.createFlag("pay", ["rollout_percentage": 0])
+        let warnings = try admin.command("release start pay").error
+        #expect(warnings.contains("has no traffic yet") && !warnings.contains("control group"))
+        try admin.run("release start cart --turn-on --require-proof --guardrail", "latency max=1s")
+        let plan = try admin.run("release show pay")["plan"]
+        #expect(plan["steps"].each("rollout_percentage") == [5, 25, 50, 90, 100])
+        #expect(try self.events(of: "pay", admin) == ["error"])
+        #expect(try self.events(of: "cart", admin) == ["latency"])
+        #expect(try admin.run("release show cart")["plan"]["require_proof"] == true)
+    }
+
+    @Test func newGuardrailsBeginTheStepAgain() throws {
+        let team = try self.started()
+        let before = try team.ana.run("release show pay")
+        team.admin.cluster.skip(.seconds(60))
+        try team.ana.run("release guardrails pay --dry-run --guardrail", "latency max=1s")
+        #expect(try self.events(of: "pay", team.ana) == ["error"])
+        try team.ana.run(self.change, "latency max=1s")
+        let after = try team.ana.run("release show pay")
+        #expect(after["step_started_at"].string > before["step_started_at"].string)
+        let store = try team.admin.cluster.store()
+        let stored = try #require(store.openExperiments.first)
+        let flag = store.flag(stored.experiment.environment, stored.experiment.flag)?.flag
+        #expect(flag?.phase?.events == ["evaluation", "latency"])
+        #expect(
+            flag?.phase?.id == stored.experiment.phase
+                && stored.experiment.phase > stored.experiment.id
+        )
+        #expect(stored.data == PhaseData(stored.experiment.plan) && stored.experiment.waivesProof)
+        try team.ana.run("release guardrails pay --require-proof")
+        #expect(
+            try team.admin.cluster.store().openExperiments.first?.experiment.waivesProof == false
+        )
+        #expect(try self.events(of: "pay", team.ana) == ["latency"])
+    }
+
+    @Test(arguments: [[], ["--at", "1h"]])
+    func aChangeNeedsTheApprovalsOfTheEnvironment(time: [String]) throws {
+        let team = try self.started()
+        try team.admin.requireApproval()
+        #expect(try team.ana.refusal(self.change, "latency max=1s").contains("approval"))
+        try team.ana.command(self.change, ["latency max=1s", "--propose"] + time)
+        #expect(try self.events(of: "pay", team.ana) == ["error"])
+        let id = try team.ben.run("proposal list --inbox")["proposals"][0]["id"]
+        try team.ben.run("proposal approve \(id)")
+        #expect(try team.rollout(afterHours: 2) == 20)
+        #expect(try self.events(of: "pay", team.ana) == ["latency"])
+    }
+
+    @Test func aChangeIsUndone() throws {
+        let team = try self.started()
+        let first = try team.ana.run(self.change, "latency max=1s")["revision"]
+        let second = try team.ana.run(self.change, "conversion min=1%")["revision"]
+        #expect(try team.ana.refusal("undo \(first)").contains("guardrails"))
+        try team.ana.run("undo \(second)")
+        #expect(try self.events(of: "pay", team.ana) == ["latency"])
+    }
+
+    @Test func aReleaseStaysGuardedOrUnguarded() throws {
+        let team = try self.started()
+        let path = "\(Acme.flags)/pay/release-guardrails"
+        #expect(
+            try team.ana.request("PUT", path, ["guardrails": []]).text.contains(
+                "must keep a guardrail"
+            )
+        )
+        try team.ana.run("release abort pay")
+        try team.ana.run("release start pay --steps 20%:1d,100%")
+        #expect(try team.ana.refusal(self.change, "latency").contains("has no guardrails"))
+    }
+
+    private func started() throws -> ReleaseTeam {
+        let team = try ReleaseTeam()
+        try team.ana.run("release start pay --steps 20%:1d,100% --guardrail", "error_rate max=2%")
+        return team
+    }
+
+    private func events(of key: String, _ user: User) throws -> [String] {
+        try user.run("release show \(key)")["plan"]["guardrails"].array.map {
+            $0["metric"]["event"].string
+        }
+    }
+}
