@@ -21,6 +21,36 @@ struct ReleaseGuardrailTests {
         #expect(try admin.run("release show cart")["plan"]["require_proof"] == true)
     }
 
+    @Test func theStartFollowsTheTrafficOfTheEnvironment() throws {
+        let admin = try Acme.start()
+        try admin.createFlag("old")
+        try admin.createFlag("pay", ["rollout_percentage": 0])
+        let app = try admin.createToken("app", role: "server_sdk", ["environment": "production"])
+        func report(users: Int) throws {
+            let units: [JSON] = (0..<users).map {
+                [
+                    "context": ["targetingKey": "user\($0)"], "exposures": [["flag": "old"]],
+                    "events": [["name": "latency", "flag": "old", "value": 80]],
+                ]
+            }
+            try app.send(
+                "POST",
+                "\(Acme.production)/observations",
+                ["units": JSON(units), "wait_for_commit": true]
+            )
+        }
+        try report(users: 5)
+        #expect(try admin.command("release preview pay").error.contains("cannot prove harm"))
+        try report(users: 300)
+        for command in ["release preview pay", "release start pay --dry-run"] {
+            #expect(
+                try admin.command(command).error.contains("users, step 2 can at best prove harm")
+            )
+        }
+        try admin.run("release start pay")
+        #expect(try self.events(of: "pay", admin) == ["error", "latency"])
+    }
+
     @Test func newGuardrailsBeginTheStepAgain() throws {
         let team = try self.started()
         let before = try team.ana.run("release show pay")

@@ -11,7 +11,6 @@ extension FlagStore {
         requireProof: Bool,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
-        try Refusal.checking { () throws(FlagsError) in try Guardrail.validate(guardrails) }
         let before = try self.runningRelease(of: key, in: environment)
         guard var stored = self.experiment(before.id, of: environment.organization) else {
             throw Refusal(code: .illegalTransition, message: .releaseUnguarded(before.id, key))
@@ -28,6 +27,7 @@ extension FlagStore {
             at: self.time,
             revision: stamp.revision
         )
+        try Refusal.checking { () throws(FlagsError) in try after.plan.validate() }
         stored.experiment.plan.guardrails = guardrails
         stored.experiment.waivesProof = !requireProof
         var phase = stored.experiment.currentPhase(under: self.rules)
