@@ -2,7 +2,9 @@ import Flags
 import Testing
 
 struct WorkingHoursTests {
-    /// A time in the week of Monday, 23 March 2026, in UTC. Madrid's clocks change on its Sunday at 01:00.
+    /// A time in the week of Monday, 23 March 2026, in UTC.
+    ///
+    /// Madrid's clocks change on its Sunday at 01:00.
     private func time(day: Int64, hour: Int64) -> Timestamp {
         Timestamp(milliseconds: 1_774_224_000_000 + (day * 24 + hour) * 3_600_000)
     }

@@ -13,7 +13,7 @@ struct ReleaseGuardrailTests {
         try admin.createFlag("pay", ["rollout_percentage": 0])
         let warnings = try admin.command("release start pay").error
         #expect(warnings.contains("has no traffic yet") && !warnings.contains("control group"))
-        try admin.run("release start cart --turn-on --require-proof --guardrail", "latency max=1s")
+        try admin.run("release start cart --turn-on --require-proof --guardrail", "latency max=900ms")
         let plan = try admin.run("release show pay")["plan"]
         #expect(plan["steps"].each("rollout_percentage") == [5, 25, 50, 90, 100])
         #expect(try self.events(of: "pay", admin) == ["error"])
@@ -55,9 +55,9 @@ struct ReleaseGuardrailTests {
         let team = try self.started()
         let before = try team.ana.run("release show pay")
         team.admin.cluster.skip(.seconds(60))
-        try team.ana.run("release guardrails pay --dry-run --guardrail", "latency max=1s")
+        try team.ana.run("release guardrails pay --dry-run --guardrail", "latency max=900ms")
         #expect(try self.events(of: "pay", team.ana) == ["error"])
-        try team.ana.run(self.change, "latency max=1s")
+        try team.ana.run(self.change, "latency max=900ms")
         let after = try team.ana.run("release show pay")
         #expect(after["step_started_at"].string > before["step_started_at"].string)
         let store = try team.admin.cluster.store()
@@ -80,8 +80,8 @@ struct ReleaseGuardrailTests {
     func aChangeNeedsTheApprovalsOfTheEnvironment(time: [String]) throws {
         let team = try self.started()
         try team.admin.requireApproval()
-        #expect(try team.ana.refusal(self.change, "latency max=1s").contains("approval"))
-        try team.ana.command(self.change, ["latency max=1s", "--propose"] + time)
+        #expect(try team.ana.refusal(self.change, "latency max=900ms").contains("approval"))
+        try team.ana.command(self.change, ["latency max=900ms", "--propose"] + time)
         #expect(try self.events(of: "pay", team.ana) == ["error"])
         let id = try team.ben.run("proposal list --inbox")["proposals"][0]["id"]
         try team.ben.run("proposal approve \(id)")
@@ -91,7 +91,7 @@ struct ReleaseGuardrailTests {
 
     @Test func aChangeIsUndone() throws {
         let team = try self.started()
-        let first = try team.ana.run(self.change, "latency max=1s")["revision"]
+        let first = try team.ana.run(self.change, "latency max=900ms")["revision"]
         let second = try team.ana.run(self.change, "conversion min=1%")["revision"]
         #expect(try team.ana.refusal("undo \(first)").contains("guardrails"))
         try team.ana.run("undo \(second)")

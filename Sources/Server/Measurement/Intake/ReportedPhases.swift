@@ -34,8 +34,9 @@ struct ReportedPhases {
         return phase
     }
 
-    /// Other phases get the present events. Their rows count only as late, so it does no harm that changed
-    /// guardrails can have others.
+    /// Gives another phase of an experiment the present events.
+    ///
+    /// Changed guardrails can have others, but the rows of such a phase only count as late.
     private func compile(_ id: Revision, of compiled: CompiledFlag) -> CompiledPhase? {
         var flag = compiled.flag
         let experiment = self.store.experiments(in: self.environment).lazy.map(\.experiment).first {
