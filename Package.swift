@@ -145,8 +145,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Changes",
             """
             Accounts Advice BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases
-            BanderaTLS BanderaWire Declarative Experiments FlagStore Flags Importing Ledger
-            Measurement Service Spreadsheets TimeZones
+            BanderaTLS BanderaUsage BanderaWire Declarative Experiments FlagStore Flags Importing
+            Ledger Measurement Service Spreadsheets TimeZones
             """
         ),
         library(

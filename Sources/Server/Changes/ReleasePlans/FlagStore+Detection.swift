@@ -47,6 +47,6 @@ extension FlagStore {
         let percent = RolloutPercentage(
             thousandths: permille < 100 ? permille * 100 : (permille + 9) / 10 * 1_000
         )
-        return [.detects(units, noun, step.step + 1, percent)]
+        return [.detects(units, noun, step.step + 1, percent ?? .all)]
     }
 }

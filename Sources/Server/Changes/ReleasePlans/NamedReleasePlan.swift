@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import BanderaUsage
 internal import Experiments
 internal import FlagStore
 package import Flags
