@@ -164,9 +164,9 @@ extension Phrase {
     )
     static let newUsersUnwatched = Phrase(
         en:
-            "the release can end before the guardrails check the users that step {0} adds: give that step a hold time",
+            "the release can end before the guardrails check the users that step {0} adds: give that step a hold time, and a rollout below 100 %",
         es:
-            "el lanzamiento puede terminar antes de que los guardrails revisen a los usuarios que agrega el paso {0}: dale un tiempo de espera a ese paso"
+            "el lanzamiento puede terminar antes de que los guardrails revisen a los usuarios que agrega el paso {0}: dale a ese paso un tiempo de espera y un rollout menor al 100 %"
     )
     static let guardrailsEnd = Phrase(
         en:

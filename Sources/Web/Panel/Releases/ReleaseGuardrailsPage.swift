@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
+internal import BanderaWire
 internal import Flags
 internal import Markup
 internal import Views

@@ -38,18 +38,22 @@ struct ReleasePreviewCommand: AsyncParsableCommand {
         in environment: EnvironmentID,
         _ session: ClusterSession
     ) async throws {
-        var answer: PreviewReleaseResponse
-        do {
-            answer = try await session.client.call(
-                PreviewReleaseRequest(environment: environment, key: key, plan: plan)
-            )
-        } catch  where plan.hours.isEmpty {
-            // Earlier releases lack the method. Other errors come again here.
-            let flag = try await session.client.getFlag(key, in: environment).flag
-            answer = PreviewReleaseResponse(plan, of: flag, in: environment, now: SystemClock.now)
-        }
+        let request = PreviewReleaseRequest(environment: environment, key: key, plan: plan)
+        var answer = try await Self.preview(request, session)
         for warning in answer.warnings { StandardStreams.warn(warning) }
         answer.warnings = []
         session.answer(ReleaseRendering.document(answer))
+    }
+
+    /// Only a node has the traffic and the time zone, but earlier releases lack the method.
+    private static func preview(
+        _ request: PreviewReleaseRequest,
+        _ session: ClusterSession
+    ) async throws -> PreviewReleaseResponse {
+        guard request.plan.hours.isEmpty else { return try await session.client.call(request) }
+        if let answer = try? await session.client.call(request) { return answer }
+        let (plan, environment) = (request.plan, request.environment)
+        let flag = try await session.client.getFlag(request.key, in: environment).flag
+        return PreviewReleaseResponse(plan, of: flag, in: environment, now: SystemClock.now)
     }
 }
