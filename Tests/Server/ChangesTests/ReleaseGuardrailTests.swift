@@ -13,7 +13,10 @@ struct ReleaseGuardrailTests {
         try admin.createFlag("pay", ["rollout_percentage": 0])
         let warnings = try admin.command("release start pay").error
         #expect(warnings.contains("has no traffic yet") && !warnings.contains("control group"))
-        try admin.run("release start cart --turn-on --require-proof --guardrail", "latency max=900ms")
+        try admin.run(
+            "release start cart --turn-on --require-proof --guardrail",
+            "latency max=900ms"
+        )
         let plan = try admin.run("release show pay")["plan"]
         #expect(plan["steps"].each("rollout_percentage") == [5, 25, 50, 90, 100])
         #expect(try self.events(of: "pay", admin) == ["error"])
