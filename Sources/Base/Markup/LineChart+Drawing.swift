@@ -4,12 +4,15 @@ extension LineChart {
     /// The greatest value is `roof` below the upper edge.
     private static let floor = 149.0
     private static let roof = 26.0
+    /// The room for the name of a stage on a phone, in percent of the width.
+    private static let stageWidth = 12.0
 
     /// The drawing.
     ///
     /// Texts are placed by percent and keep their size; only the lines are stretched.
     var drawing: HTML {
-        let highest = self.lines.flatMap(\.values).compactMap(\.self).filter(\.isFinite).max() ?? 0
+        let all = self.lines.flatMap(\.values) + [self.limit?.value]
+        let highest = all.compactMap(\.self).filter(\.isFinite).max() ?? 0
         let steps = ChartAxis.steps(upTo: highest, most: 3)
         let axis = ChartAxis(from: 0, to: max(highest, steps.last ?? 0))
         let rules = steps.map { value -> HTML in
@@ -33,12 +36,13 @@ extension LineChart {
         }
         let paths = zip(self.lines, Self.kinds).map { self.paths($0, kind: $1, axis) }
         let label = self.lines.map { "\($0.name) \($0.summary)" }.joined(separator: ", ")
+        let limit = self.limit.map { ". " + $0.text } ?? ""
         return """
-            <svg height="170" role="img" aria-label="\(self.title): \(label)">
-            \(shades)\(rules)<svg viewBox="0 0 1000 150" width="100%" height="150" \
+            <svg height="\(self.stages.isEmpty ? 170 : 188)" role="img" aria-label="\(self.title): \(label)\(limit)">
+            \(shades)\(rules)\(self.stageStarts)<svg viewBox="0 0 1000 150" width="100%" height="150" \
             preserveAspectRatio="none">
             \(paths)</svg>
-            \(self.events)\(values)\(ticks)</svg>
+            \(self.events)\(self.limitLine(axis))\(values)\(ticks)</svg>
             """
     }
 
@@ -58,6 +62,33 @@ extension LineChart {
             self.isLastOpen
             ? "<path class=\"partial\" d=\"\(ChartPath(points.suffix(2)).line)\"/>\n" : ""
         return "\(under)<path class=\"\(kind)\" d=\"\(path.line)\"/>\n\(open)"
+    }
+
+    private func limitLine(_ axis: ChartAxis) -> HTML {
+        guard let limit = self.limit else { return "" }
+        let y = ChartAxis.coordinate(Self.height(limit.value, axis))
+        return """
+            <line class="limit" x2="100%" y1="\(y)" y2="\(y)"/>\
+            <text class="limit" x="100%" y="\(y)" dy="\(axis.share(limit.value) > 85 ? 13 : -5)" text-anchor="end">\(limit.text)</text>
+            """
+    }
+
+    /// A name is left out if a later one would cover it.
+    private var stageStarts: [HTML] {
+        // Near the right edge, a name stands before its line.
+        let places = self.stages.map {
+            $0.share > 100 - Self.stageWidth ? $0.share - Self.stageWidth : $0.share
+        }
+        return self.stages.enumerated().map { index, stage -> HTML in
+            let x = ChartAxis.coordinate(stage.share)
+            let line: HTML =
+                "<line class=\"stage\" x1=\"\(x)%\" x2=\"\(x)%\" y1=\"26\" y2=\"187\"/>"
+            let next = places.dropFirst(index + 1).min() ?? .infinity
+            guard next - places[index] >= Self.stageWidth else { return line }
+            let side: HTML =
+                places[index] < stage.share ? "dx=\"-4\" text-anchor=\"end\"" : "dx=\"4\""
+            return "\(line)<text class=\"mark\" x=\"\(x)%\" \(side) y=\"184\">\(stage.text)</text>"
+        }
     }
 
     private var events: [HTML] {

@@ -45,6 +45,10 @@ package struct LineChart {
     ///
     /// The first two different texts are shown.
     package var marks: [Place] = []
+    /// The starts of consecutive stages, in order, with short names below the time axis.
+    package var stages: [Place] = []
+    /// A value that the lines should stay below, drawn as a horizontal line.
+    package var limit: (value: Double, text: String)?
     /// Shaded periods, in percent of the width.
     package var shades: [(from: Double, to: Double)] = []
     /// Whether the last value is still growing.
