@@ -28,6 +28,15 @@ struct ReleasePlanCards: PanelView {
         named.isBuiltIn ? named.name : "saved:" + named.name
     }
 
+    /// The default plan, as it would run on the flag.
+    var guardedPlan: ReleasePlan? {
+        self.plans.first { Self.value($0) == ReleaseGuardrailFields.guarded }.flatMap(self.fitted)
+    }
+
+    private func fitted(_ named: NamedReleasePlan) -> ReleasePlan? {
+        named.plan.fitted(to: self.flag, at: self.context.now)
+    }
+
     var html: HTML {
         let regions = Card(
             value: "regions",
@@ -78,8 +87,11 @@ struct ReleasePlanCards: PanelView {
     private func card(_ named: NamedReleasePlan, at index: Int) -> Card {
         let names = [
             "careful": self.say("Careful", "Con cuidado"), "quick": self.say("Quick", "Rápido"),
+            ReleaseGuardrailFields.guarded: self.say("Guarded", "Con guardrails"),
         ]
-        let plan = named.plan.fitted(to: self.flag, at: self.context.now)
+        var plan = self.fitted(named)
+        // The form shows these guardrails as inputs.
+        if Self.value(named) == ReleaseGuardrailFields.guarded { plan?.guardrails = [] }
         var card = Card(
             value: Self.value(named),
             name: names[named.name] ?? named.name,

@@ -59,7 +59,17 @@ struct ReleasePlanFields: PanelView {
 
     /// The chosen plan with the form's guardrails, for no particular flag.
     func read(_ form: PanelForm) throws -> ReleasePlan {
-        var plan: ReleasePlan
+        try ReleaseGuardrailFields(context: self.context).apply(form, to: self.chosen(form))
+    }
+
+    /// The same as it runs on a flag.
+    func read(_ form: PanelForm, for flag: Flag) throws -> ReleasePlan {
+        let plan = try self.chosen(form, for: flag)
+        return try ReleaseGuardrailFields(context: self.context).apply(form, to: plan)
+    }
+
+    private func chosen(_ form: PanelForm) throws -> ReleasePlan {
+        let plan: ReleasePlan
         switch form["plan"] {
         case "custom":
             plan = ReleasePlan(
@@ -77,17 +87,12 @@ struct ReleasePlanFields: PanelView {
             )
         }
         guard last.approvals == 0 else { throw FlagsError(.invalidPlan, .lastStepHasApprovals) }
-        let own = plan.guardrails
-        plan.guardrails += try GuardrailFields(context: self.context).read(form).filter {
-            !own.contains($0)
-        }
-        if form.has("servers_only") { plan.serversOnly = true }
         return plan
     }
 
     /// The plan that runs on a flag: that of the card, or the explicit steps.
-    func read(_ form: PanelForm, for flag: Flag) throws -> ReleasePlan {
-        let plan = try self.read(form)
+    private func chosen(_ form: PanelForm, for flag: Flag) throws -> ReleasePlan {
+        let plan = try self.chosen(form)
         guard !["custom", "regions"].contains(form["plan"]) else {
             return plan.completed(for: flag, isTyped: true)
         }

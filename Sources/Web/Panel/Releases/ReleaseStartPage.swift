@@ -78,16 +78,12 @@ struct ReleaseStartPage: PanelPage {
 
     private func form(_ flag: Flag) -> HTML {
         let cards = ReleasePlanCards(self.context, flag: flag)
-        let guardrails = GuardrailFields(
-            context: self.context,
-            isRelease: true,
-            serversOnly: self.experiment?.plan.serversOnly == true
-        )
+        let guardrails = ReleaseGuardrailFields(context: self.context)
         return """
             <form class="fast" method="post" action="\(self.link(to: ReleaseStartAction.self))" data-edit>
             \(self.flagCrumbs(flag.key))<h1>\(self.title)</h1>\(self.readOnlyNotice(self.proposable(.release)))
             \(HTML.hidden(self.subject))\(self.notices(flag))\(cards.html)\(ReleasePlanFields(context: self.context).html(for: flag))
-            \(guardrails.html(self.experiment?.plan.guardrails ?? []))
+            \(guardrails.html(of: cards.guardedPlan, after: self.experiment?.plan))
             \(if: self.hasChangeSets, ScheduleField(context: self.context).html())
             \(ReleaseHoursField(context: self.context).html)
             <div class="acts"><button class="button go"\(self.needs(self.proposable(.release)))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>

@@ -47,6 +47,14 @@ struct ReleaseWords: PanelView {
             separator: " → "
         )
         var rules = GuardrailsView(context: self.context).rules(plan.guardrails)
+        if plan.requireProof {
+            rules.append(
+                self.say(
+                    "Each step waits for proof that there is no harm.",
+                    "Cada paso espera la prueba de que no hay daño."
+                )
+            )
+        }
         if plan.serversOnly {
             rules.append(
                 self.say(
