@@ -103,7 +103,7 @@ struct AlertWords: PanelView {
                 ? self.clusterMessage(self.alert.phrase) : nil
         }
         return
-            "\(self.wording.sentence(cause.decision, of: cause.experiment)) \(GuardrailsView(context: self.context).reportLink(cause.experiment.id))"
+            "\(self.sentence(cause.decision, of: cause.experiment)) \(GuardrailsView(context: self.context).reportLink(cause.experiment.id))"
     }
 
     /// Who and when.

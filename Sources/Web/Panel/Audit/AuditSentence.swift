@@ -156,7 +156,7 @@ struct AuditSentence: PanelView {
                 let decision = try? SteeringDecision(document: document),
                 let experiment = sentence.experimentEntry?.experiment
             else { continue }
-            return self.wording.sentence(decision, of: experiment)
+            return self.sentence(decision, of: experiment)
         }
         return nil
     }

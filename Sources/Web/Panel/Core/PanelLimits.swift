@@ -38,6 +38,8 @@ enum PanelLimits {
     /// Rows of usage, and of the history, that one figure is computed from.
     static let usageRowsMax = 1_000_000
     static let historyRowsMax = 200_000
+    /// Minutes or hours that the charts of a release read; a longer release uses the next resolution.
+    static let usagePeriodsMax: Int64 = 720
     /// Rows of a breakdown of usage, on the page and in its file.
     static let usageGroupsMax = 20
     static let usageDownloadGroupsMax = 20_000

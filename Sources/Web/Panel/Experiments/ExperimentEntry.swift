@@ -13,6 +13,11 @@ struct ExperimentEntry: PanelView {
         self.sentence.after.fields["plan"].flatMap { try? ExperimentPlan(document: $0) }
     }
 
+    private var decision: SteeringDecision? {
+        self.sentence.after.fields["decision"].flatMap { try? SteeringDecision(document: $0) }
+            .map { self.named($0) }
+    }
+
     /// `nil` once the store no longer keeps it.
     var experiment: Experiment? {
         UInt64(self.sentence.row.subject).flatMap {
@@ -33,6 +38,12 @@ struct ExperimentEntry: PanelView {
                 ? ("stopped measuring", "dejó de medir")
                 : ("chose \(winner) as the winner of", "eligió \(winner) como ganadora de")
         }
+        if let company = self.decision?.company, !company.isEmpty {
+            return (
+                "turned the feature off for \(company), and paused the release of",
+                "apagó la función para \(company) y pausó el lanzamiento de"
+            )
+        }
         return fields["result"] == nil
             ? ("made a decision about", "tomó una decisión sobre")
             : ("recorded the final result of", "registró el resultado final de")
@@ -50,8 +61,8 @@ struct ExperimentEntry: PanelView {
         if let plan = self.plan {
             return GuardrailsView(context: self.context).rules(plan.guardrails)
         }
-        if let decision = try? SteeringDecision(document: fields["decision"] ?? .null) {
-            return self.experiment.map { [wording.sentence(decision, of: $0)] }
+        if let decision = self.decision {
+            return self.experiment.map { [self.wording(for: $0.plan).sentence(decision, of: $0)] }
                 ?? decision.evidence.map { wording.sentence($0, isRelease: false) }
         }
         guard let result = fields["result"] else { return [] }

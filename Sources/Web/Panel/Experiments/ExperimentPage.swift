@@ -7,17 +7,21 @@ internal import Markup
 struct ExperimentPage: PanelPage {
     let context: PanelContext
     private let experiment: Experiment
+    private let charts: ReleaseCharts?
 
     init(_ context: PanelContext) async throws {
         guard let id = UInt64(context.address.rest[0]) else { throw Status(code: .notFound) }
         self.context = context
-        self.experiment = try await context.experiment(Revision(id))
+        let experiment = try await context.experiment(Revision(id))
+        self.experiment = experiment
+        self.charts = await ReleaseCharts(context, experiment)
     }
 
     var title: String {
         (self.experiment.isRelease ? "Guardrails: " : self.say("Experiment: ", "Experimento: "))
             + self.experiment.flag.rawValue
     }
+    var scripts: [String] { self.experiment.isRelease ? ["charts.js"] : [] }
     var style: String { "experiment" }
     private var wording: ExperimentWording { self.wording(for: self.experiment.plan) }
 
@@ -41,6 +45,7 @@ struct ExperimentPage: PanelPage {
             <div><h1 id="verdict">\(self.wording.headline(experiment))</h1><p>\(self.wording.reason(experiment))</p>
             <small>\(plan.progress(of: experiment))</small></div></section>
             \(ExperimentChoices(context: context, experiment: experiment).html)
+            \(self.section("over-time", self.say("Over time", "A lo largo del tiempo"), self.charts?.html ?? ""))
             \(ArmsView(context: context, experiment: experiment).html)
             \(self.furtherFigures)
             <div class="cols">\(each: columns.filter { !$0.text.isEmpty }, { "<div>\($0)</div>" })</div>

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import Experiments
 internal import Flags
 internal import Markup
@@ -18,6 +19,28 @@ extension PanelView {
             time: { [format = self.format] in format.moment($0) },
             number: { [format = self.format] in format.decimal($0, digits: $1) }
         )
+    }
+
+    /// The result with the name of its company, plan or region instead of the ID.
+    func named(_ result: GuardrailResult) -> GuardrailResult {
+        guard let slice = result.slice else { return result }
+        var named = result
+        let kind = NameKind(attribute: slice.kind.rawValue)
+        named.slice?.name = self.directory.name(of: slice.name, kind)
+        return named
+    }
+
+    /// The decision with names instead of IDs.
+    func named(_ decision: SteeringDecision) -> SteeringDecision {
+        var named = decision
+        named.company = self.directory.name(of: decision.company, .company)
+        named.evidence = decision.evidence.map { self.named($0) }
+        return named
+    }
+
+    /// An automatic decision with its evidence.
+    func sentence(_ decision: SteeringDecision, of experiment: Experiment) -> String {
+        self.wording(for: experiment.plan).sentence(self.named(decision), of: experiment)
     }
 
     /// An experiment of this environment, without the result if it runs.

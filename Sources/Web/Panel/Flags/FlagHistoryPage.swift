@@ -64,7 +64,7 @@ struct FlagHistoryPage: PanelPage {
         }
         let reason = self.reason(row.reason, of: row.actor) {
             let cause = self.store.alert(row.revision).flatMap { AlertCause($0, in: self.store) }
-            return cause.map { self.wording.sentence($0.decision, of: $0.experiment) }
+            return cause.map { self.sentence($0.decision, of: $0.experiment) }
         }
         return """
             <li id="r\(row.revision.description)">\(self.format.time(row.time))

@@ -29,7 +29,7 @@ struct GuardrailMeters: PanelView {
             }
         let width = Int(min(1, max(0, result.flatMap(Self.used) ?? 0)) * 100)
         return """
-            <li class="\(icon.rawValue)">\(icon: icon)<span>\(self.wording.name(guardrail))<small>\(self.wording.limit(guardrail)), \(breach)</small></span>\
+            <li class="\(icon.rawValue)">\(icon: icon)<span>\(self.wording.name(guardrail))<small>\(self.wording.limit(guardrail)), \(breach)</small>\(result.map(self.detail) ?? "")</span>\
             <svg class="bar" aria-hidden="true"><rect width="100%" height="100%"/><rect class="v" width="\(width)%" height="100%"/></svg>\
             <p class="num">\(self.state(result))</p></li>
             """
@@ -41,14 +41,27 @@ struct GuardrailMeters: PanelView {
                 ? self.tell("no data yet", "aún sin datos")
                 : self.tell("no group to compare", "sin grupo para comparar")
         }
-        let isOpen = result.status == .unknown || result.status == .undecided
-        let status =
-            isOpen
-            ? self.say("too early to say", "aún no se sabe") : self.wording.name(result.status)
-        guard let reading = self.reading(result) else {
-            return isOpen ? self.tell("no data yet", "aún sin datos") : "\(status)"
+        let status = self.measurement.map {
+            GuardrailsView(context: self.context).state(result, in: $0)
         }
-        return "\(self.say("now", "ahora")) <b>\(reading)</b><small>\(status)</small>"
+        guard let reading = self.reading(result) else { return "\(status ?? "")" }
+        return "\(self.say("now", "ahora")) <b>\(reading)</b><small>\(status ?? "")</small>"
+    }
+
+    /// The slice, and the values of both groups where the reading is their difference.
+    private func detail(_ result: GuardrailResult) -> HTML {
+        var parts = [self.wording.slice(of: self.named(result))].compactMap(\.self)
+        if result.guardrail.threshold == nil, result.value != nil, result.controlValue != nil {
+            let feature = self.wording.value(result.value, of: result.guardrail.metric)
+            let control = self.wording.value(result.controlValue, of: result.guardrail.metric)
+            parts.append(
+                self.say(
+                    "\(feature) with the feature, \(control) without",
+                    "\(feature) con la función, \(control) sin ella"
+                )
+            )
+        }
+        return "\(if: !parts.isEmpty, "<small>\(parts.joined(separator: ": "))</small>")"
     }
 
     /// The measurement in the terms of the limit.

@@ -12,6 +12,8 @@ struct ReleasesPage: PanelPage {
     private let releases: [Release]
     /// Empty while the node cannot analyze them: the controls must work without them.
     private let measurements: [Experiment]
+    /// By release; only the newest ones have charts here, and all have them in their reports.
+    private var charts: [Revision: ReleaseCharts] = [:]
 
     init(_ context: PanelContext) async {
         self.context = context
@@ -20,7 +22,12 @@ struct ReleasesPage: PanelPage {
         let isGuarded = all.contains { $0.isUnfinished && $0.isGuarded }
         self.measurements =
             isGuarded ? (try? await context.experiments(includeFinished: false)) ?? [] : []
+        for measurement in self.measurements.filter(\.isRelease).prefix(PanelLimits.highlightsMax) {
+            self.charts[measurement.id] = await ReleaseCharts(context, measurement)
+        }
     }
+
+    var scripts: [String] { ["charts.js"] }
 
     var contents: HTML {
         let proposed = self.store.proposals(in: self.environment, includeFinished: false).count
@@ -52,7 +59,7 @@ struct ReleasesPage: PanelPage {
         }
         return """
             <div class="head"><h1>\(self.title)</h1>\(start)</div>\(waiting)
-            \(each: shown.filter(\.isUnfinished), { RunningRelease(self.context, $0, measurements: self.measurements)?.html ?? "" })
+            \(each: shown.filter(\.isUnfinished), { RunningRelease(self.context, $0, measurements: self.measurements)?.html(charts: self.charts[$0.id]) ?? "" })
             \(timeline.html)
             \(if: !self.releases.isEmpty, pagination.footer(csv: "releases"))
             """

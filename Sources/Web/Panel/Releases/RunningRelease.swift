@@ -31,7 +31,7 @@ struct RunningRelease: PanelView {
         self.starts = release.schedule(at: context.now)
     }
 
-    var html: HTML {
+    func html(charts: ReleaseCharts?) -> HTML {
         let release = self.release
         let (icon, state) = self.words.state(release.state)
         return """
@@ -42,7 +42,7 @@ struct RunningRelease: PanelView {
             <div class="cols"><div><h3>\(self.say("This step waits for", "Este paso espera"))</h3><ul class="waits">\(self.waits)</ul></div>
             <div>\(self.figures)</div></div>
             \(self.measurement.map(GuardrailsView(context: self.context).summary) ?? "")
-            \(self.controls)</section>
+            \(self.controls)\(charts?.html ?? "")</section>
             """
     }
 

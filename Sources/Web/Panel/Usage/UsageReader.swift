@@ -15,6 +15,12 @@ struct UsageReader: PanelView {
         var groupsMax = PanelLimits.usageGroupsMax
     }
 
+    /// The usage of a flag with the feature and without it.
+    struct Sides: Sendable {
+        var feature: UsageSummary
+        var control: UsageSummary
+    }
+
     let context: PanelContext
 
     func summary(_ question: Question) async throws(Status) -> UsageSummary {
@@ -59,6 +65,31 @@ struct UsageReader: PanelView {
             by: grouping
         )
         return closer.usage.isEmpty ? (span, usage) : closer
+    }
+
+    /// The usage in a window; `control` is the variation without the feature.
+    func sides(
+        of flag: FlagKey,
+        control: String,
+        in window: UsageWindow
+    ) async throws(Status) -> Sides {
+        let selection = window.selection(in: self.environment, flag: flag)
+        // The key of the cached answer must differ from that of a summary.
+        let question = [control: Question(window: window, flag: flag)]
+        return try await self.context.records(question) { records throws(LedgerError) in
+            var sides = Sides(feature: UsageSummary(window), control: UsageSummary(window))
+            let isCut = try records.visitUsage(selection, rowsMax: PanelLimits.usageRowsMax) {
+                row in
+                let figures = UsageFigures(row, offVariation: control)
+                if row.variation == control {
+                    sides.control.add(figures, at: row.start, to: row.variation)
+                } else if !row.variation.isEmpty, row.variation != UsageRow.others {
+                    sides.feature.add(figures, at: row.start, to: row.variation)
+                }
+            }
+            (sides.feature.isCut, sides.control.isCut) = (isCut, isCut)
+            return sides
+        }
     }
 
     /// The evaluations of some flags in each period of a window.

@@ -49,6 +49,20 @@ struct UsageWindow: Hashable, Sendable {
         self.first = end - Int64(count) * self.stepMilliseconds
     }
 
+    /// Creates 5 to 24 steps that cover a period and end with it, in the finest resolution that is still kept.
+    init(from start: Timestamp, through end: Timestamp, now: Timestamp) {
+        let resolution =
+            [UsageResolution.minute, .hour].first {
+                $0.oldestKept(at: now) <= start
+                    && end.milliseconds(since: start) < PanelLimits.usagePeriodsMax
+                        * $0.milliseconds
+            } ?? .day
+        let length = resolution.start(of: end).milliseconds(since: resolution.start(of: start))
+        let periods = max(5, length / resolution.milliseconds + 1)
+        let size = (periods + 23) / 24
+        self.init(Int((periods + size - 1) / size), stepsOf: size, resolution, through: end)
+    }
+
     /// The beginning of each step.
     var starts: [Timestamp] { (0..<self.count).map(self.start) }
 
