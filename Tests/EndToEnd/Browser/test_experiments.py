@@ -35,9 +35,12 @@ def test_an_experiment_from_its_plan_to_a_release(tenant, reader):
     ana.main.get_by_label("Current value").fill("12")
     expect(ana.main.locator("#effect")).to_contain_text("write it like 2%")
     ana.main.get_by_text("For statisticians", exact=True).click()
-    fields = {"hypothesis": AWKWARD, "baseline": "12%", "traffic": "2000", "days": "0", "guardrail": "error_rate", "limit": "5pp"}
-    for name, value in (fields | {"window": "1s"}).items():
+    fields = {"hypothesis": AWKWARD, "baseline": "12%", "traffic": "2000", "days": "0", "window": "1s"}
+    for name, value in fields.items():
         ana.main.locator(f"[name={name}]").fill(value)
+    ana.main.locator(".guards summary").click()
+    for name, value in {"guardrail": "error_rate", "limit": "5pp"}.items():
+        ana.main.locator(f".guards .repeated [name={name}]").fill(value)
     expect(ana.main.locator("#effect")).to_contain_text("That takes")
     ana.check("experiment-form")
     ana.press("Review and start")
@@ -112,17 +115,21 @@ def test_a_bandit_shows_its_traffic(tenant, reader):
 def test_a_guardrail_pauses_a_release(tenant, reader):
     tenant.create_flag("search", rollout_percentage=50)
     ana = reader(tenant.name, locale="es-MX").open("releases/new?flag=search")
-    ana.main.get_by_label("Métrica o consulta").fill("error_rate")
-    ana.main.get_by_label("Límite").fill("1")
-    ana.main.get_by_label("Si se incumple").select_option("pause")
+    guards = ana.main.locator(".guards:visible")
+    guards.get_by_label("Errores por encima de").fill("")
+    guards.locator("summary").click()
+    guards.get_by_label("Métrica o consulta").fill("error_rate")
+    guards.get_by_label("Límite").fill("1")
+    guards.get_by_label("Si se incumple").select_option("pause")
     ana.press("Revisar e iniciar")
     expect(ana.problem).to_contain_text("1 no es un cambio de error_rate")
-    ana.main.get_by_label("Límite").fill("0,5 pp")
+    guards.get_by_label("Límite").fill("0,5 pp")
     ana.press("Revisar e iniciar")
     ana.confirm()
     report(tenant, "search", 500, "error", off=3, on=30)
     expect(ana.main.locator(".guarded .log")).to_contain_text("Se pausó el lanzamiento")
     expect(ana.main.locator(".meters .bad")).to_contain_text("ahora +27 puntos")
+    expect(ana.main.locator(".running .plot text.mark").first).to_have_text("50 %")
     ana.check("state-guardrail")
     ana.open("alerts").main.get_by_role("link", name="Un guardrail pausó el lanzamiento de search").click()
     expect(ana.main.locator(".now")).to_contain_text("Se midió 30 %")

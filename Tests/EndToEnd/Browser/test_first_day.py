@@ -230,8 +230,10 @@ class Day:
         ana.main.get_by_label(say("Custom", "Personalizado")).check()
         for index, percentage in enumerate(["50", "75"]):
             ana.main.locator("[name=rollout]").nth(index).fill(percentage)
-        ana.main.get_by_label(say("Metric or query", "Métrica o consulta")).fill("error_rate")
-        ana.main.get_by_label(say("Limit", "Límite")).fill("1pp")
+        guards = ana.main.locator(".guards:visible")
+        guards.locator("summary").click()
+        guards.get_by_label(say("Metric or query", "Métrica o consulta")).fill("error_rate")
+        guards.get_by_label(say("Limit", "Límite")).fill("1pp")
         self.read(ana)
         ana.press(say("Review and start", "Revisar e iniciar"))
         expect(ana.review).to_be_visible()

@@ -13,7 +13,8 @@ def test_a_card_shows_the_steps_that_run(tenant, reader):
     tenant.create_flag("search", rollout_percentage=60)
     tenant.create_flag("launch", start_date="2099-01-05T09:00:00Z")
     ana = reader(tenant.name).open("releases/new?flag=search")
-    expect(ana.main.locator(".plans small").first).to_have_text("60 % for 2 d, 1 approval → 100 %")
+    ana.main.get_by_label("Careful").check()
+    expect(ana.main.locator(".plans label:has(:checked) small")).to_have_text("60 % for 2 d, 1 approval → 100 %")
     ana.press("Review and start")
     ana.confirm()
     assert steps(tenant) == [{"rollout_percentage": 60, "hold": "2d", "approvals": 1}, {"rollout_percentage": 100}]
@@ -23,6 +24,26 @@ def test_a_card_shows_the_steps_that_run(tenant, reader):
     ana.open("releases/new?flag=search")
     expect(ana.main.locator(".notice")).to_contain_text("Its release has not ended")
     expect(ana.main.locator(".plans")).to_have_count(0)
+
+
+def test_the_guardrails_of_the_default_plan_are_edited_as_sentences(tenant, reader):
+    tenant.create_flag("search", rollout_percentage=0)
+    ana = reader(tenant.name).open("releases/new?flag=search")
+    guards = ana.main.locator(".guards:visible")
+    expect(guards.get_by_label("Errors above")).to_have_value("2")
+    guards.get_by_label("Errors above").fill("3")
+    guards.get_by_label("If only one company").first.check()
+    guards.get_by_label("Slowest 5 % of requests above").fill("500")
+    guards.locator("[name=breach]").nth(1).select_option("pause")
+    guards.locator("summary").click()
+    guards.get_by_label("Wait for proof").check()
+    ana.check("state-guardrail-form")
+    ana.press("Review and start")
+    ana.confirm()
+    plan = tenant.operator.get(f"{tenant.environment}/releases").json()["releases"][0]["plan"]
+    errors, slow = plan["guardrails"]
+    assert (errors["threshold"], errors["off_for_company"], plan["require_proof"]) == (0.03, True, True)
+    assert (slow["threshold"], slow["metric"]["quantile"], slow["action"]) == (500, 0.95, "pause")
 
 
 def test_steps_by_role_are_saved_used_and_removed(tenant, reader):
