@@ -32,17 +32,13 @@ struct ReleaseGuardrailsPage: PanelPage {
         let fields = GuardrailFields(
             context: self.context,
             isRelease: true,
-            serversOnly: plan.serversOnly
-        )
-        let proof = self.say(
-            "Wait for proof that there is no harm (each step can need thousands of users)",
-            "Esperar la prueba de que no hay daño (cada paso puede necesitar miles de usuarios)"
+            serversOnly: plan.serversOnly,
+            requireProof: plan.requireProof
         )
         return """
             <form class="fast" method="post" action="\(self.link(to: ReleaseGuardrailsAction.self))" data-edit>
             \(self.flagCrumbs(release.flag))<h1>\(self.title)</h1>\(self.readOnlyNotice(self.proposable(.release)))
             \(HTML.hidden([("key", release.flag.rawValue)]))\(fields.html(plan.guardrails))
-            <label><input type="checkbox" name="require_proof"\(if: plan.requireProof, " checked")> \(proof)</label>
             <div class="acts"><button class="button go"\(self.needs(self.proposable(.release)))>\(self.say("Review…", "Revisar…"))</button>
             <a class="button" href="\(self.link(.releases))">\(self.say("Cancel", "Cancelar"))</a></div></form>
             """
