@@ -12,7 +12,7 @@ package struct Observation: Sendable {
     private let time: Timestamp
     /// As in `UnitRecord`.
     private var arms: UInt16 = 0
-    /// In the order of `UnitLabels.kinds`. They stand inline, because an evaluation allocates nothing.
+    /// In the order of `UnitLabels.kinds`, and inline, because an evaluation allocates nothing.
     private var labels = ("", "", "", "")
     /// Whether the events also count as `ExperimentPhase.eligibleError`.
     package var isEligibleError = false

@@ -117,7 +117,7 @@ package struct ObservationBuffer: Sendable {
             {
                 report.rows.append(Observations.Row(unit: unit, record: record))
                 bytes -= 18 + 20 * record.totals.count
-                bytes -= 10 + 10 * record.values.entries.count
+                bytes -= 16 + 10 * record.values.entries.count
                 if !record.labels.isEmpty {
                     bytes -= record.labels.all.reduce(0) { $0 + $1.utf8.count + 4 }
                 }

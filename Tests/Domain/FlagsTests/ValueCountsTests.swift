@@ -30,6 +30,7 @@ struct ValueCountsTests {
             ValueCounts(entries: counts.entries) == counts
                 && ValueCounts(entries: counts.entries.reversed()) == nil
         )
+        #expect(ValueCounts(entries: [0xFFFF << 40 | 1]) == nil, "no number has this level")
         let same = counts
         counts.add(same, sign: -1)
         #expect(counts.isEmpty)

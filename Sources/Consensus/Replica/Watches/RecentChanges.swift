@@ -5,7 +5,7 @@ internal import Flags
 ///
 /// Invariant: every change with a revision above `floor` is here.
 struct RecentChanges: Sendable {
-    /// The changes from `start` on, oldest first. The places before it are empty.
+    /// The changes from `start` on, oldest first; the places before it are empty.
     private var changes: [(change: Change, bytes: Int)?] = []
     private var start = 0
     /// Each change keeps a whole flag or segment alive, so a bound of their number would not bound memory.

@@ -16,7 +16,7 @@ struct ArmMeasurement {
     let analysis: GuardrailAnalysis
     /// The result for everybody.
     private(set) var overall: GuardrailResult
-    /// The companies for which this phase has turned the feature off. Their past counts no more.
+    /// The companies for which this phase has turned the feature off, and whose past counts no more.
     private let excluded: [UnitSlice]
     private var slices: [(result: GuardrailResult, summary: SliceSummary)] = []
     private let budget: AlarmBudget

@@ -146,12 +146,12 @@ package struct GuardrailSummary: Hashable, Sendable {
         self.arrivals[arrival] = arrived == 0 ? nil : arrived
         if clock.minute > self.minute { (self.minute, self.recent) = (clock.minute, empty) }
         guard clock.minute == self.minute else { return }
-        let latest = record.latestMinute
-        self.recent.add(
-            self.readers.prefix(self.unexposed.count).map { $0.score(of: latest) },
-            of: latest,
-            sign: sign
-        )
+        guard let latest = record.latestMinute else {
+            self.recent.add(scores, of: record, sign: sign)
+            return
+        }
+        let own = self.readers.prefix(self.unexposed.count)
+        self.recent.add(own.map { $0.score(of: latest) }, of: latest, sign: sign)
     }
 
     /// The labels without those that would exceed the limit of their kind.
@@ -187,9 +187,9 @@ package struct GuardrailSummary: Hashable, Sendable {
 }
 
 extension UnitRecord {
-    /// What the unit has reported in the minute of its clock.
-    fileprivate var latestMinute: UnitRecord {
-        guard let clock = self.clock, !clock.earlierTotals.isEmpty else { return self }
+    /// What the unit has reported in the minute of its clock; `nil` if that is everything.
+    fileprivate var latestMinute: UnitRecord? {
+        guard let clock = self.clock, !clock.earlierTotals.isEmpty else { return nil }
         var record = self
         for (event, earlier) in zip(record.totals.indices, clock.earlierTotals) {
             // Outcomes before the exposure can be missing from the totals.

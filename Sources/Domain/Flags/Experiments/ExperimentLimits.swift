@@ -24,13 +24,13 @@ package enum ExperimentLimits {
     package static let valueMax = 1e12
     /// The ID of a variation, company, plan or region that a guardrail looks at.
     package static let labelBytesMax = 256
-    /// Companies that one phase keeps figures of. The first to come are taken, and large ones come early.
+    /// Companies that one phase keeps figures of: the first to come, and large ones come early.
     package static let companiesMax = 2_000
     /// The same for its variations, its plans and its regions, each.
     package static let otherLabelsMax = 32
     /// The companies with most evaluations, in which a guardrail looks for harm.
     package static let testedCompaniesMax = 50
-    /// Different values that one unit keeps for percentiles. From 1 ms to a minute, there are 430.
+    /// Different values that one unit keeps for percentiles; from 1 ms to a minute, there are 430.
     package static let valuesPerUnitMax = 1_024
     /// Secondary goals of one experiment.
     package static let secondaryGoalsMax = 7

@@ -38,7 +38,7 @@ package struct ValueCounts: Hashable, Sendable {
     private static let countBits: UInt64 = 40
     private static let countMax: UInt64 = 1 << Self.countBits - 1
 
-    /// Ascending, and in the form of `Observations.details` in `flags.proto`. No count is 0.
+    /// Ascending, and in the form of `Observations.details` in `flags.proto`; no count is 0.
     package private(set) var entries: [UInt64] = []
 
     package init() {}
@@ -46,7 +46,9 @@ package struct ValueCounts: Hashable, Sendable {
     /// `nil` unless the numbers are valid `entries`.
     package init?(entries: [UInt64]) {
         let keys = entries.map { $0 >> Self.countBits }
+        let levelMax = Int(ValueLevel(.max).rawValue)
         guard zip(keys, keys.dropFirst()).allSatisfy(<),
+            keys.allSatisfy({ abs(Int($0 & 0xFFFF) - 32_768) <= levelMax }),
             entries.allSatisfy({ $0 & Self.countMax != 0 && $0 >> 56 < ExperimentLimits.eventsMax })
         else { return nil }
         self.entries = entries
