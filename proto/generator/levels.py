@@ -66,7 +66,8 @@ class Levels:
             levels = [str(one.options["since"])] if "since" in one.options else []
             for value in one.values:
                 if one.isNested or value.field and self.varies(value.field.type_name):
-                    levels.append(f"{value.name}.formatLevel")
+                    isList = value.field and value.field.is_list
+                    levels.append(value.name + (r".map(\.formatLevel).max() ?? 1" if isList else ".formatLevel"))
                 if value.field and value.name != "value" and (since := value.field.options.get("since")):
                     levels.append(f"{self.is_set(value.field, value.name)} ? {since} : 1")
             branches.append(commands.branch(one, f"max({', '.join(levels)})" if levels[1:] else "".join(levels) or "1"))

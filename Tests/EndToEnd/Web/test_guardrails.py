@@ -12,7 +12,7 @@ from observations import send, user
 from operated import Cluster
 from receivers import web_server
 
-PAGE = (ROOT / "Sources/Documentation/Guides/Guardrails.md").read_text()
+PAGE = "".join((ROOT / f"Sources/Documentation/{part}/Guardrails.md").read_text() for part in ("Guides", "Reference"))
 (SERVER,) = json.loads("{%s}" % re.search(r"```json\n(.*?)```", PAGE, re.S)[1])["prometheus"]
 ERROR_RATE = {"event": "error", "aggregation": "rate", "per": "evaluation", "lower_is_better": True}
 ERRORS = {"metric": ERROR_RATE, "threshold": 0.2}

@@ -50,7 +50,8 @@ extension TenancyCommand {
         case .setRetention: 4
         case .startExperiment(_, _, let plan): max(2, plan.formatLevel)
         case .stopExperiment: 2
-        case .changeGuardrails(_, _, let guardrails, _): max(4, guardrails.formatLevel)
+        case .changeGuardrails(_, _, let guardrails, _):
+            max(4, guardrails.map(\.formatLevel).max() ?? 1)
         case .steer(let value): max(2, value.formatLevel)
         case .stageChanges(let value): max(3, value.formatLevel)
         case .submitChanges(let value): max(3, value.formatLevel)

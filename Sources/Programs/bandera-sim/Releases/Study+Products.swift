@@ -1,5 +1,6 @@
 internal import Experiments
 internal import Flags
+internal import Raft
 
 /// Whole releases of products with 40, 400 and 4,000 companies, by user and by company.
 extension Study {
