@@ -149,8 +149,10 @@ package struct Steering: Sendable {
         if isBroken, !earlier.contains(where: { $0.cause == .brokenSplit }) {
             return self.decision(.brokenSplit, .warn)
         }
+        // Weak signs of harm mostly fade with some more data.
+        let isHeld = isStepDue && self.now >= self.signals.waitEnd ?? self.now
         let suspects = results.filter {
-            isStepDue && [.overLimit, .outage, .pointsToHarm].contains($0.reason)
+            isHeld && [.overLimit, .outage, .pointsToHarm].contains($0.reason)
         }
         if suspects.contains(where: { !$0.permitsProgress }) {
             return self.decision(.predictedBreach, .warn, evidence: suspects)

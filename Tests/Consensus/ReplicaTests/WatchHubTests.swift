@@ -1,9 +1,8 @@
 import BanderaClientProtocol
 import FlagStore
 import Flags
+import Replica
 import Testing
-
-@testable import Replica
 
 /// The promises of a watch: ordered, unique, gap-free, resumable, bookmarkable.
 struct WatchHubTests {
@@ -191,24 +190,22 @@ struct WatchHubTests {
         #expect(sink.revisions(slot) == [tenant.store.applied.rawValue])
     }
 
-    @Test func recentChangesAreBoundedByTheirBytes() throws {
+    @Test(arguments: [1, 10])
+    func recentChangesAreBoundedByTheirBytes(kept: Int) throws {
         var tenant = Tenant()
-        let changes = (0..<100).flatMap { _ in tenant.change("a").changes }
-        let last = try #require(changes.last)
-        var recent = RecentChanges(
-            after: .zero,
-            bytesMax: changes.suffix(10).reduce(0) { $0 + $1.memoryBytes }
+        let bytes = try #require(tenant.change("f99").changes.last).memoryBytes
+        var hub = WatchHub<WatchEvent>(
+            store: tenant.store,
+            recentBytesMax: kept * bytes + bytes / 2
         )
-        for change in changes { recent.append(change) }
-        #expect(
-            recent.all(last.environment, after: changes[89].revision, max: 100)
-                == Array(changes[90...])
-        )
-        #expect(recent.all(last.environment, after: changes[88].revision, max: 100) == nil)
-
-        var tiny = RecentChanges(after: .zero, bytesMax: 1)
-        for change in changes { tiny.append(change) }
-        #expect(tiny.count == 0 && tiny.floor == last.revision)
+        var sink = RecordingSink()
+        for flag in 10..<50 { hub.publish(tenant.change("f\(flag)"), to: &sink) }
+        let counts = [kept, kept + 1].map { behind in
+            let basis = Revision(tenant.store.applied.rawValue - UInt64(behind))
+            let slot = Self.watch(&hub, &sink, after: basis)
+            return sink.revisions(slot).count
+        }
+        #expect(counts == [kept, 0], "the second watch gets a snapshot")
     }
 
     @Test("After a snapshot every watch that is behind it is told to resync")

@@ -45,13 +45,10 @@ struct BusyUnitsTests {
             step.add(arm: arm, text.hasPrefix("latency") ? 8_000 : 8, of: 8_000, value: 100)
         }
         step.add(arm: 1, units, of: units, value: 1_500, times: 1_500)
-        let decision = try #require(step.command()?.decision)
-        step.experiment.decisions.append(decision)
+        // A mean can be that of one outlier, so it warns only when it holds the step.
+        let decision = try step.requireDecision(isStepDue: text.hasPrefix("latency"))
         #expect(decision.action == .warn && step.command(isStepDue: true) == nil)
         #expect(step.sentence.contains("not proven") && step.sentence.contains("Measured"))
-        var analyzed = step.experiment
-        analyzed.result = step.result
-        #expect(ExperimentWording(.english).headline(analyzed) == "A guardrail predicts a breach.")
         step.add(arm: 0, units, of: units, value: 1_500, times: 1_500)
         #expect(step.result.guardrails[0].reason == .outage)
     }

@@ -60,7 +60,7 @@ struct GuardrailStatusTests {
             return step.status
         }
         #expect(status(isHarmful: true) == .breached)
-        #expect([.unknown, .undecided].contains(status(isHarmful: false)))
+        #expect(status(isHarmful: false) == (isLatency ? .undecided : .predicted))
     }
 
     @Test func meansAndRatesTakeACap() throws {
@@ -116,11 +116,11 @@ struct GuardrailStatusTests {
     }
 
     @Test func steeringWaitsWarnsOnceAndRollsBack() throws {
-        var step = self.step(Guardrail(metric: .errorRate, margin: 0.009))
+        var step = self.step(Guardrail(metric: .errorRate, margin: 0.01))
         #expect(step.command(isStepDue: true) == nil)
         step = step.with([30, 30], of: 3_000)
         #expect(step.command() == nil && step.command(isStepDue: true)?.decision?.cause == .passed)
-        step = step.with([0, 33], of: 33)
+        step = step.with([0, 32], of: 32)
         let warning = try #require(step.command()?.decision)
         #expect(warning.action == .warn)
         step.experiment.decisions.append(warning)

@@ -17,7 +17,7 @@ struct ValueCountsTests {
     func quantilesAreCloseAndRemovalUndoesAddition(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let numbers = (0..<200).map { _ in
-            Int64.random(in: 1_000...1 << .random(in: 12...40, using: &random), using: &random)
+            Int64.random(in: 1_000...1 << Int.random(in: 12...40, using: &random), using: &random)
         }
         var counts = ValueCounts()
         for number in numbers { counts.add(1, at: ValueLevel(number), of: 3) }

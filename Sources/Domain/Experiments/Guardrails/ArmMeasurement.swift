@@ -18,6 +18,8 @@ struct ArmMeasurement {
     private(set) var overall: GuardrailResult
     /// The companies for which this phase has turned the feature off, and whose past counts no more.
     private let excluded: [UnitSlice]
+    /// Those that failed without the feature in an earlier step, and would make either group look bad.
+    private let failing: [UnitSlice]
     private var slices: [(result: GuardrailResult, summary: SliceSummary)] = []
     private let budget: AlarmBudget
 
@@ -37,13 +39,16 @@ struct ArmMeasurement {
             guardrail, position, arm, analysis
         )
         self.excluded = experiment.companiesTurnedOff.map { UnitSlice(kind: .company, name: $0) }
+        let failing = experiment.decisions.filter { $0.cause == .passed }.flatMap(\.evidence)
+            .flatMap(\.failingCompanies)
+        self.failing = Set(failing).map { UnitSlice(kind: .company, name: $0) }
         self.budget = AlarmBudget(
             alpha: plan.significanceLevel,
             guardrails: plan.guardrails.count,
             comparisons: (plan.variations.count - 1) * max(1, Int(experiment.releaseSteps))
         )
         self.overall = GuardrailResult(guardrail: guardrail, status: .unknown)
-        self.overall = self.test(guardrail, at: position, without: self.excluded)
+        self.overall = self.test(guardrail, at: position, without: self.excluded + self.failing)
         self.slices = self.testSlices(slices)
         if self.overall.reason == .outage, self.isOutageOver {
             self.overall = self.overall.saying(.undecided, nil)
@@ -67,6 +72,8 @@ struct ArmMeasurement {
     }
 
     /// Tests a guardrail of the plan, or a companion of one, on everybody.
+    ///
+    /// - Parameter parts: slices that do not overlap; they have no scores of companions.
     func test(
         _ guardrail: Guardrail,
         at position: Int,
@@ -76,7 +83,7 @@ struct ArmMeasurement {
         var groups = (
             feature: everybody[position, arm: self.arm], control: everybody[position, arm: 0]
         )
-        for slice in parts {
+        for slice in Set(parts) {
             guard let part = self.summary[slice] else { continue }
             groups.feature = groups.feature.removing(part[position, arm: self.arm])
             if slice.kind != .variation {
@@ -150,10 +157,11 @@ struct ArmMeasurement {
         let found = self.slices.map(\.result).filter { $0.status == .breached || $0.reason != nil }
         let breached = found.filter { $0.status == .breached && $0.slice?.kind != .recent }
         let cause = breached.sorted { $0.units < $1.units }.first {
+            let others = $0.slice?.kind == .company ? self.excluded + self.failing : []
             let rest = self.test(
                 self.guardrail,
                 at: self.position,
-                without: self.excluded + [$0.slice].compactMap(\.self)
+                without: others + [$0.slice].compactMap(\.self)
             )
             return rest.status != .breached && rest.reason == nil
         }
@@ -164,13 +172,13 @@ struct ArmMeasurement {
 
     /// Everybody or a company, if much fails with the feature and nothing shows that this is usual.
     private var massFailures: [GuardrailResult] {
-        let known = Set(self.experiment.decisions.flatMap(\.evidence).flatMap(\.failingCompanies))
+
         let companies = self.slices.filter {
-            $0.result.slice.map { $0.kind == .company && !known.contains($0.name) } == true
+            $0.result.slice.map { $0.kind == .company && !self.failing.contains($0) } == true
         }
-        return (companies + [(self.overall, self.summary.everybody)]).compactMap {
+        let found = (companies + [(self.overall, self.summary.everybody)]).compactMap {
             result,
-            summary in
+            summary -> GuardrailResult? in
             guard result.status != .breached, let inputs = result.inputs,
                 let feature = inputs.feature,
                 // One user of several is no company.
@@ -182,6 +190,8 @@ struct ArmMeasurement {
             else { return nil }
             return result.saying(.predicted, .massFailure, expected: self.overall.controlValue)
         }
+        // If several companies fail and everybody does, it is no company's harm.
+        return found.count > 2 && found.last?.slice == nil ? found.suffix(1) : found
     }
 
     /// The companies that later steps must not blame on the feature.

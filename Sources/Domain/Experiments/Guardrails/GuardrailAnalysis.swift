@@ -59,7 +59,11 @@ struct GuardrailAnalysis {
                 .proofRequired, start.advanced(by: Int64(Double(self.ageMilliseconds) * growth))
             )
         }
-        guard isGrowing, let end = self.signals.waitEnd,
+        // A step at 100 % only completes what has been compared.
+        let isLast =
+            result.inputs?.lacksControl == true
+            && self.experiment.lastComparison(of: result.guardrail) != nil
+        guard isGrowing, !isLast, let end = self.signals.waitEnd,
             start.advanced(by: self.ageMilliseconds) < end
         else { return (.unproven, nil) }
         return (.newUnits, end)

@@ -77,18 +77,16 @@ struct HarmTest {
                 && self.exceedsLimit(self.feature.typicalValue, beside: self.control?.typicalValue)
     }
 
-    /// Whether the harm is large in all, even if it comes from too few busy units for a proof.
+    /// Whether there are far too many harmful events, even if they come from too few busy units for a proof.
+    ///
+    /// Amounts do not count, because one outlier can make their mean as large as it likes.
     private var isGross: Bool {
-        guard self.metric.lowerIsBetter,
+        guard self.metric.lowerIsBetter, !self.metric.usesValues,
             self.exceedsLimit(self.feature.value, beside: self.control?.value)
         else { return false }
         let usual = self.control.map { max($0.value, $0.typicalValue) } ?? 0
         let limit = max(2 * (self.guardrail.threshold ?? 0), 5 * usual)
-        // Without a threshold, one outlier could make any amount look gross.
-        guard let event = self.metric.usesValues ? self.guardrail.threshold : 1 else {
-            return false
-        }
-        return (self.feature.value - limit) * self.feature.events >= 50 * event && event > 0
+        return (self.feature.value - limit) * self.feature.events >= 50
     }
 
     // MARK: Thresholds
@@ -191,7 +189,10 @@ struct HarmTest {
             variance = max(variance, other * other * Double(control.units) / units) + other * other
             (estimate, units) = (estimate - control.value, units + Double(control.units))
         }
-        let z = SequentialTest(alpha: self.inputs.boundAlpha).oneSidedCriticalValue(count: units)
+        let z = SequentialTest(
+            alpha: self.inputs.boundAlpha,
+            tunedFor: Double(Self.unitsForDefault)
+        ).oneSidedCriticalValue(count: units)
         // As in Wilson's interval, events that nobody has had yet keep the range open.
         let unseen = self.metric.usesValues ? 0 : z / (2 * max(1, self.feature.events))
         let reach = z * ((variance + unseen * unseen).squareRoot() + unseen)

@@ -147,6 +147,11 @@ extension ExperimentWording {
                 "If this value is normal, change the guardrail or skip the step.",
                 "Si este valor es normal, cambia el guardrail o salta el paso."
             )
+        case .overLimit where result.guardrail.testedMetric.usesValues:
+            self.say(
+                "Check the feature now. If an outlier is the cause, give the metric a cap or skip the step.",
+                "Revisa la funcionalidad ahora. Si la causa es un valor atípico, agrega un tope (cap) a la métrica o salta el paso."
+            )
         case .overLimit, .pointsToHarm, .worseThanBefore, .massFailure:
             self.say(
                 "Check the feature now: roll the flag back, or skip the step if it is not the cause.",

@@ -29,7 +29,7 @@ extension BanderaSim {
         var seed: UInt64 = 1
 
         @Option(help: "The seconds between two looks at a whole release.")
-        var interval: Int64 = 15
+        var interval: Int64 = 30
 
         func validate() throws {
             guard (1...60).contains(self.interval) else {

@@ -28,9 +28,8 @@ struct SimulatedRelease {
         var isRolledBack = false
         /// The time that it took as a multiple of the plan's; `nil` if it did not complete in 1.5 times that.
         var duration: Double?
-        /// Whether a guardrail has warned of harm, or has seen an outage.
+        /// Whether a guardrail has warned of anything but an outage.
         var warnsOfHarm = false
-        var warnsOfOutage = false
         /// Whether the feature had an effect on any request before the last step.
         var hadEffect = false
         /// The evidence of the last decision that was no advance.
@@ -56,7 +55,7 @@ struct SimulatedRelease {
     /// The minutes in which 30 % of all requests fail, and all take three times as long.
     var outage: Range<Int64> = 0..<0
     /// The seconds between two reports, and so between two looks at new data.
-    var interval: Int64 = 15
+    var interval: Int64 = 30
     private var random: SplitMix64
     private var store = FlagStore()
     private var batcher = EventBatcher(EventQueue(), node: 1, isPublic: false)
@@ -97,6 +96,7 @@ struct SimulatedRelease {
         return self.outcome
     }
 
+    private var minute: Int64 { self.now.milliseconds(since: Self.start) / 60_000 }
     private var stored: StoredExperiment? { self.store.experiments(in: Self.environment).first }
 
     @discardableResult
@@ -147,7 +147,7 @@ struct SimulatedRelease {
         guard let view = self.store.view(of: Self.environment),
             let flag = view.compiledFlag(Self.key), let phase = flag.phase
         else { return [] }
-        let minute = self.now.milliseconds(since: Self.start) / 60_000
+        let minute = self.minute
         var buffer = ObservationBuffer(capacity: .max)
         for _ in 0..<count {
             let user = product.user(&self.random)
@@ -220,8 +220,9 @@ struct SimulatedRelease {
         guard decision.cause != .passed else { return }
         self.outcome.isRolledBack = decision.action == .rollback
         self.outcome.evidence = decision.evidence.first
-        let isOutage = decision.evidence.contains { $0.reason == .outage }
-        if isOutage { self.outcome.warnsOfOutage = true } else { self.outcome.warnsOfHarm = true }
+        let isOutage =
+            self.outage.contains(self.minute) || decision.evidence.contains { $0.reason == .outage }
+        if !isOutage { self.outcome.warnsOfHarm = true }
         for result in decision.evidence where result.status == .breached && result.reason == nil {
             let again = result.inputs.map {
                 GuardrailResult(result.guardrail, in: result.slice, from: $0)

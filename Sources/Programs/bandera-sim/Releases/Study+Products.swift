@@ -27,7 +27,7 @@ extension Study {
         for (product, name) in zip(Self.products, Self.columns) {
             let runs = try self.releases(
                 of: product,
-                count: self.runs / 20,
+                count: self.runs / 40,
                 Self.guardrails,
                 hasOutages: true
             ) { _ in nil }
@@ -120,7 +120,7 @@ extension Study {
             for product in Self.products {
                 let runs = try self.releases(
                     of: product,
-                    count: self.runs / 80,
+                    count: self.runs / 160,
                     harm.guardrails,
                     hasOutages: false,
                     harm.effect
