@@ -49,7 +49,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("FlagStore", "BanderaReleases BanderaUsage Flags HashTreeCollections"),
 
         library("Advice", "BanderaReleases FlagStore Flags"),
-        library("Experiments", "BanderaUsage FlagStore Flags Markup Statistics"),
+        library("Experiments", "FlagStore Flags Markup Statistics"),
         library("Drills", "BanderaValues Markup", embeds: "Page/page.css"),
         library("Spreadsheets", "Flags Workbooks"),
     ],

@@ -5824,7 +5824,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "CommandsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\264c\012"
+        "Bandera.V1J\341c\012"
         "Y\012"
         "\001\014\022\003\000\000\000\032O The messages of `Flags/Write`: the commands that change the replicated state.\012"
         "\012"
@@ -6125,9 +6125,9 @@ static const cgrpc_file files[] = {
         "\004\004\012"
         "\002\001\022\003\000\000\000\032\077 All guardrails that the release has afterwards; at least one.\012"
         "\012"
-        "#\012"
+        "P\012"
         "\004\004\012"
-        "\002\002\022\003\000\000\000\032\026 As in `ReleasePlan`.\012"
+        "\002\002\022\003\000\000\000\032C Whether a step ends only when the guardrails have ruled out harm.\012"
         "\012"
         ":\012"
         "\002\004\013\022\003\000\000\000\032/ Removes an environment with everything in it.\012"
@@ -6382,7 +6382,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004.\002\002\022\003\000\000\000\032\035 The least role that has it.\012"
         "b\006proto3",
-        22960,
+        23005,
     },
     {
         "bandera/client/v1/drills.proto",

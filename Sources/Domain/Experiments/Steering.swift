@@ -58,6 +58,10 @@ package struct Steering: Sendable {
         if let alarm = self.alarm(isStepDue: isStepDue) {
             command.decision = alarm
         } else if isStepDue {
+            // A new minute starts without what the last one has shown.
+            let summary = self.data.summary.guardrails
+            let age = self.now.milliseconds(since: experiment.phaseStartedAt)
+            guard summary.minute == 0 || summary.isMinuteTelling(at: age) else { return nil }
             let result = experiment.analyzed(self.data, signals: self.signals, now: self.now)
             guard result.recommendation == .ship else { return nil }
             command.decision = self.decision(.passed, evidence: result.guardrails)

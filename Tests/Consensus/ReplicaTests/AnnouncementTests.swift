@@ -76,7 +76,7 @@ struct AnnouncementTests {
 
     /// Lets all calls end, and returns their places in the order of the log.
     private func order(of calls: [CallID]) throws -> [Int] {
-        for _ in calls { self.performJobs() }
+        for _ in 0..<2 * calls.count { self.performJobs() }
         let revisions = try calls.map { try #require(self.revision($0)) }
         return revisions.indices.sorted { revisions[$0] < revisions[$1] }
     }
@@ -162,7 +162,15 @@ struct AnnouncementTests {
     @Test func heavyRestoresTakeTurnsToo() throws {
         var flag = FlagDefinition(key: FlagKey("pay"))
         flag.targeting.rules = [Rule(id: "r", clauses: [Self.costly], serve: .variation("on"))]
-        let restore = Command.restoreFlag(Self.place("greedy"), flag.key, flag, from: Revision(4))
+        let stored = try #require(
+            self.cluster.replica(1).store.flag(Self.place("greedy"), flag.key)
+        )
+        let restore = Command.restoreFlag(
+            Self.place("greedy"),
+            flag.key,
+            flag,
+            from: stored.flag.revision
+        )
         let calls = [
             self.submitSet(), self.submitSet("g"), self.write(restore), self.submitSet(of: "third"),
         ]
@@ -171,13 +179,16 @@ struct AnnouncementTests {
 
     @Test func aLargeRestoreWaitsLikeOtherWrites() throws {
         var flag = FlagDefinition(key: FlagKey("pay"))
-        flag.description = String(repeating: "d", count: ReplicaLimits.inspectedBytesMax)
+        let users = (0..<ReplicaLimits.inspectedBytesMax / 100).map {
+            "\($0)" + String(repeating: "u", count: 100)
+        }
+        flag.targeting.targets = [Target(variation: "on", values: users)]
         let set = self.submitSet()
         let restore = self.write(
             .restoreFlag(Self.place("quiet"), flag.key, flag, from: Revision(7))
         )
         #expect(self.cluster.result(restore) == nil)
-        self.performJobs()
+        for _ in 0..<3 { self.performJobs() }
         #expect(self.revision(set) != nil && self.cluster.result(restore) != nil)
     }
 

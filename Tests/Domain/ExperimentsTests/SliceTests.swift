@@ -120,6 +120,8 @@ struct SliceTests {
         )
         step.wait(minutes: 5)
         for user in 0..<400 { step.serve(user, arm: user < 40 ? 0 : 1) }
+        #expect(step.command(isStepDue: true) == nil, "the minute has only begun")
+        step.wait(minutes: 1)
         #expect(step.command(isStepDue: true)?.decision?.cause == .passed)
     }
 
@@ -159,6 +161,38 @@ struct SliceTests {
         #expect(
             earlier.cause == .passed && step.command(isStepDue: true)?.decision?.cause == .passed
         )
+    }
+
+    @Test func anOutageExcusesNoCompany() throws {
+        var step = try ObservedPhase(guarding: "error_rate max=2%")
+        for company in 0..<40 {
+            step.serve(
+                company,
+                arm: company % 2,
+                requests: 500,
+                errors: 150,
+                labels: [.company: "c\(company)"]
+            )
+        }
+        #expect(
+            step.result.guardrails[0].reason == .outage
+                && step.result.guardrails[0].failingCompanies.isEmpty
+        )
+    }
+
+    @Test func aCompanyIsNamedBeforeThePlanThatOnlyItHas() throws {
+        var step = try ObservedPhase(guarding: "error_rate max=2%")
+        for user in 0..<1_000 {
+            let labels: [UnitSlice.Kind: String] =
+                user < 60 ? [.company: "globex", .plan: "ENTERPRISE"] : [:]
+            step.serve(
+                user,
+                arm: user % 2,
+                errors: user < 60 ? UInt64(user % 2) : 0,
+                labels: labels
+            )
+        }
+        #expect(step.result.guardrails[0].slice == UnitSlice(kind: .company, name: "globex"))
     }
 
     @Test func aGuardrailTurnsTheFeatureOffForOneCompanyAndGoesOnWatching() throws {

@@ -17,7 +17,7 @@ struct StepEndTests {
         step.experiment.waivesProof = waivesProof
         step.signals.waitEnd = Timestamp(milliseconds: 20 * 60_000)
         for user in 0..<users {
-            step.now = Timestamp(milliseconds: Int64(600_000 * (user + 1) / users))
+            step.now = Timestamp(milliseconds: Int64(599_000 * (user + 1) / users))
             step.serve(user, arm: user % 100 < percent ? 1 : 0, requests: 20)
         }
         return step
@@ -56,7 +56,7 @@ struct StepEndTests {
         #expect(
             step.command(isStepDue: true) == nil && step.sentence.contains("may never be ruled out")
         )
-        step.wait(minutes: 1)
+        step.wait(minutes: 2)
         let decision = try step.requireDecision(isStepDue: true)
         #expect(decision.isBlind == true && step.command(isStepDue: true) == nil)
     }

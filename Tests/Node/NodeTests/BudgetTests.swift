@@ -58,9 +58,9 @@ struct BudgetTests {
                 .contains("of its memory budget")
         }
         let used = try self.used("memory", by: admin)
-        try admin.run("organization put acme --quota-memory \(used * 10 / 8)")
+        try admin.run("organization put acme --quota-memory \(used * 10 / 8)B")
         #expect(try !isWarned("?dry_run=true"))
-        try admin.run("organization put acme --quota-memory \(used * 11 / 10)")
+        try admin.run("organization put acme --quota-memory \(used * 11 / 10)B")
         for query in ["?dry_run=true", "?at=1d&dry_run=true", ""] {
             #expect(try isWarned(query), "\(query)")
         }
@@ -98,7 +98,7 @@ struct BudgetTests {
     @Test func schedulesDoNotOvershootTogether() throws {
         let admin = try self.start()
         let before = try self.used("memory", by: admin)
-        try admin.run("organization put acme --quota-memory \(before + 100_000)")
+        try admin.run("organization put acme --quota-memory \(before + 100_000)B")
         func file(_ prefix: String) throws -> String {
             let flags: [JSON] = (0..<20).map { ["key": JSON(stringLiteral: "\(prefix)\($0)")] }
             let file: JSON = ["environment": "acme/production", "flags": JSON(flags)]

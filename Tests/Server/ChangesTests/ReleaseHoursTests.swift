@@ -15,9 +15,7 @@ struct ReleaseHoursTests {
         #expect(shown.contains("its working hours, until") && shown.contains("T09:00:00"))
         #expect(shown.contains("steps begin Mon-Sun 09:00-17:00 UTC"))
         #expect(
-            try team.ana.get("\(Acme.flags)/pay/release/wait")["summary"].string.contains(
-                "T09:00:00"
-            )
+            try team.ana.request("GET", "\(Acme.flags)/pay/release/wait").text.contains("T09:00:00")
         )
         // The night does not count for the hold of the next step.
         #expect(try team.rollout(afterHours: 7) == 50)
@@ -62,7 +60,7 @@ struct ReleaseHoursTests {
         for offset in offsets.dropFirst() {
             #expect(
                 offset["since"].string.contains(
-                    offset["minutes"] == -240 ? "T07:00:00.000" : "T06:00:00.000"
+                    offset["minutes"] == -240 ? "T07:00:00Z" : "T06:00:00Z"
                 )
             )
         }

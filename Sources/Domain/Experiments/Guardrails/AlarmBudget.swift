@@ -53,9 +53,10 @@ package struct AlarmBudget: Sendable {
         let feature = Int((Double(units) * share).rounded())
         guard feature > 0, feature < units else { return nil }
         let alpha = self.alpha(of: nil, units: units, evaluations: 50 * units)
-        let hits = (1...feature).first {
-            FisherTest($0, of: feature, against: 0, of: units - feature).pValue <= alpha
+        let hits = bisect(0...Double(feature + 1)) {
+            FisherTest(min(Int($0), feature), of: feature, against: 0, of: units - feature).pValue
+                <= alpha
         }
-        return hits.map { Double($0) / Double(feature) }
+        return Int(hits) > feature ? nil : hits.rounded(.down) / Double(feature)
     }
 }

@@ -39,8 +39,8 @@ struct ArmMeasurement {
             guardrail, position, arm, analysis
         )
         self.excluded = experiment.companiesTurnedOff.map { UnitSlice(kind: .company, name: $0) }
-        let failing = experiment.decisions.filter { $0.cause == .passed }.flatMap(\.evidence)
-            .flatMap(\.failingCompanies)
+        let failing = experiment.decisions.filter { $0.cause == .passed }.flatMap(\.evidence).filter
+        { $0.guardrail.metric == guardrail.metric }.flatMap(\.failingCompanies)
         self.failing = Set(failing).map { UnitSlice(kind: .company, name: $0) }
         self.budget = AlarmBudget(
             alpha: plan.significanceLevel,
@@ -56,19 +56,20 @@ struct ArmMeasurement {
         if !self.hasControl, guardrail.threshold == nil { self.overall.status = .notApplicable }
     }
 
-    /// Whether both groups together were within the threshold in the latest minute.
+    /// Whether the feature, and both groups together, are within the threshold in the latest minute.
     ///
     /// A past outage says nothing about the feature.
     private var isOutageOver: Bool {
-        guard
+        guard self.summary.isMinuteTelling(at: self.analysis.ageMilliseconds),
             let inputs = self.slices.first(where: { $0.result.slice?.kind == .recent })?.result
-                .inputs
+                .inputs,
+            let feature = inputs.feature, let test = HarmTest(self.guardrail, inputs)
         else { return false }
-        let groups = [inputs.feature, inputs.control].compactMap(\.self)
+        let groups = [feature, inputs.control].compactMap(\.self)
         let events = groups.reduce(0) { $0 + $1.events }
         let value = groups.reduce(0) { $0 + $1.value * $1.events } / events
         return events >= 30
-            && HarmTest(self.guardrail, inputs)?.exceedsLimit(value, beside: nil) == false
+            && ![value, feature.value].contains { test.exceedsLimit($0, beside: nil) }
     }
 
     /// Tests a guardrail of the plan, or a companion of one, on everybody.
@@ -154,9 +155,18 @@ struct ArmMeasurement {
     ///
     /// The smallest slice without which everybody is well comes first, so that the evidence names it.
     var harms: [GuardrailResult] {
-        let found = self.slices.map(\.result).filter { $0.status == .breached || $0.reason != nil }
+        let found = self.slices.map(\.result).filter { result in
+            guard result.status == .breached || result.reason != nil else { return false }
+            // Slices still contain the companies that fail anyway, so only their comparison counts.
+            return self.failing.isEmpty || result.reason == .pointsToHarm
+                || result.inputs.map { $0.pValue <= $0.alpha } == true
+        }
         let breached = found.filter { $0.status == .breached && $0.slice?.kind != .recent }
-        let cause = breached.sorted { $0.units < $1.units }.first {
+        // A company can be the only one of its plan or region.
+        let size = { (result: GuardrailResult) in
+            (result.units, result.slice?.kind == .company ? 0 : 1)
+        }
+        let cause = breached.sorted { size($0) < size($1) }.first {
             let others = $0.slice?.kind == .company ? self.excluded + self.failing : []
             let rest = self.test(
                 self.guardrail,
@@ -194,10 +204,14 @@ struct ArmMeasurement {
         return found.count > 2 && found.last?.slice == nil ? found.suffix(1) : found
     }
 
-    /// The companies that later steps must not blame on the feature.
+    /// The companies that later steps must not blame on the feature; in an outage, none stands out.
     var companiesFailingWithoutFeature: [String] {
-        self.slices.compactMap { result, _ in
-            result.slice?.kind == .company && result.inputs?.control.map(self.isMassFailure) == true
+        let usual = self.overall.inputs?.control?.typicalValue ?? 0
+        return self.slices.compactMap { result, _ in
+            guard result.slice?.kind == .company, let control = result.inputs?.control else {
+                return nil
+            }
+            return self.isMassFailure(control) && control.value >= 5 * usual
                 ? result.slice?.name : nil
         }
     }
@@ -213,5 +227,12 @@ extension Experiment {
     /// The companies for which a guardrail has turned the feature off in the current phase.
     var companiesTurnedOff: [String] {
         self.decisions.filter { $0.phase == self.phase && !$0.company.isEmpty }.map(\.company)
+    }
+}
+
+extension GuardrailSummary {
+    /// Whether the latest minute has lasted long enough to tell anything, at this age of the phase.
+    func isMinuteTelling(at milliseconds: Int64) -> Bool {
+        milliseconds >= Int64(self.minute) * 60_000 + 30_000
     }
 }

@@ -37,14 +37,13 @@ struct HarmTest {
         let pValue = self.isHarmful ? self.inputs.pValue : 1
         if pValue <= self.inputs.alpha { return (.breached, nil) }
         // A plan or a region can exceed a threshold by its nature.
-        if [nil, .recent, .variation].contains(slice?.kind), self.provesExcess {
-            return self.inputs.lacksControl || self.isControlHealthy
-                ? (.breached, nil) : (.predicted, self.excess)
-        }
-        if pValue <= Self.predictingFactor * self.inputs.alpha {
+        let isBeyond = [nil, .recent, .variation].contains(slice?.kind) && self.provesExcess
+        if isBeyond, self.inputs.lacksControl || self.isControlHealthy { return (.breached, nil) }
+        if pValue <= (isBeyond ? Self.holdingFactor : Self.predictingFactor) * self.inputs.alpha {
             return (.predicted, .pointsToHarm)
         }
         if slice == nil, self.isGross { return (.predicted, .overLimit) }
+        if isBeyond { return (.predicted, self.excess) }
         if slice == nil, self.rulesOutHarm { return (.passed, nil) }
         if pValue <= Self.holdingFactor * self.inputs.alpha { return (.undecided, .pointsToHarm) }
         if slice == nil, self.isOverThreshold { return (.undecided, self.excess) }
@@ -143,9 +142,10 @@ struct HarmTest {
     /// Tells an excess of the feature from one of both groups.
     private var excess: GuardrailResult.Reason {
         guard let control, let threshold = self.guardrail.threshold else { return .overLimit }
+        // A small group can have had more of an outage than the other.
+        let allowance = self.harm(control.value, beside: threshold) > 0 ? 2 : 0.25
         let isAsBad =
-            self.harm(control.value, beside: threshold) > 0
-            || self.harm(self.feature.value, beside: control.value) <= abs(control.value) / 4
+            self.harm(self.feature.value, beside: control.value) <= allowance * abs(control.value)
         return self.harm(self.feature.value, beside: threshold) > 0 && isAsBad
             ? .outage : .overLimit
     }

@@ -32,8 +32,8 @@ extension BanderaSim {
         var interval: Int64 = 30
 
         func validate() throws {
-            guard (1...60).contains(self.interval) else {
-                throw ValidationError("--interval must be from 1 to 60")
+            guard (1...30).contains(self.interval) else {
+                throw ValidationError("--interval must be from 1 to 30")
             }
             guard (40...1_000_000).contains(self.runs) else {
                 throw ValidationError("--runs must be from 40 to 1000000")

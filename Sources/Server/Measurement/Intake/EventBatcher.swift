@@ -91,6 +91,9 @@ package struct EventBatcher: Sendable {
         batch.observations = self.sums.observations.drain(
             bytes: MeasurementLimits.observationAndMarkBytesMax - markBytes
         )
+        for index in batch.observations.indices {
+            batch.observations[index].fitMemoryBudget(in: store)
+        }
         let marks = draft.marks.map { place, marks in
             // The same users at busy nodes must not starve one of them. Ids are always checked.
             let isForced =
@@ -192,6 +195,18 @@ package struct EventBatcher: Sendable {
         }
         for report in self.unanswered { report.completion?(.failure(.reportOutcomeUnknown)) }
         self.unanswered = []
+    }
+}
+
+extension Observations {
+    /// Drops the single values if the organization has no memory for them; percentiles then use the mean of each unit.
+    fileprivate mutating func fitMemoryBudget(in store: FlagStore) {
+        let organization = self.environment.organization
+        guard self.rows.contains(where: { !$0.record.values.isEmpty }),
+            let budget = store.organization(organization)?.quotas.memoryBytes,
+            store.memoryBytes(of: organization) >= budget
+        else { return }
+        for index in self.rows.indices { self.rows[index].record.values = ValueCounts() }
     }
 }
 

@@ -33,7 +33,7 @@ struct ReleaseGuardrailsPage: PanelPage {
             context: self.context,
             isRelease: true,
             serversOnly: plan.serversOnly,
-            requireProof: plan.requireProof
+            requireProof: self.storedExperiment(release.id)?.waivesProof == false
         )
         return """
             <form class="fast" method="post" action="\(self.link(to: ReleaseGuardrailsAction.self))" data-edit>

@@ -38,11 +38,15 @@ struct ReleaseGuardrailsCommand: AsyncParsableCommand {
         try await Mutation.run(self.connection, doing: doing, on: self.change.terms) { session in
             let environment = try session.settings.requiredEnvironment()
             let release = try await session.client.latestRelease(of: key, in: environment)
+            // A release from before format level 4 requires proof although its plan does not say so.
+            let measured =
+                release.isGuarded
+                ? try await session.client.experiment(release.id, of: key, in: environment) : nil
             let kind = TenancyCommand.Kind.changeGuardrails(
                 environment,
                 key,
                 guardrails.isEmpty ? release.plan.guardrails : guardrails,
-                requireProof: self.requireProof ?? release.plan.requireProof
+                requireProof: self.requireProof ?? (measured?.waivesProof == false)
             )
             var mutation = Mutation(
                 "change",

@@ -668,7 +668,7 @@ struct  Bandera__V1__ChangeGuardrails
   size_t n_guardrails;
   Bandera__Flags__V1__Guardrail **guardrails;
   /*
-   * As in `ReleasePlan`.
+   * Whether a step ends only when the guardrails have ruled out harm.
    */
   protobuf_c_boolean require_proof;
 };
