@@ -1,6 +1,7 @@
 """Python's types in contexts, and the combination of contexts."""
 
 import asyncio
+import contextvars
 import enum
 import ipaddress
 import uuid
@@ -154,6 +155,17 @@ def test_the_call_comes_before_the_client_and_the_block():
         flags.set("f", True, where={"a": "call", "b": "client", "c": "inner", "d": "outer"})
         assert flags.is_enabled("f", {"a": "call", "d": None})
     assert not flags.is_enabled("f", {"a": "call"})
+
+
+def test_a_block_can_end_in_another_context():
+    """FastAPI runs each half of a synchronous dependency in its own copy of the context."""
+    flags = InMemoryFlags()
+    block = bandera.use_context({"targetingKey": "ana"})
+    contextvars.copy_context().run(block.__enter__)
+    with bandera.use_context({"targetingKey": "luis"}):
+        block.__exit__(None, None, None)
+        flags.track("order")
+    assert [event.context for event in flags.tracked] == [{"targetingKey": "luis"}]
 
 
 def test_each_task_has_its_own_context():

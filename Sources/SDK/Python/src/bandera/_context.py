@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from typing import Any
 
@@ -26,7 +26,9 @@ def use_context(context: Context) -> Iterator[None]:
     try:
         yield
     finally:
-        current_context.reset(token)
+        # FastAPI runs each half of a synchronous dependency in its own copy of the context, and discards the copies.
+        with suppress(ValueError):
+            current_context.reset(token)
 
 
 def combine(call: Context | None, client: Context | None) -> Attributes:
