@@ -188,13 +188,22 @@ def test_a_hanging_request_is_reported_once_while_it_hangs(serve, node, flags, c
     assert counts() == FAILURE and node.count("latency_microseconds") == 5_000_000
 
 
+def test_the_default_timeout_leaves_time_to_report_before_gunicorn_kills_the_worker(node, flags, counts, clock):
+    def handler():
+        flags.is_enabled("search")
+        clock.seconds += 20
+
+    serve_wsgi(handler, flags)
+    assert counts() == FAILURE and node.count("latency_microseconds") == 20_000_000
+
+
 def test_the_latency_is_the_duration(serve, node, flags, counts, clock):
     def handler():
-        clock.seconds += 29.5
+        clock.seconds += 19.5
         flags.is_enabled("search")
 
     serve(handler, flags)
-    assert counts() == SUCCESS and node.count("latency_microseconds") == 29_500_000
+    assert counts() == SUCCESS and node.count("latency_microseconds") == 19_500_000
 
 
 def test_the_application_can_decide_what_an_error_is(serve, flags, counts):
@@ -268,6 +277,7 @@ class HandlerError(Exception):
     ("kind", "steps", "expected"),
     [
         pytest.param("http", [start(), body(True), "wait", body()], SUCCESS, id="long stream"),
+        pytest.param("http", [start(), "wait", body()], FAILURE, id="hangs before the first chunk"),
         pytest.param("http", [start(), body(True), HandlerError], FAILURE, id="broken stream"),
         pytest.param("http", [start(), body(), "read", HandlerError], SUCCESS | {"evaluations": 2}, id="background task"),
         pytest.param("http", [], FAILURE, id="no response"),
@@ -276,7 +286,10 @@ class HandlerError(Exception):
             "http", ["disconnect", start(500), body(), HandlerError], SUCCESS, id="exception about a client that has left"
         ),
         pytest.param("http", ["disconnect", "wait"], FAILURE, id="hangs after the client has left"),
-        pytest.param("http", [asyncio.CancelledError], SUCCESS, id="cancelled"),
+        pytest.param("http", [asyncio.CancelledError], FAILURE, id="cancelled"),
+        pytest.param("http", [start(), body(True), asyncio.CancelledError], FAILURE, id="cancelled stream"),
+        pytest.param("http", ["disconnect", asyncio.CancelledError], SUCCESS, id="cancelled after the client has left"),
+        pytest.param("http", [start(500), "disconnect"], FAILURE, id="fails before the client leaves"),
         pytest.param(
             "websocket", [{"type": "websocket.accept"}, "wait", "disconnect", HandlerError], SUCCESS, id="long WebSocket"
         ),
@@ -303,6 +316,30 @@ def test_the_ends_of_asgi_requests(flags, counts, clock, kind, steps, expected):
         sent = asyncio.run(call_asgi(ASGIMiddleware(app, flags, user), f"{kind}.disconnect", type=kind))
         assert sent == [step for step in steps if isinstance(step, dict)]
     assert counts() == expected
+
+
+def test_the_timeout_of_an_outer_middleware_is_an_error(flags, counts):
+    async def app(scope, receive, send):
+        flags.is_enabled("search")
+        await asyncio.Event().wait()
+
+    with pytest.raises(asyncio.TimeoutError):
+        asyncio.run(asyncio.wait_for(call_asgi(ASGIMiddleware(app, flags, user)), 0.01))
+    assert counts() == FAILURE
+
+
+@pytest.mark.parametrize("messages", [[], [start(500), body()]])
+def test_a_request_whose_client_has_left_has_the_status_499(flags, messages):
+    async def app(scope, receive, send):
+        await receive()
+        for message in messages:
+            await send(message)
+        raise HandlerError
+
+    results = []
+    with pytest.raises(HandlerError):
+        asyncio.run(call_asgi(ASGIMiddleware(app, flags, user, is_error=lambda *end: results.append(end)), "http.disconnect"))
+    assert results == [(499, None)]
 
 
 def test_a_send_that_fails_is_no_error(flags, counts):
@@ -340,6 +377,32 @@ def test_a_wsgi_stream_is_a_part_of_its_request(flags, rows, counts, clock, endi
     response.close()
     assert closed == [True] and counts() == expected
     assert {row["unit"] for row in rows("observations")} == {"ana"}
+
+
+def test_a_wsgi_stream_that_hangs_before_its_first_chunk_is_an_error(node, flags, counts, clock):
+    def chunks():
+        flags.is_enabled("search")
+        clock.seconds += 30
+        node.wait(lambda: node.count("errors"))
+        yield b"late"
+
+    def app(environ, start_response):
+        start_response("200 OK", [])
+        return chunks()
+
+    assert list(WSGIMiddleware(app, flags, user)({}, lambda *_: None)) == [b"late"]
+    assert counts() == FAILURE
+
+
+def test_a_wsgi_stream_can_begin_with_write(flags, counts, clock):
+    def app(environ, start_response):
+        start_response(f"{reading(flags)()} OK", [])(b"text")
+        clock.seconds += 30
+        return []
+
+    written = []
+    WSGIMiddleware(app, flags, user)({}, lambda *_: written.append)
+    assert written == [b"text"] and counts() == SUCCESS
 
 
 def test_a_wsgi_server_gets_its_file_wrapper_back(flags, counts):

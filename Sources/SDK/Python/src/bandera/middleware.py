@@ -27,6 +27,9 @@ _Send = Callable[[_Message], Awaitable[None]]
 _App = TypeVar("_App")
 _Result = TypeVar("_Result")
 
+# gunicorn kills a worker after 30 seconds, and a report can wait for 5.
+_TIMEOUT = 20
+_CLIENT_CLOSED_REQUEST = 499
 # The status of a WebSocket's handshake, by the message that answers it.
 _HANDSHAKES = {"websocket.accept": 101, "websocket.close": 403}
 
@@ -43,7 +46,7 @@ class _Middleware(Generic[_App, _Result]):
         context: Callable[[Any], _Result],
         *,
         is_error: Callable[[int | None, BaseException | None], bool] = _is_server_error,
-        timeout: float = 30,
+        timeout: float = _TIMEOUT,
     ) -> None:
         """Wraps an application.
 
@@ -92,7 +95,7 @@ class _Exchange:
     def __init__(self, request: Request | None, judge: Callable[[int | None, BaseException | None], bool]) -> None:
         self.request = request
         self.status: int | None = None
-        self.is_client_gone = False
+        self._is_client_gone = False
         self._context: Context | None = None
         self._judge = judge
 
@@ -101,17 +104,24 @@ class _Exchange:
             raise TypeError(f"a context must be a mapping, not {type(context).__name__}")
         self._context = context
 
-    def begin_response(self, status: int | None) -> None:
+    def lose_client(self) -> None:
+        self.set_status(self.status or _CLIENT_CLOSED_REQUEST)
+        self._is_client_gone = True
+
+    def set_status(self, status: int | None) -> None:
         # Frameworks answer a disconnection with an exception and the status 500.
-        if not self.is_client_gone:
+        if not self._is_client_gone:
             self.status = status
+
+    def begin_response(self) -> None:
+        """Call it at the first chunk: frameworks set the status before a stream's code runs."""
         if self.request:
             self.request.begin_response()
 
     def end(self, exception: BaseException | None = None) -> None:
         request, self.request = self.request, None
         if request:
-            request.end(is_error=self._judge(self.status, None if self.is_client_gone else exception))
+            request.end(is_error=self._judge(self.status, None if self._is_client_gone else exception))
 
     def __enter__(self) -> None:
         # It replaces the surrounding context: a server can start a request from the task of another user's request.
@@ -139,19 +149,20 @@ class ASGIMiddleware(_Middleware[Callable[..., Awaitable[None]], Context | Await
         async def watch_receive() -> _Message:
             message = await receive()
             if message.get("type") in ("http.disconnect", "websocket.disconnect"):
-                exchange.is_client_gone = True
+                exchange.lose_client()
             return message
 
         async def watch_send(message: _Message) -> None:
             kind = message.get("type", "")
             if kind.endswith("http.response.start"):
-                exchange.begin_response(message.get("status"))
-            elif kind in _HANDSHAKES and exchange.status is None:
-                exchange.begin_response(_HANDSHAKES[kind])
+                exchange.set_status(message.get("status"))
+            elif status := exchange.status or _HANDSHAKES.get(kind):
+                exchange.set_status(status)
+                exchange.begin_response()
             try:
                 await send(message)
             except OSError:
-                exchange.is_client_gone = True
+                exchange.lose_client()
                 raise
             # Background tasks run after the response, inside the application's call.
             if kind.endswith("http.response.body") and not message.get("more_body"):
@@ -160,16 +171,13 @@ class ASGIMiddleware(_Middleware[Callable[..., Awaitable[None]], Context | Await
         try:
             with exchange:
                 await self.app(scope, watch_receive, watch_send)
-        except Exception as error:
+        except BaseException as error:
+            # An outer timeout cancels the application, and `CancelledError` is no `Exception`.
             exchange.end(error)
             raise
-        else:
-            if exchange.status is None:
-                # The server answers for an application that has not.
-                exchange.begin_response(500)
-        finally:
-            # A cancellation is no error.
-            exchange.end()
+        # The server answers for an application that has not.
+        exchange.set_status(exchange.status or 500)
+        exchange.end()
 
 
 class WSGIMiddleware(_Middleware[Callable[..., Iterable[bytes]], Context | None]):
@@ -188,8 +196,13 @@ class WSGIMiddleware(_Middleware[Callable[..., Iterable[bytes]], Context | None]
 
         def watch_start(status: str, *arguments: Any, **keywords: Any) -> Any:
             write = start_response(status, *arguments, **keywords)
-            exchange.begin_response(int(status[:3]) if status[:3].isdecimal() else None)
-            return write
+            exchange.set_status(int(status[:3]) if status[:3].isdecimal() else None)
+
+            def watch_write(chunk: bytes) -> Any:
+                exchange.begin_response()
+                return write(chunk)
+
+            return watch_write
 
         body = _run(exchange, lambda: self.app(environ, watch_start))
         # Servers use the length of a list for Content-Length, and recognize their file wrapper for sendfile.
@@ -209,6 +222,7 @@ class _Body:
     def __iter__(self) -> Iterator[bytes]:
         chunks = _run(self._exchange, lambda: iter(self._body))
         while (chunk := _run(self._exchange, lambda: next(chunks, None))) is not None:
+            self._exchange.begin_response()
             yield chunk
         self._exchange.end()
 
