@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-const defaultRequestTimeout = 30 * time.Second
+// Servers and proxies often end a request after 30 seconds, and a report can wait for 5.
+const defaultRequestTimeout = 20 * time.Second
 
 // A Middleware reports the latency and the failure of each HTTP request, for every flag that its
 // handler evaluates with [FromContext] or [EvaluationContext.In]. Repeated reads of a flag with the
@@ -19,11 +20,13 @@ type Middleware struct {
 	// context has.
 	User func(*http.Request) EvaluationContext
 	// Timeout is the time after which a request whose response has not begun is reported as an error.
-	// The request goes on. The default is 30 seconds.
+	// The request goes on. The default is 20 seconds.
 	Timeout time.Duration
-	// IsError reports whether a request has failed. By default, it has if its handler has panicked, or
-	// if the status is 500 or more.
-	IsError func(r *http.Request, status int, panicked bool) bool
+	// IsError reports whether a request has failed. By default, it has if it was aborted, or if the
+	// status is 500 or more. A request is aborted if its handler panics while the client is connected, or
+	// outlasts the deadline of its context or of its writes. The status is 499 if the client has left
+	// before the response.
+	IsError func(r *http.Request, status int, aborted bool) bool
 }
 
 // Wrap returns a handler that calls next. It panics if the middleware has no client.
@@ -52,7 +55,7 @@ func (h *measuredHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	user.request = noted
 	r = r.WithContext(context.WithValue(r.Context(), contextKey{}, user))
 
-	response := &statusWriter{ResponseWriter: w}
+	response := newStatusWriter(r.Context(), w)
 	timer := time.AfterFunc(h.Timeout, func() {
 		if !response.hasBegun() {
 			noted.report(time.Since(start), true)
@@ -62,11 +65,11 @@ func (h *measuredHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer func() {
 		timer.Stop()
 		// A proxy panics with http.ErrAbortHandler when the client leaves during the response.
-		panicked := !hasReturned && !(response.hasBegun() && r.Context().Err() == context.Canceled)
+		aborted := response.hasTimedOut() || !hasReturned && !response.hasLostClient()
 		status := response.status()
-		hasFailed := panicked || status >= http.StatusInternalServerError
+		hasFailed := aborted || status >= http.StatusInternalServerError
 		if h.IsError != nil {
-			h.attempt(func() { hasFailed = h.IsError(r, status, panicked) })
+			h.attempt(func() { hasFailed = h.IsError(r, status, aborted) })
 		}
 		noted.report(time.Since(start), hasFailed)
 		noted.end()

@@ -6,6 +6,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"strings"
 	"sync"
 	"testing"
@@ -31,7 +32,7 @@ type site struct {
 	ended chan struct{}
 }
 
-func newSite(t *testing.T, m bandera.Middleware, handler http.HandlerFunc) *site {
+func newSite(t *testing.T, m bandera.Middleware, handler http.HandlerFunc, options ...func(*http.Server)) *site {
 	s := &site{flags: bandera.NewInMemory(), ended: make(chan struct{}, 100)}
 	s.flags.Set("f", true)
 	m.Client, m.User = s.flags.Client, userOf
@@ -44,6 +45,9 @@ func newSite(t *testing.T, m bandera.Middleware, handler http.HandlerFunc) *site
 		wrapped.ServeHTTP(w, r)
 	}))
 	s.Config.ErrorLog = quiet
+	for _, option := range options {
+		option(s.Config)
+	}
 	s.Start()
 	t.Cleanup(s.Close)
 	return s
@@ -163,18 +167,105 @@ func TestStreamsAndHijackedConnectionsOutlastTheTimeout(t *testing.T) {
 }
 
 func TestAClientThatLeavesIsNoError(t *testing.T) {
-	for _, isProxy := range []bool{false, true} {
+	abort := func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }
+	only499 := func(_ *http.Request, status int, _ bool) bool { return status == 499 }
+	for _, c := range []struct {
+		isError       func(*http.Request, int, bool) bool
+		before, after http.HandlerFunc
+		events        string
+	}{
+		{nil, answering(), answering(), succeeded},
+		{nil, answering(), answering(500), succeeded},
+		{nil, answering(), abort, succeeded},
+		{nil, answering(200), abort, succeeded},
+		{nil, answering(500), answering(), failed},
+		{only499, answering(), answering(), failed},
+		{only499, answering(), answering(500), failed},
+	} {
+		c := c
 		ctx, leave := context.WithCancel(patiently(t))
-		s := newSite(t, bandera.Middleware{Timeout: patience}, func(w http.ResponseWriter, r *http.Request) {
+		s := newSite(t, bandera.Middleware{Timeout: patience, IsError: c.isError}, func(w http.ResponseWriter, r *http.Request) {
 			closed := w.(http.CloseNotifier).CloseNotify()
+			c.before(w, r)
 			leave()
 			<-closed
-			if <-r.Context().Done(); isProxy {
-				w.WriteHeader(http.StatusOK)
-				panic(http.ErrAbortHandler)
-			}
+			<-r.Context().Done()
+			c.after(w, r)
 		})
-		equal(t, []string{s.get(ctx, "/"), s.reported(t)}, []string{"cut", succeeded})
+		equal(t, []string{s.get(ctx, "/"), s.reported(t)}, []string{"cut", c.events})
+	}
+}
+
+func TestTheTimeoutOfAnOuterHandlerIsAnError(t *testing.T) {
+	for _, before := range []http.HandlerFunc{answering(), answering(200)} {
+		before, answered := before, make(chan struct{})
+		s := newSite(t, bandera.Middleware{Timeout: patience}, func(w http.ResponseWriter, r *http.Request) {
+			before(w, r)
+			<-answered
+		}, func(server *http.Server) {
+			server.Handler = http.TimeoutHandler(server.Handler, time.Millisecond, "late")
+		})
+		response := s.get(patiently(t), "/")
+		close(answered)
+		equal(t, []string{response, s.reported(t)}, []string{"503 late", failed})
+	}
+}
+
+func TestTheServersWriteTimeoutIsAnError(t *testing.T) {
+	// The server buffers a short response, so that its write fails only after the handler has returned.
+	for _, size := range []int{0, 1, 1 << 20} {
+		body := make([]byte, size)
+		s := newSite(t, bandera.Middleware{Timeout: patience}, func(w http.ResponseWriter, _ *http.Request) {
+			time.Sleep(20 * time.Millisecond)
+			w.Write(body)
+		}, func(server *http.Server) { server.WriteTimeout = 10 * time.Millisecond })
+		equal(t, []string{s.get(patiently(t), "/"), s.reported(t)}, []string{"cut", failed})
+	}
+}
+
+func TestAHijackedConnectionOutlastsTheServersTimeouts(t *testing.T) {
+	s := newSite(t, bandera.Middleware{Timeout: patience}, func(w http.ResponseWriter, _ *http.Request) {
+		connection, _, _ := w.(http.Hijacker).Hijack()
+		defer connection.Close()
+		time.Sleep(20 * time.Millisecond)
+		fmt.Fprint(connection, "HTTP/1.1 200 OK\r\n\r\n")
+	}, func(server *http.Server) { server.WriteTimeout = 10 * time.Millisecond })
+	equal(t, []string{s.get(patiently(t), "/"), s.reported(t)}, []string{"200 ", succeeded})
+}
+
+// A deadlineWriter has the method that servers have since Go 1.20. Its writes return err.
+type deadlineWriter struct {
+	http.ResponseWriter
+	err error
+}
+
+func (w deadlineWriter) SetWriteDeadline(time.Time) error { return nil }
+
+func (w deadlineWriter) Write(data []byte) (int, error) { return len(data), w.err }
+
+func TestAHandlerCanReplaceTheWriteDeadline(t *testing.T) {
+	for _, c := range []struct {
+		deadline time.Time
+		err      error
+		events   int
+	}{
+		{time.Time{}, nil, 1},
+		{time.Now().Add(time.Hour), nil, 1},
+		{time.Now().Add(-time.Hour), nil, 2},
+		{time.Time{}, io.ErrClosedPipe, 1},
+		{time.Time{}, os.ErrDeadlineExceeded, 2},
+	} {
+		flags := bandera.NewInMemory()
+		flags.Set("f", true)
+		ctx := context.WithValue(context.Background(), http.ServerContextKey, &http.Server{WriteTimeout: 1})
+		bandera.Middleware{Client: flags.Client}.Wrap(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			flags.IsEnabled("f", bandera.FromContext(r.Context()))
+			if setter, ok := w.(interface{ SetWriteDeadline(time.Time) error }); ok {
+				check(t, setter.SetWriteDeadline(c.deadline))
+			}
+			fmt.Fprint(w, "text")
+		})).ServeHTTP(deadlineWriter{httptest.NewRecorder(), c.err}, httptest.NewRequest(http.MethodGet, "/", nil).WithContext(ctx))
+		equal(t, len(flags.Events()), c.events)
 	}
 }
 
