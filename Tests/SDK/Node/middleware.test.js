@@ -100,17 +100,49 @@ test("a hanging request is an error once, also if its client has left", () => {
   });
 });
 
-test("after its client has left, the handler's answer decides", () => {
+test("an async handler that throws in Express 4 hangs, and its rejection stays unhandled", () => {
+  return withExpress({ timeout: 20 }, async ({ flags, app, get }) => {
+    app.get("/", async () => assert.fail("broken"));
+    // The test runner's own listener would fail the test.
+    const listeners = process.listeners("unhandledRejection");
+    process.removeAllListeners("unhandledRejection");
+    try {
+      const request = get("/");
+      const [error] = await once(process, "unhandledRejection", { signal: AbortSignal.timeout(PATIENCE) });
+      assert.deepEqual([error.message, await reported(flags), request.res], ["broken", FAILURE, null]);
+    } finally {
+      for (const listener of listeners) process.on("unhandledRejection", listener);
+    }
+  });
+});
+
+test("after its client has left, an exception is no error, and the status is 499", async () => {
+  const flags = new InMemoryFlags().set("a", true);
+  const results = [];
+  const measure = flags.middleware(userOf, { isError: (result) => results.push(result) === 0 });
+  let leaving;
+  const listener = (request, response) => measure(request, response, async () => {
+    flags.isEnabled("a");
+    leaving.destroy();
+    await once(response, "close");
+    assert.fail();
+  }).catch(() => {});
+  await serving(listener, async (get) => {
+    leaving = get("/");
+    assert.deepEqual([await reported(flags), results], [LATENCY, [{ status: 499, threw: false }]]);
+  });
+});
+
+test("after its client has left, the handler's status is no error", () => {
   return withExpress({ timeout: Infinity }, async ({ flags, get, held }) => {
-    const cases = [[200, LATENCY, "destroy"], [200, LATENCY, "resetAndDestroy"], [500, FAILURE, "destroy"]];
-    for (const [status, events, leave] of cases) {
+    for (const [status, leave] of [[200, "destroy"], [200, "resetAndDestroy"], [500, "destroy"]]) {
       const [request, response] = [get("/held"), await held()];
       request.socket[leave]();
       await once(response, "close");
       assert.deepEqual(flags.events, []);
       if (leave === "destroy") response.sendStatus(status);
       else pipeline(Readable.from(["text"]), response, () => {});
-      assert.deepEqual(await reported(flags), events);
+      assert.deepEqual(await reported(flags), LATENCY);
     }
   });
 });

@@ -17,7 +17,9 @@ const { after } = require("./timers");
  * @property {import("./notifier").Notifier} notifier
  */
 
-const TIMEOUT = 30_000;
+/** Servers and proxies often end a request after 30 seconds, and a report can wait for 5. */
+const TIMEOUT = 20_000;
+const CLIENT_CLOSED_REQUEST = 499;
 
 /**
  * `types/index.d.ts` documents the middleware.
@@ -52,11 +54,13 @@ function createMiddleware({ scopes, recorder, notifier }, contextOf, options) {
       if (!response.headersSent && !isWebSocket(request)) scope.report(performance.now() - start, true);
     });
     let hasEnded = false;
+    let isAbandoned = false;
     const end = (/** @type {boolean} */ threw) => {
       if (hasEnded) return;
       hasEnded = true;
       clearTimeout(timer);
-      const result = { status: response.statusCode, threw };
+      const result = isAbandoned ? { status: CLIENT_CLOSED_REQUEST, threw: false }
+        : { status: response.statusCode, threw };
       const hasFailed = attempt("isError", () => Boolean(isError(result, request))) ?? isServerError(result);
       scope.report(performance.now() - start, hasFailed);
       scope.end();
@@ -65,7 +69,9 @@ function createMiddleware({ scopes, recorder, notifier }, contextOf, options) {
       end(true);
       throw error;
     };
-    whenEnded(request, response, end);
+    whenEnded(request, response, end, () => {
+      isAbandoned = true;
+    });
 
     // The events of a body come from the connection, which is outside the scope.
     const { emit } = request;
@@ -93,8 +99,9 @@ function isWebSocket({ headers }) {
  * Calls `end` when the handler is done, as far as the response shows that.
  *
  * @param {Request} request @param {Response} response @param {(threw: boolean) => void} end
+ * @param {() => void} abandon Called if the client leaves before the response has begun.
  */
-function whenEnded(request, response, end) {
+function whenEnded(request, response, end, abandon) {
   const { socket } = request;
   const closed = () => {
     if (response.writableEnded || isWebSocket(request)) return end(false);
@@ -102,6 +109,7 @@ function whenEnded(request, response, end) {
     const hasClientLeft = request.httpVersionMajor > 1 || socket.readableEnded || socket.errored;
     if (response.errored || !hasClientLeft) return end(true);
     if (response.headersSent) return end(false);
+    abandon();
     // The handler may still answer, fail or hang. A closed response does not emit `finish`.
     response.once("pipe", () => end(false));
     for (const name of /** @type {const} */ (["write", "end"])) {

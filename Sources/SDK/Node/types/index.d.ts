@@ -124,6 +124,7 @@ export interface TrackOptions {
 
 /** The end of an HTTP request. */
 export interface RequestResult {
+  /** 499 if the client has left before the response. */
   status: number;
   /** Whether the handler threw, or the server cut the response. Express turns most exceptions into a status instead. */
   threw: boolean;
@@ -131,7 +132,7 @@ export interface RequestResult {
 
 /** The settings of a middleware. */
 export interface MiddlewareOptions<Request> {
-  /** Milliseconds after which a request whose response has not begun counts as an error. The default is 30,000. */
+  /** Milliseconds after which a request whose response has not begun counts as an error. The default is 20,000. */
   timeout?: number;
   /** Whether a request has failed. The default is `threw || status >= 500`. */
   isError?: (result: RequestResult, request: Request) => boolean;
