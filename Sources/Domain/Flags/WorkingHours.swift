@@ -2,18 +2,22 @@
 ///
 /// The plan has the offsets of the zone, so every node gets the same times, whatever its time zone files say.
 package struct WorkingHours: Hashable, Sendable {
-    private static let dayNames = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
+    /// In English and in Spanish.
+    private static let dayNames = [
+        ["mon", "lun"], ["tue", "mar"], ["wed", "mié", "mie"], ["thu", "jue"], ["fri", "vie"],
+        ["sat", "sáb", "sab"], ["sun", "dom"],
+    ]
     private static let dayMilliseconds: Int64 = 86_400_000
 
     /// The name of the time zone; empty if the text has none.
     package let zone: String
     /// At least one; Monday is 0.
     private let days: Set<Int>
-    /// Milliseconds since midnight.
+    /// Milliseconds since the midnight at which such a day begins; a night ends on the next day.
     private let times: Range<Int64>
     private let offsets: [UtcOffset]
 
-    /// Reads days, a span of time within one day, and optionally a time zone.
+    /// Reads days, a span of time, and optionally a time zone.
     package init(text: String, offsets: [UtcOffset] = []) throws(FlagsError) {
         let words = text.utf8.count <= FlagsLimits.hoursBytesMax ? text.split(separator: " ") : []
         guard 2...3 ~= words.count, let days = Self.days(words[0]),
@@ -36,7 +40,8 @@ package struct WorkingHours: Hashable, Sendable {
     /// The milliseconds until a clock that shows `clock` is within the hours.
     private func wait(atClock clock: Timestamp) -> Int64 {
         let (today, time) = Timestamp.floorDivision(clock.milliseconds, Self.dayMilliseconds)
-        var ahead: Int64 = time < self.times.upperBound ? 0 : 1
+        var ahead =
+            Timestamp.floorDivision(time - self.times.upperBound, Self.dayMilliseconds).0 + 1
         // 1970 began on a Thursday.
         while !self.days.contains(Int(Timestamp.floorDivision(today + ahead + 3, 7).1)) {
             ahead += 1
@@ -48,8 +53,8 @@ package struct WorkingHours: Hashable, Sendable {
     private static func days(_ text: Substring) -> Set<Int>? {
         var days: Set<Int> = []
         for part in text.lowercased().split(separator: ",", omittingEmptySubsequences: false) {
-            let ends = part.split(separator: "-", omittingEmptySubsequences: false).map {
-                Self.dayNames.firstIndex(of: String($0))
+            let ends = part.split(separator: "-", omittingEmptySubsequences: false).map { name in
+                Self.dayNames.firstIndex { $0.contains(String(name)) }
             }
             guard ends.count <= 2, let first = ends[0], let last = ends[ends.count - 1] else {
                 return nil
@@ -59,17 +64,19 @@ package struct WorkingHours: Hashable, Sendable {
         return days
     }
 
-    /// Reads `09:00-17:00`.
+    /// Reads `09:00-17:00`, `9-17` or `22:00-06:00`.
     private static func times(_ text: Substring) -> Range<Int64>? {
         let ends = text.split(separator: "-", omittingEmptySubsequences: false).map(Self.time)
-        guard ends.count == 2, let start = ends[0], let end = ends[1], start < end,
-            end <= Self.dayMilliseconds
+        guard ends.count == 2, let start = ends[0], let end = ends[1], start != end,
+            start < Self.dayMilliseconds, end <= Self.dayMilliseconds
         else { return nil }
-        return start..<end
+        return start..<(start < end ? end : end + Self.dayMilliseconds)
     }
 
     private static func time(_ text: Substring) -> Int64? {
-        let parts = text.split(separator: ":", omittingEmptySubsequences: false)
+        let parts =
+            text.contains(":")
+            ? text.split(separator: ":", omittingEmptySubsequences: false) : [text, "00"]
         guard parts.count == 2, parts[1].count == 2, let hour = UInt8(parts[0]),
             let minute = UInt8(parts[1]), minute < 60
         else { return nil }

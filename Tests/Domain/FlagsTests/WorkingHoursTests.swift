@@ -34,6 +34,25 @@ struct WorkingHoursTests {
         )
     }
 
+    @Test func daysCanBeSpanishAndHoursWhole() throws {
+        #expect(
+            try WorkingHours(text: "lun-Mié,sab 9-17")
+                == WorkingHours(text: "Mon-Wed,Sat 09:00-17:00")
+        )
+    }
+
+    @Test func aNightBelongsToTheDayOnWhichItBegins() throws {
+        let hours = try WorkingHours(text: "Mon,Fri 22:00-06:00")
+        for (hour, opening) in [(3, 22), (23, 23), (29, 29), (30, 118), (125, 125), (126, 190)]
+            as [(Int64, Int64)]
+        {
+            #expect(
+                hours.opening(from: self.time(day: 0, hour: hour))
+                    == self.time(day: 0, hour: opening)
+            )
+        }
+    }
+
     @Test func theHoursFollowDaylightSaving() throws {
         let change = self.time(day: 6, hour: 1)
         let offsets = [
@@ -50,8 +69,9 @@ struct WorkingHoursTests {
     }
 
     @Test(arguments: [
-        "Mon-Fri", "09:00-17:00", "Mon- 09:00-17:00", "Lun 09:00-17:00", "Mon 17:00-09:00",
-        "Mon 09:00-24:01", "Mon 09:60-17:00", "Mon 9-17", "Mon 09:00-17:00 UTC more",
+        "Mon-Fri", "09:00-17:00", "Mon- 09:00-17:00", "Mo 09:00-17:00", "Mon 09:00-09:00",
+        "Mon 24:00-09:00",
+        "Mon 09:00-24:01", "Mon 09:60-17:00", "Mon 9:-17", "Mon 09:00-17:00 UTC more",
     ])
     func otherTextsAreRefused(text: String) {
         #expect(throws: FlagsError.self) {

@@ -4,9 +4,9 @@ internal import BanderaValues
 extension Phrase {
     static let invalidHours = Phrase(
         en:
-            "invalid working hours {0}: write days, a span within one day, and optionally a time zone, such as Mon-Fri 09:00-17:00 Europe/Madrid",
+            "invalid working hours {0}: write days, a span of time, and optionally a time zone, such as Mon-Fri 09:00-17:00 Europe/Madrid",
         es:
-            "horario laboral no válido {0}: escribe los días (en inglés), un intervalo dentro de un día y, si quieres, una zona horaria, como Mon-Fri 09:00-17:00 Europe/Madrid"
+            "horario laboral no válido {0}: escribe los días, un intervalo de horas y, si quieres, una zona horaria, como lun-vie 09:00-17:00 Europe/Madrid"
     )
     static let invalidOffsets = Phrase(
         en: "invalid utc_offsets in the release plan: omit them, because the node sets them",

@@ -10,10 +10,10 @@ struct ReleaseHoursField: PanelView {
             self.say("Working hours", "Horario laboral"),
             "hours",
             "",
-            "placeholder=\"Mon-Fri 09:00-17:00\" maxlength=\"\(FlagsLimits.hoursBytesMax)\"",
+            "placeholder=\"\(self.say("Mon-Fri", "lun-vie")) 09:00-17:00\" maxlength=\"\(FlagsLimits.hoursBytesMax)\"",
             hint: self.say(
                 "For the steps after the first, in the organization's time zone. Guardrails act at any time.",
-                "Para los pasos que siguen al primero, en la zona horaria de la organización y con los días en inglés. Los guardrails actúan a cualquier hora."
+                "Para los pasos que siguen al primero, en la zona horaria de la organización. Los guardrails actúan a cualquier hora."
             )
         )
         let title = self.say(
