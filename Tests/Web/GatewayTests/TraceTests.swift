@@ -107,6 +107,14 @@ struct TraceTests {
         #expect(try self.join([span(1, [:], events)]).events == ["ana a on latency 1000"])
     }
 
+    @Test(arguments: ["Bandera", "OpenFeature Remote Evaluation Protocol Provider", "ofrep"])
+    func readsThatTheirProviderCountsDoNotDiluteAFailure(provider: String) throws {
+        let reads = Array(repeating: read("a", ["feature_flag.provider.name": provider]), count: 3)
+        let report = try self.join([span(1, [:], reads, #""status": {"code": 2},"#)])
+        #expect(report.events == ["ana a on latency 1000", "ana a on error 0"])
+        #expect(report.usage.units.flatMap(\.events).map(\.total.count) == [1, 3])
+    }
+
     @Test func evaluationsWaitForTheirRequestAlsoThroughRetries() throws {
         let child = span(3, [:], [read("a")], #""parentSpanId": "2","#)
         for batch in [child, child, span(2, [:], [], #""parentSpanId": "1","#)] {

@@ -16,7 +16,7 @@ package struct TraceBatch: Sendable {
         let variant: String
         /// The attributes of its span, and its own.
         let context: EvaluationContext
-        /// Whether a Bandera SDK has evaluated the flag, and so reports the exposure itself.
+        /// Whether a Bandera SDK or a node has evaluated the flag, and so counts the exposure itself.
         let isReported: Bool
         let time: Timestamp
     }
@@ -36,6 +36,10 @@ package struct TraceBatch: Sendable {
 
     private static let contextPrefix = "bandera.context."
     private static let eventNames = ["feature_flag.evaluation", "feature_flag"]
+    /// How the names of Bandera's providers and of those for OFREP begin.
+    private static let countingProviders = [
+        "bandera", "ofrep", "openfeature remote evaluation protocol",
+    ]
     /// `SPAN_KIND_SERVER` and `SPAN_KIND_CONSUMER`.
     private static let requestKinds: [UInt64] = [2, 5]
     /// `SPAN_FLAGS_CONTEXT_IS_REMOTE_MASK`.
@@ -152,7 +156,9 @@ package struct TraceBatch: Sendable {
             flag: flag,
             variant: attributes.first("feature_flag.result.variant", "feature_flag.variant") ?? "",
             context: context.merging(attributes.context),
-            isReported: provider == "Bandera",
+            isReported: Self.countingProviders.contains {
+                provider?.lowercased().hasPrefix($0) == true
+            },
             time: Timestamp(nanoseconds: try event.whole((1, "timeUnixNano")) ?? 0)
         )
     }

@@ -15,6 +15,12 @@ package struct TraceReport: Sendable {
         let flag: String
         let variant: String
         let context: EvaluationContext
+
+        init(_ evaluation: TraceBatch.Evaluation, in request: TraceBatch.Span) {
+            self.flag = evaluation.flag
+            self.variant = evaluation.variant
+            self.context = request.context.merging(evaluation.context)
+        }
     }
 
     package private(set) var usage: UsageReport
@@ -44,21 +50,22 @@ package struct TraceReport: Sendable {
     /// Adds an exposure, a latency and perhaps an error for each flag that a request has read.
     mutating func add(_ request: TraceBatch.Span, _ evaluations: [TraceBatch.Evaluation]) {
         guard let microseconds = request.microseconds else { return self.reject(.malformed) }
-        var reads: Set<Read> = []
+        var reads = Dictionary(grouping: evaluations) { Read($0, in: request) }
         var units: [EvaluationContext: [UnitEvent]] = [:]
         for evaluation in evaluations.sorted(by: { $0.time < $1.time }) {
-            let context = request.context.merging(evaluation.context)
-            let read = Read(flag: evaluation.flag, variant: evaluation.variant, context: context)
-            guard reads.insert(read).inserted else { continue }
-            func add(_ kind: BuiltInEvent, sum: Int64 = 0, at time: Timestamp) {
-                let total = EventTotal(count: 1, sum: sum)
+            let read = Read(evaluation, in: request)
+            guard let repeats = reads.removeValue(forKey: read)?.count else { continue }
+            func add(_ kind: BuiltInEvent, count: Int = 1, sum: Int64 = 0, at time: Timestamp) {
+                let total = EventTotal(count: UInt64(count), sum: sum)
                 var event = UnitEvent(kind.rawValue, total, flag: read.flag, variant: read.variant)
                 event.time = time
-                units[context, default: []].append(event)
+                units[read.context, default: []].append(event)
             }
             if !evaluation.isReported { add(.evaluation, at: evaluation.time) }
             add(.latency, sum: microseconds, at: request.end)
-            if request.isFailed { add(.error, at: request.end) }
+            // Whoever reports the reads counts each: a single error would be diluted by them.
+            let errors = evaluation.isReported ? repeats : 1
+            if request.isFailed { add(.error, count: errors, at: request.end) }
         }
         guard self.usage.units.count + units.count <= GatewayLimits.unitsMax,
             units.values.allSatisfy({ $0.count <= UnitActivity.eventsMax })
