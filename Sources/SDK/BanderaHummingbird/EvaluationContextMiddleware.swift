@@ -45,7 +45,7 @@ public struct EvaluationContextMiddleware<Context: RequestContext>: RouterMiddle
     ///   - user: Returns the evaluation context of a request, or `nil` to keep the current one.
     public init(
         reportingTo flags: some FlagEvaluating,
-        timeout: Duration = .seconds(30),
+        timeout: Duration = .seconds(20),
         isFailure: @escaping @Sendable (Int, (any Error)?) -> Bool = { status, _ in status >= 500 },
         user: @escaping @Sendable (Request, Context) async throws -> EvaluationContext?
     ) {
@@ -84,8 +84,9 @@ public struct EvaluationContextMiddleware<Context: RequestContext>: RouterMiddle
         switch result {
         case .success(let response): return self.isFailure(response.status.code, nil)
         case .failure(let error):
-            // The body of a request throws a parser error if its client leaves during the upload.
-            let isGone = error is HTTPParserError || error is CancellationError && Task.isCancelled
+            // If its client leaves, the body of a request throws one of these. It does not cancel the
+            // handler's task, as a timeout does.
+            let isGone = error is HTTPParserError || error is CancellationError && !Task.isCancelled
             let status = (error as? any HTTPResponseError)?.status.code ?? (isGone ? 499 : 500)
             return self.isFailure(status, error)
         }

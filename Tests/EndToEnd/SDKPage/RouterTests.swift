@@ -71,6 +71,22 @@ struct RouterTests {
         )
     }
 
+    @Test("A cancelled handler has failed, unless its client has left", arguments: [true, false])
+    func cancellation(byTimeout: Bool) async throws {
+        let flags = self.flags
+        let router = Router()
+        router.add(middleware: EvaluationContextMiddleware(reportingTo: flags) { _, _ in nil })
+        router.get("forecasts") { _, _ -> String in
+            _ = flags.isEnabled(.forecasts)
+            if byTimeout { withUnsafeCurrentTask { $0?.cancel() } }
+            throw CancellationError()
+        }
+        _ = await Task { try await self.answer(to: nil, by: router) }.result
+        #expect(
+            flags.trackedEvents.map { $0.event == .error } == (byTimeout ? [false, true] : [false])
+        )
+    }
+
     @Test("Without a client, the middleware only sets the context")
     func onlyTheContext() async throws {
         let flags = self.flags
