@@ -26,9 +26,24 @@ extension Experiment {
             .results(),
             quality: DataQuality(self, data, now: now)
         )
+        // The step that completes a release has nothing to compare, and often lasts only a moment.
+        if !self.isRunning, self.decisions.last?.cause == .passed,
+            self.plan.variations[0].weight == 0,
+            let compared = self.decisions.last(where: {
+                $0.cause == .passed && $0.evidence.contains { $0.controlUnits > 0 }
+            })
+        {
+            result.guardrails = result.guardrails.map { current in
+                guard ![.passed, .predicted, .breached].contains(current.status) else {
+                    return current
+                }
+                return compared.evidence.first { $0.guardrail == current.guardrail } ?? current
+            }
+        }
         // A breach that stopped or paused it stays visible after its minute has passed.
         for decision in self.decisions
         where decision.phase == self.phase && decision.cause == .breach && decision.action != .warn
+            && decision.company.isEmpty
         {
             result.guardrails = result.guardrails.map { current in
                 decision.evidence.first { $0.guardrail == current.guardrail } ?? current

@@ -127,8 +127,9 @@ package struct Steering: Sendable {
             ageMilliseconds: self.ageMilliseconds
         )
         let known = earlier.filter(\.company.isEmpty).flatMap(\.evidence)
-        let results = analysis.results().filter { result in !known.contains { $0.covers(result) } }
-        let local = results.filter(self.turnsOffCompany)
+        let all = analysis.results()
+        let results = all.filter { result in !known.contains { $0.covers(result) } }
+        let local = all.filter(self.turnsOffCompany)
         for action in [Guardrail.Action.rollback, .pause, .warn] {
             if action == .pause, let first = local.first {
                 var decision = self.decision(.breach, .pause, evidence: [first])
@@ -142,7 +143,9 @@ package struct Steering: Sendable {
         }
         let predicted = results.filter { $0.status == .predicted }
         if !predicted.isEmpty {
-            let pauses = predicted.contains { $0.guardrail.pauseOnPrediction }
+            let pauses = predicted.contains {
+                $0.guardrail.pauseOnPrediction && $0.reason != .outage
+            }
             return self.decision(.predictedBreach, pauses ? .pause : .warn, evidence: predicted)
         }
         // An alert cannot be taken back, so it needs the test that holds at every look.
@@ -210,6 +213,7 @@ package struct Steering: Sendable {
             return isStepDue && !result.permitsProgress
                 && self.ageMilliseconds >= Self.stallMilliseconds
         case .noData: return isOverdue
+        case .silence: return isStepDue
         case .missingValues, .extraEvaluations, .cap: return isOverdue || isStepDue
         case .unexposedUnits:
             // An error without a time counts when it arrives, so its exposure can be in the previous step.
@@ -255,8 +259,12 @@ extension GuardrailResult {
     ///
     /// Evidence from before format level 4 has no reason.
     fileprivate func covers(_ other: GuardrailResult) -> Bool {
-        self.guardrail == other.guardrail
-            && (self.status == .breached
-                || self.status == other.status && [nil, other.reason].contains(self.reason))
+        // Growing evidence of one harm would otherwise raise an alert for each of its stages.
+        let stages: [Reason?] = [.overLimit, .pointsToHarm]
+        let isSame =
+            [nil, other.reason].contains(self.reason)
+            || stages.contains(other.reason) && (stages + [.massFailure]).contains(self.reason)
+        return self.guardrail == other.guardrail
+            && (self.status == .breached || self.status == other.status && isSame)
     }
 }

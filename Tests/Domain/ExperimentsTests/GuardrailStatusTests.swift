@@ -20,7 +20,7 @@ struct GuardrailStatusTests {
         #expect(step.with([20, 20], of: 200).status == .undecided)
         #expect(step.with([120, 120], of: 12_000).status == .passed)
         #expect(step.with([30, 46], of: 3_000).status == .undecided)
-        #expect(step.with([30, 63], of: 3_000).status == .predicted)
+        #expect(step.with([30, 65], of: 3_000).status == .predicted)
         #expect(step.with([30, 70], of: 3_000).status == .breached)
         #expect(self.step(Guardrail(metric: .errorRate), percent: 100).status == .notApplicable)
     }
@@ -120,7 +120,7 @@ struct GuardrailStatusTests {
         #expect(step.command(isStepDue: true) == nil)
         step = step.with([30, 30], of: 3_000)
         #expect(step.command() == nil && step.command(isStepDue: true)?.decision?.cause == .passed)
-        step = step.with([0, 32], of: 32)
+        step = step.with([0, 35], of: 35)
         let warning = try #require(step.command()?.decision)
         #expect(warning.action == .warn)
         step.experiment.decisions.append(warning)

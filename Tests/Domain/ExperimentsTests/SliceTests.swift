@@ -2,6 +2,7 @@ import Experiments
 import FlagStore
 import Flags
 import Markup
+import Raft
 import Testing
 
 /// Harm to few units, or to a part of them.
@@ -110,7 +111,7 @@ struct SliceTests {
     }
 
     @Test func anOutageHoldsTheStepUntilItIsOver() throws {
-        var step = try ObservedPhase(guarding: "error_rate max=2%", percent: 90)
+        var step = try ObservedPhase(guarding: "error_rate max=2% pause_on_prediction", percent: 90)
         step.experiment.waivesProof = true
         for user in 0..<400 { step.serve(user, arm: user < 40 ? 0 : 1, requests: 10, errors: 3) }
         let warning = try step.requireDecision()
@@ -138,7 +139,7 @@ struct SliceTests {
                 labels: [.company: "c\(company)"]
             )
         }
-        step.wait(minutes: 5)
+        step.wait(minutes: 1)
         return step
     }
 
@@ -208,6 +209,66 @@ struct SliceTests {
             step.serve(user, arm: 1, requests: 5, errors: 5)
         }
         #expect(step.command()?.decision?.action == .rollback)
+    }
+
+    /// The first breach while the requests of 300 users come one by one; 70 are in the company `c0`.
+    private func firstBreach(
+        _ text: String,
+        percent: UInt32,
+        seed: UInt64,
+        errors: (_ user: Int) -> Double
+    ) throws -> GuardrailResult? {
+        var random = SplitMix64(seed: seed)
+        var step = try ObservedPhase(guarding: text, percent: percent)
+        let arms = (0..<300).map { _ in random.next(in: 0...99) < percent ? 1 : 0 }
+        for request in 0..<3_000 {
+            let user = Int(random.next(in: 0...299))
+            let fails =
+                Double(random.next(in: 0...999)) / 1_000 < (arms[user] == 1 ? errors(user) : 0.005)
+            step.serve(
+                user,
+                arm: arms[user],
+                errors: fails ? 1 : 0,
+                labels: [.company: user < 70 ? "c0" : "c\(user / 10)", .region: "r\(user / 100)"]
+            )
+            if request % 5 == 4, step.status == .breached { return step.result.guardrails[0] }
+        }
+        return nil
+    }
+
+    @Test(
+        arguments: [
+            ("error_rate max=2%", 25), ("error_rate margin=1pp", 50), ("error_rate max=2%", 100),
+        ] as [(String, UInt32)]
+    )
+    func theFirstBreachNamesItsCause(text: String, percent: UInt32) throws {
+        var (named, misnamed) = (0, 0)
+        for seed in 1...20 as ClosedRange<UInt64> {
+            let local = try #require(
+                try self.firstBreach(text, percent: percent, seed: seed) { $0 < 70 ? 1 : 0.005 }
+            )
+            if local.slice?.name == "c0" { named += 1 }
+            let inputs = try #require(local.proof ?? local.inputs)
+            #expect(GuardrailResult(local.guardrail, in: nil, from: inputs).status == .breached)
+            let general = try #require(
+                try self.firstBreach(text, percent: percent, seed: seed) { _ in 0.3 }
+            )
+            if general.slice != nil { misnamed += 1 }
+        }
+        #expect(named >= 18 && misnamed <= 2, "\(named) named, \(misnamed) misnamed")
+    }
+
+    @Test func aSmallCompanyThatFailsAltogetherHoldsTheStep() throws {
+        var step = try ObservedPhase(guarding: "error_rate max=2% off_for_company", percent: 90)
+        for user in 3..<300 { step.serve(user, arm: user % 10 == 0 ? 0 : 1, requests: 3) }
+        for user in 0..<3 {
+            step.serve(user, arm: 1, requests: 2, errors: 2, labels: [.company: "tiny"])
+        }
+        #expect(try step.requireDecision().evidence.first?.slice?.name == "tiny")
+        step.signals.canTurnOff = { _ in true }
+        #expect(try step.requireDecision().company == "tiny", "a warning does not settle it")
+        step.experiment.result = step.result
+        #expect(ExperimentWording(.english).headline(step.experiment).contains("off for \"tiny\""))
     }
 
     @Test(arguments: [

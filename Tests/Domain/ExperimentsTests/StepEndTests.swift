@@ -31,6 +31,11 @@ struct StepEndTests {
                 && step.sentence.contains("skip the step")
         )
         step.wait(minutes: 4)
+        #expect(
+            step.command(isStepDue: true)?.decision?.evidence.first?.reason == .silence,
+            "without reports, nobody knows whether new users come"
+        )
+        step.serve(0, arm: 1)
         #expect(step.command() == nil && step.command(isStepDue: true)?.decision?.cause == .passed)
         #expect(step.sentence.contains("Not ruled out: anything but gross harm"))
     }
@@ -78,6 +83,14 @@ struct StepEndTests {
         #expect(
             decision.evidence.first?.reason == .overLimit && step.command(isStepDue: true) == nil
         )
+    }
+
+    @Test func aCompletedReleaseReportsItsLastComparison() throws {
+        var step = try self.step("error_rate max=2%", percent: 50)
+        let passed = try step.requireDecision(isStepDue: true)
+        var last = try ObservedPhase(guarding: "error_rate max=2%", percent: 100)
+        (last.experiment.decisions, last.experiment.stoppedAt) = ([passed], step.now)
+        #expect(last.result.guardrails == passed.evidence)
     }
 
     @Test func theStartKnowsWhatItCanDetect() {

@@ -36,7 +36,9 @@ package struct AlarmBudget: Sendable {
             kind == nil
             ? 1 - Self.shareOfKind * Double(UnitSlice.Kind.allCases.count)
             : Self.shareOfKind / count
-        return self.alpha * share / (doublings(units) * doublings(evaluations))
+        // From some hundred units on, cuts are finer than that: they also tell something between the doublings.
+        let cuts = doublings(units) * (units < 256 ? 1 : 2)
+        return self.alpha * share / (cuts * doublings(evaluations))
     }
 
     /// The number among which the latest minute counts: the reciprocals of all minutes add up to less than 1.

@@ -7,8 +7,8 @@ struct ArmMeasurement {
 
     /// The evaluations after which a control group without any unit counts as missing.
     private static let evaluationsForControl = 200
-    /// The share of failed evaluations that counts as a mass failure, and their least number.
-    private static let massFailure = (share: 0.2, errors: 20.0)
+    /// The share of failed evaluations that counts as a mass failure, and their least number if all fail.
+    private static let massFailure = (share: 0.2, errors: 5.0)
 
     let guardrail: Guardrail
     let position: Int
@@ -78,7 +78,8 @@ struct ArmMeasurement {
     func test(
         _ guardrail: Guardrail,
         at position: Int,
-        without parts: [UnitSlice] = []
+        without parts: [UnitSlice] = [],
+        alpha: Double? = nil
     ) -> GuardrailResult {
         let everybody = self.summary.everybody
         var groups = (
@@ -91,11 +92,13 @@ struct ArmMeasurement {
                 groups.control = groups.control.removing(part[position, arm: 0])
             }
         }
-        let alpha = self.budget.alpha(
-            of: nil,
-            units: everybody.units,
-            evaluations: everybody.evaluations
-        )
+        let alpha =
+            alpha
+            ?? self.budget.alpha(
+                of: nil,
+                units: everybody.units,
+                evaluations: everybody.evaluations
+            )
         return self.test(guardrail, in: nil, groups, alpha: alpha)
     }
 
@@ -161,28 +164,51 @@ struct ArmMeasurement {
             return self.failing.isEmpty || result.reason == .pointsToHarm
                 || result.inputs.map { $0.pValue <= $0.alpha } == true
         }
-        let breached = found.filter { $0.status == .breached && $0.slice?.kind != .recent }
+        let results = [self.overall] + found
+        let cause = results.first { $0.status == .breached }.flatMap {
+            self.cause(of: $0, among: found)
+        }
+        return [cause].compactMap(\.self) + results + self.massFailures
+    }
+
+    /// The smallest slice that explains a breach.
+    ///
+    /// It needs no proof of its own: harm is proven already, so naming its place raises no further alarm.
+    private func cause(
+        of breach: GuardrailResult,
+        among found: [GuardrailResult]
+    ) -> GuardrailResult? {
+        let usual = self.overall.controlValue ?? self.guardrail.tested.threshold ?? 0
+        let direction = self.guardrail.testedMetric.direction
+        let excess = { (result: GuardrailResult) in (usual - (result.value ?? usual)) * direction }
         // A company can be the only one of its plan or region.
         let size = { (result: GuardrailResult) in
             (result.units, result.slice?.kind == .company ? 0 : 1)
         }
-        let cause = breached.sorted { size($0) < size($1) }.first {
-            let others = $0.slice?.kind == .company ? self.excluded + self.failing : []
-            let rest = self.test(
-                self.guardrail,
-                at: self.position,
-                without: others + [$0.slice].compactMap(\.self)
-            )
-            return rest.status != .breached && rest.reason == nil
+        for var result in self.slices.map(\.result).sorted(by: { size($0) < size($1) }) {
+            guard let slice = result.slice, slice.kind != .recent else { continue }
+            let parts = [slice] + (slice.kind == .company ? self.excluded + self.failing : [])
+            let rest = { self.test(self.guardrail, at: self.position, without: parts, alpha: $0) }
+            if result.status == .breached, found.contains(result), case let rest = rest(nil),
+                rest.status != .breached, rest.reason == nil
+            {
+                return result
+            }
+            // A breach in a part can leave everybody well without any slice.
+            guard breach.slice == nil || result.inputs?.pValue ?? 1 <= 0.001, excess(result) > 0,
+                !self.failing.contains(slice), case let rest = rest(0.02), rest.units > 0,
+                rest.status != .breached, 10 * excess(rest) <= excess(result)
+            else { continue }
+            if result.status != .breached { result.proof = breach.inputs }
+            return result.saying(.breached, nil)
         }
-        return [cause, self.overall].compactMap(\.self) + found + self.massFailures
+        return nil
     }
 
     // MARK: Groups that are too small for a test
 
     /// Everybody or a company, if much fails with the feature and nothing shows that this is usual.
     private var massFailures: [GuardrailResult] {
-
         let companies = self.slices.filter {
             $0.result.slice.map { $0.kind == .company && !self.failing.contains($0) } == true
         }
@@ -219,7 +245,7 @@ struct ArmMeasurement {
     private func isMassFailure(_ group: GroupFigures) -> Bool {
         self.guardrail.metric.map { $0.isProportion && $0.isRatio && $0.lowerIsBetter } == true
             && min(group.value, group.typicalValue) >= Self.massFailure.share
-            && group.value * group.events >= Self.massFailure.errors
+            && group.value * group.value * group.events >= Self.massFailure.errors
     }
 }
 
@@ -231,6 +257,11 @@ extension Experiment {
 }
 
 extension GuardrailSummary {
+    /// Whether no report has arrived in the last quarter of a phase of this age.
+    func isSilent(at milliseconds: Int64) -> Bool {
+        Int64(self.minute + 1) * 60_000 < milliseconds / 4 * 3
+    }
+
     /// Whether the latest minute has lasted long enough to tell anything, at this age of the phase.
     func isMinuteTelling(at milliseconds: Int64) -> Bool {
         milliseconds >= Int64(self.minute) * 60_000 + 30_000

@@ -46,6 +46,9 @@ struct GuardrailAnalysis {
 
     /// A step in which nothing points to harm waits only while that tells more.
     private func wait(for result: GuardrailResult) -> (GuardrailResult.Reason, until: Timestamp?) {
+        guard self.experiment.isRunning || !self.experiment.isRelease,
+            result.guardrail.action != .warn
+        else { return (.unproven, nil) }
         let summary = self.summary.guardrails
         // A steady stream brings a quarter of the units in the last quarter of the time. Among few, that can be none.
         let isGrowing =
@@ -63,6 +66,8 @@ struct GuardrailAnalysis {
         let isLast =
             result.inputs?.lacksControl == true
             && self.experiment.lastComparison(of: result.guardrail) != nil
+        // Without reports, the lack of new units says nothing.
+        if !isLast, summary.isSilent(at: self.ageMilliseconds) { return (.silence, nil) }
         guard isGrowing, !isLast, let end = self.signals.waitEnd,
             start.advanced(by: self.ageMilliseconds) < end
         else { return (.unproven, nil) }

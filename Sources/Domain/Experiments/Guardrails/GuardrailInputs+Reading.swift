@@ -81,7 +81,6 @@ extension GroupFigures {
             events: sums.y.double / Double(EventTotal.scale),
             value: sums.x.double / denominator,
             typicalValue: group.mean(capping: metric.usesValues ? 1 + sums.nonzeroUnits / 200 : 1),
-
             unitsBeyond: 0
         )
         if let level = metric.quantile {

@@ -228,7 +228,16 @@ struct HarmTest {
             return false
         }
         guard let tolerance = self.tolerance, let control else { return true }
-        return self.harm(self.feature.typicalValue, beside: control.typicalValue) <= tolerance
+        // The good events of a bot narrow the bounds, so the mean of the units then needs its own.
+        let groups = [self.feature, control]
+        let activity = groups.map { $0.events / Double($0.units) }
+        let isDiluted = self.metric.isProportion && activity[0] > 2 * activity[1]
+        let variance = groups.reduce(0) {
+            $0 + $1.typicalValue * (1 - $1.typicalValue) / Double($1.units)
+        }
+        let reach = isDiluted ? 3 * max(0, variance).squareRoot() : 0
+        return self.harm(self.feature.typicalValue, beside: control.typicalValue) + reach
+            <= tolerance
     }
 }
 

@@ -3,7 +3,13 @@ package import Flags
 
 extension ExperimentWording {
     /// The measurements of a guardrail in both groups, what it waits for, and what one can do.
-    package func evidence(_ result: GuardrailResult, isRelease: Bool) -> String {
+    ///
+    /// - Parameter advises: whether the step still waits for a person.
+    package func evidence(
+        _ result: GuardrailResult,
+        isRelease: Bool,
+        advises: Bool = true
+    ) -> String {
         if result.status == .notApplicable, !result.lacksControl {
             return self.say(
                 "This step has no two groups to compare.",
@@ -18,7 +24,7 @@ extension ExperimentWording {
             self.measurement(result, tested, isRelease: isRelease), self.cap(metric),
             self.typical(result, tested), self.proof(result, tested), self.bounds(result, tested),
             self.tolerance(result, tested),
-            self.explanation(result), isRelease ? self.remedy(result) : nil,
+            self.explanation(result), isRelease && advises ? self.remedy(result) : nil,
             // Results of earlier releases have their reason in words.
             result.problem.isEmpty ? nil : "(\(result.problem))",
         ]
@@ -141,9 +147,14 @@ extension ExperimentWording {
 
     /// The table of the exact test, where it has found something.
     private func proof(_ result: GuardrailResult, _ metric: FlagMetric) -> String? {
-        guard result.status == .breached && result.reason == nil || result.reason == .pointsToHarm,
-            let inputs = result.inputs, let cut = inputs.cut, let feature = inputs.feature,
-            let control = inputs.control
+        guard result.proof == nil else {
+            return self.say(
+                "Harm is proven in a larger group, and the other units are well.",
+                "El daño está probado en un grupo mayor, y las demás unidades están bien."
+            )
+        }
+        guard let inputs = result.inputs, result.isProvenByCut || result.reason == .pointsToHarm,
+            let cut = inputs.cut, let feature = inputs.feature, let control = inputs.control
         else { return nil }
         let limit = self.value(cut, of: metric)
         let side =
@@ -152,15 +163,20 @@ extension ExperimentWording {
             : self.say("below \(limit)", "menos de \(limit)")
         let (some, all) = (self.count(feature.unitsBeyond), self.units(feature.units))
         let (few, others) = (self.count(control.unitsBeyond), self.count(control.units))
-        let odds = self.count(Int(min(1 / inputs.pValue, 1e9)))
+        let odds = self.odds(inputs.pValue)
         return self.say(
             "\(some) of these \(all) are \(side), against \(few) of \(others); chance gives that at most once in \(odds) times.",
             "\(some) de estas \(all) tienen \(side), frente a \(few) de \(others); el azar lo produce como máximo una de cada \(odds) veces."
         )
     }
 
+    /// The number of times in which something of this probability happens once.
+    func odds(_ probability: Double?) -> String {
+        self.count(Int(1 / max(probability ?? 1, 1e-12)))
+    }
+
     private func bounds(_ result: GuardrailResult, _ metric: FlagMetric) -> String? {
-        guard let bounds = result.bounds, result.status != .breached || result.inputs?.cut == nil
+        guard let bounds = result.bounds, !result.isProvenByCut
         else { return nil }
         let isAbsolute = result.guardrail.threshold != nil
         let ends = [bounds.lower, bounds.upper].map {
@@ -202,5 +218,13 @@ extension ExperimentWording {
             "Without a margin, any significant harm is a breach.",
             "Sin margen, todo daño significativo es un incumplimiento."
         )
+    }
+}
+
+extension GuardrailResult {
+    /// Whether the comparison of the groups has proven the breach, and not the threshold alone.
+    fileprivate var isProvenByCut: Bool {
+        self.status == .breached && self.reason == nil
+            && self.inputs.map { $0.pValue <= $0.alpha } == true
     }
 }

@@ -92,8 +92,8 @@ extension ExperimentWording {
             guardrails.allSatisfy({ $0.metric?.event == BuiltInEvent.error.rawValue })
         else { return nil }
         return self.say(
-            "A guardrail on errors does not see requests that hang and never report. A guardrail on latency does.",
-            "Un guardrail de errores no ve las solicitudes que se cuelgan y nunca reportan. Un guardrail de latencia sí."
+            "A guardrail on errors sees requests that hang only if an SDK's middleware reports them. A guardrail on latency also sees them without it.",
+            "Un guardrail de errores solo ve las solicitudes colgadas si las reporta el middleware de un SDK. Un guardrail de latencia las ve también sin él."
         )
     }
 
@@ -121,21 +121,25 @@ extension ExperimentWording {
         return advice
     }
 
-    /// The causes of a held step that no single guardrail shows, and the warnings that the step has raised.
+    /// The causes of a held step that no single guardrail shows, and what the step has warned of or turned off.
     package func obstacles(_ experiment: Experiment) -> [String] {
         guard let result = experiment.result else { return [] }
         let causes = result.isComparable ? self.biases(result) : [self.reason(experiment)]
         let warnings = experiment.decisions.filter {
-            $0.phase == experiment.phase && $0.action == .warn
+            $0.phase == experiment.phase && ($0.action == .warn || !$0.company.isEmpty)
         }
         return causes
             + warnings.map { "\($0.time.rfc3339): \(self.sentence($0, of: experiment))" }
     }
 
     /// The state of a guardrail with its evidence.
-    package func sentence(_ result: GuardrailResult, isRelease: Bool) -> String {
+    package func sentence(
+        _ result: GuardrailResult,
+        isRelease: Bool,
+        advises: Bool = true
+    ) -> String {
         "Guardrail \(self.name(result.guardrail)) (\(self.limit(result.guardrail))): \(self.name(result.status)). "
-            + self.evidence(result, isRelease: isRelease)
+            + self.evidence(result, isRelease: isRelease, advises: advises)
     }
 
     /// What the leader did, and why.
@@ -143,7 +147,13 @@ extension ExperimentWording {
         let evidence =
             decision.cause == .brokenSplit
             ? [self.brokenSplit(decision.quality)]
-            : decision.evidence.map { self.sentence($0, isRelease: experiment.isRelease) }
+            : decision.evidence.map {
+                self.sentence(
+                    $0,
+                    isRelease: experiment.isRelease,
+                    advises: decision.action == .warn
+                )
+            }
         // Each step has its own phase, so only the last one passes without changing it.
         let completes =
             decision.cause == .passed && decision.phase == experiment.phase && !experiment.isRunning

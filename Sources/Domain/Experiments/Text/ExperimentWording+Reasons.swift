@@ -14,7 +14,7 @@ extension ExperimentWording {
                 "Nothing points to harm. The step waits until harm is ruled out.",
                 "Nada apunta a un daño. El paso espera hasta descartarlo."
             )
-        case nil, .unproven, .noData, .valuesUnderWay:
+        case nil, .unproven, .noData, .silence, .valuesUnderWay:
             self.say("The guardrails wait for data.", "Los guardrails esperan datos.")
         case .missingValues, .extraEvaluations, .unexposedUnits, .cap:
             self.say(
@@ -79,6 +79,11 @@ extension ExperimentWording {
                 "It waits for values that may still be under way.",
                 "Espera valores que aún pueden estar en camino."
             )
+        case .silence:
+            self.say(
+                "Reports have stopped, so the step waits for the next ones.",
+                "Dejaron de llegar reportes, así que el paso espera los siguientes."
+            )
         case .noData:
             self.say("No exposure has arrived.", "No ha llegado ninguna exposición.") + " "
                 + self.crashAdvice
@@ -109,13 +114,13 @@ extension ExperimentWording {
             )
         case .outage:
             self.say(
-                "The control group is about as bad, so the feature is probably not the cause. The step waits until the value is within the limit again.",
-                "El grupo de control está igual de mal, así que la causa probablemente no es la funcionalidad. El paso espera hasta que el valor vuelva al límite."
+                "The control group is about as bad, so the feature is probably not the cause.",
+                "El grupo de control está igual de mal, así que la causa probablemente no es la funcionalidad."
             )
         case .pointsToHarm:
             self.say(
-                "That is suspicious, but no proof. The step waits until more data decide.",
-                "Es sospechoso, pero no es una prueba. El paso espera hasta que más datos decidan."
+                "That is suspicious, but among so many tests a proof takes once in \(self.odds(result.inputs?.alpha)).",
+                "Es sospechoso, pero entre tantas pruebas se necesita una de cada \(self.odds(result.inputs?.alpha))."
             )
         case .worseThanBefore:
             self.say(
@@ -135,7 +140,7 @@ extension ExperimentWording {
         guard !result.permitsProgress, result.status != .breached else { return nil }
         return switch result.reason {
         case nil, .unproven, .valuesUnderWay, .noData, .cap: nil
-        case .newUnits, .proofRequired:
+        case .newUnits, .proofRequired, .silence:
             self.say("To go on sooner, skip the step.", "Para seguir antes, salta el paso.")
         case .missingValues, .extraEvaluations, .unexposedUnits:
             self.say(
@@ -144,8 +149,8 @@ extension ExperimentWording {
             )
         case .outage:
             self.say(
-                "If this value is normal, change the guardrail or skip the step.",
-                "Si este valor es normal, cambia el guardrail o salta el paso."
+                "The step waits until the value is within the limit again. If this value is normal, change the guardrail or skip the step.",
+                "El paso espera hasta que el valor vuelva al límite. Si este valor es normal, cambia el guardrail o salta el paso."
             )
         case .overLimit where result.guardrail.testedMetric.usesValues:
             self.say(

@@ -26,7 +26,7 @@ extension ExperimentWording {
             return self.say("The result is unknown.", "Se desconoce el resultado.")
         }
         if experiment.isRelease, let text = self.headline(ofRelease: experiment, result) {
-            return text
+            return ([text] + self.companiesOff(experiment)).joined(separator: " ")
         }
         let leader = self.quoted(variation: result.leader)
         let control = self.quoted(variation: experiment.plan.variations.first?.variation ?? "")
@@ -86,6 +86,19 @@ extension ExperimentWording {
         }
     }
 
+    /// Names the companies that a guardrail has taken out of a release; empty if there are none.
+    package func companiesOff(_ experiment: Experiment) -> [String] {
+        let names = experiment.decisions.map(\.company).filter { !$0.isEmpty }
+        guard !names.isEmpty else { return [] }
+        let list = Set(names).sorted().map { self.quoted($0) }.joined(separator: ", ")
+        return [
+            self.say(
+                "A guardrail turned the feature off for \(list), until somebody removes the override.",
+                "Un guardrail apagó la funcionalidad para \(list), hasta que alguien quite el override."
+            )
+        ]
+    }
+
     /// `nil` where a release has the headline of an experiment.
     private func headline(ofRelease experiment: Experiment, _ result: ExperimentResult) -> String? {
         switch result.recommendation {
@@ -93,6 +106,12 @@ extension ExperimentWording {
             self.say(
                 "This step waits for its first exposures.",
                 "Este paso espera sus primeras exposiciones."
+            )
+        case .ship
+        where !experiment.isRunning && experiment.decisions.contains { $0.cause == .breach }:
+            self.say(
+                "The release went on after a guardrail was breached.",
+                "El lanzamiento siguió después de incumplirse un guardrail."
             )
         case .ship where !experiment.isRunning:
             self.say("No guardrail stopped the release.", "Ningún guardrail detuvo el lanzamiento.")

@@ -93,7 +93,7 @@ extension Phrase {
         es: "el flag {0} no tiene un lanzamiento en curso en {1}"
     )
     static let notEnabled = Phrase(en: "not enabled", es: "apagado")
-    static let releaseNeedsServing = Phrase(
+    package static let releaseNeedsServing = Phrase(
         en: "flag {0} is {1}: a release runs only while its flag is active and enabled",
         es:
             "el flag {0} está {1}: un lanzamiento solo avanza mientras su flag está activo y encendido"

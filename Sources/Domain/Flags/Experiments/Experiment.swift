@@ -113,6 +113,7 @@ extension GuardrailResult {
         case newUnits = "new_units"
         case proofRequired = "proof_required"
         case valuesUnderWay = "values_under_way"
+        case silence
         case noData = "no_data"
         case missingValues = "missing_values"
         case extraEvaluations = "extra_evaluations"

@@ -7,7 +7,7 @@ extension SteeringCommand {
                 var result = $0
                 (result.slice, result.inputs, result.reason) = (nil, nil, nil)
                 (result.found, result.expected, result.waitsUntil) = (nil, nil, nil)
-                result.failingCompanies = []
+                (result.failingCompanies, result.proof) = ([], nil)
                 guard format < FormatLevel.events else { return result }
                 (result.tolerance, result.cappedUnits, result.blockingUnits) = (nil, 0, 0)
                 return result

@@ -316,7 +316,9 @@ extension Segment: Packed {
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct ReleasePlan: Hashable, Sendable {
-    /// The steps, in order; at least one.
+    /// The steps, in order.
+    ///
+    /// A start or a preview without any uses the plan `guarded`.
     public var steps: [ReleaseStep]
     /// Checked during every step.
     ///

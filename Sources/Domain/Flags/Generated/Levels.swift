@@ -260,6 +260,7 @@ extension GuardrailResult {
         if self.expected != nil { level = Swift.max(level, 4) }
         if self.waitsUntil != nil { level = Swift.max(level, 4) }
         if !self.failingCompanies.isEmpty { level = Swift.max(level, 4) }
+        if self.proof != nil { level = Swift.max(level, 4) }
         return level
     }
 }

@@ -661,6 +661,9 @@ package struct GuardrailResult: Hashable, Sendable {
     ///
     /// Later steps do not blame the feature for that.
     package var failingCompanies: [String]
+    /// If the slice only explains a breach that was proven for more units: the inputs of that
+    /// proof.
+    package var proof: GuardrailInputs?
 
     package init(
         guardrail: Guardrail,
@@ -684,7 +687,8 @@ package struct GuardrailResult: Hashable, Sendable {
         found: Double? = nil,
         expected: Double? = nil,
         waitsUntil: Timestamp? = nil,
-        failingCompanies: [String] = []
+        failingCompanies: [String] = [],
+        proof: GuardrailInputs? = nil
     ) {
         self.guardrail = guardrail
         self.status = status
@@ -708,6 +712,7 @@ package struct GuardrailResult: Hashable, Sendable {
         self.expected = expected
         self.waitsUntil = waitsUntil
         self.failingCompanies = failingCompanies
+        self.proof = proof
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -722,16 +727,17 @@ package struct GuardrailResult: Hashable, Sendable {
             && lhs.blockingUnits == rhs.blockingUnits && lhs.slice == rhs.slice
             && lhs.inputs == rhs.inputs && lhs.reason == rhs.reason && lhs.found == rhs.found
             && lhs.expected == rhs.expected && lhs.waitsUntil == rhs.waitsUntil
-            && lhs.failingCompanies.isSame(as: rhs.failingCompanies)
+            && lhs.failingCompanies.isSame(as: rhs.failingCompanies) && lhs.proof == rhs.proof
     }
 }
 
 extension GuardrailResult: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 22 + self.guardrail.packedBytesMax + self.variation.packedBytesMax
+        fieldBytesMax * 23 + self.guardrail.packedBytesMax + self.variation.packedBytesMax
             + self.bounds.packedBytesMax + self.problem.packedBytesMax + self.slice.packedBytesMax
             + self.inputs.packedBytesMax + self.failingCompanies.packedBytesMax
+            + self.proof.packedBytesMax
     }
 }
 
@@ -740,13 +746,13 @@ extension GuardrailResult: Documented {
         "guardrail", "status", "variation", "units", "value", "control_units", "control_value",
         "bounds", "recent_events", "breach_at_units", "problem", "unreported", "tolerance",
         "capped_units", "blocking_units", "slice", "inputs", "reason", "found", "expected",
-        "waits_until", "failing_companies",
+        "waits_until", "failing_companies", "proof",
     ]
 
     /// An object of `guardrail`, `status`, `variation`, `units`, `value`, `control_units`,
     /// `control_value`, `bounds`, `recent_events`, `breach_at_units`, `problem`, `unreported`,
     /// `tolerance`, `capped_units`, `blocking_units`, `slice`, `inputs`, `reason`, `found`,
-    /// `expected`, `waits_until`, `failing_companies`.
+    /// `expected`, `waits_until`, `failing_companies`, `proof`.
     package var document: Value {
         .document([
             "guardrail": self.guardrail.document, "status": .string(self.status.rawValue),
@@ -768,6 +774,7 @@ extension GuardrailResult: Documented {
             "expected": self.expected.map { .number($0) } ?? .null,
             "waits_until": .moment(self.waitsUntil),
             "failing_companies": .texts(self.failingCompanies),
+            "proof": self.proof.map(\.document) ?? .null,
         ])
     }
 
@@ -800,7 +807,8 @@ extension GuardrailResult: Documented {
             found: try reader.numberIfAny("found"),
             expected: try reader.numberIfAny("expected"),
             waitsUntil: try reader.momentIfAny("waits_until"),
-            failingCompanies: try reader.texts("failing_companies")
+            failingCompanies: try reader.texts("failing_companies"),
+            proof: try reader.itemIfAny("proof")
         )
     }
 }

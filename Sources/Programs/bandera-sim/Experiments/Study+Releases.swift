@@ -49,8 +49,9 @@ extension Study {
                 Self.quantile(0.5, of: runs.map(\.users))
             )
             self.expect(stopped, in: 0...0.05, "\(name): false rollbacks")
-            self.expect(warned, in: 0...0.15, "\(name): false predictions")
+            // A step that waits for ten minutes beyond a limit rightly warns.
             if stalling.contains(where: { $0.0 == name }) { continue }
+            self.expect(warned, in: 0...0.15, "\(name): false predictions")
             self.expect(Frequency(runs, \.isFinished), in: 0.9...1, "\(name): finished")
         }
     }
@@ -105,7 +106,7 @@ extension Study {
         var warnedAt: Int?
     }
 
-    /// A look follows every 1,000 visits, the hold is five looks long, and each step requires proof.
+    /// A look follows every second, with 1,000 visits; the hold is five looks long, and each step requires proof.
     private mutating func release(_ guardrail: Guardrail, _ behavior: Traffic.Behavior) -> Outcome {
         let (percentages, visits, hold): ([UInt32], _, _) = ([1, 5, 25, 50, 100], 1_000, 5)
         var outcome = Outcome()
@@ -121,10 +122,13 @@ extension Study {
             for look in 1...ExperimentLimits.unitsMax / visits {
                 traffic.visit(visits, behavior)
                 outcome.users = earlier + traffic.summary.armUnits[1]
+                var signals = Signals()
+                signals.waitEnd = experiment.startedAt.advanced(by: Int64(hold + 600) * 1_000)
                 let steering = Steering(
                     experiment,
                     PhaseData(summary: traffic.summary),
-                    now: experiment.startedAt
+                    signals: signals,
+                    now: experiment.startedAt.advanced(by: Int64(look) * 1_000)
                 )
                 guard let decision = steering.command(isStepDue: look >= hold)?.decision else {
                     continue

@@ -224,8 +224,12 @@ struct SimulatedRelease {
             self.outage.contains(self.minute) || decision.evidence.contains { $0.reason == .outage }
         if !isOutage { self.outcome.warnsOfHarm = true }
         for result in decision.evidence where result.status == .breached && result.reason == nil {
-            let again = result.inputs.map {
-                GuardrailResult(result.guardrail, in: result.slice, from: $0)
+            let again = (result.proof ?? result.inputs).map {
+                GuardrailResult(
+                    result.guardrail,
+                    in: result.proof == nil ? result.slice : nil,
+                    from: $0
+                )
             }
             if again?.status != .breached {
                 self.outcome.fault = "a breach does not follow from its inputs"

@@ -249,6 +249,7 @@ extension GuardrailResult: WireStruct {
         }
         message.n_failing_companies = self.failingCompanies.count
         message.failing_companies = arena.strings(self.failingCompanies)
+        message.proof = self.proof?.build(in: arena)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__GuardrailResult>) throws(WireError) {
@@ -290,7 +291,8 @@ extension GuardrailResult: WireStruct {
                 raw.failing_companies,
                 max: 256,
                 "failing companies"
-            )
+            ),
+            proof: try readMessageIfAny(raw.proof)
         )
     }
 }
@@ -715,6 +717,7 @@ extension GuardrailResult.Reason: WireEnum {
         case .proofRequired: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_PROOF_REQUIRED
         case .valuesUnderWay:
             BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_VALUES_UNDER_WAY
+        case .silence: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_SILENCE
         case .noData: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NO_DATA
         case .missingValues: BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MISSING_VALUES
         case .extraEvaluations:

@@ -39,7 +39,7 @@ struct GuardrailsView: PanelView {
             self.say("waits for more companies", "espera más empresas")
         case .newUnits: self.say("waits for more users", "espera más usuarios")
         case .proofRequired: self.say("waits for proof", "espera la prueba")
-        case .valuesUnderWay: self.say("waits for reports", "espera reportes")
+        case .valuesUnderWay, .silence: self.say("waits for reports", "espera reportes")
         case .noData: self.say("no data yet", "aún sin datos")
         case .missingValues, .extraEvaluations, .unexposedUnits, .cap:
             self.say("the data may hide harm", "los datos pueden ocultar un daño")

@@ -1364,7 +1364,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_inputs__descripto
   (ProtobufCMessageInit) bandera__flags__v1__guardrail_inputs__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__field_descriptors[22] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__field_descriptors[23] =
 {
   {
     "guardrail",
@@ -1630,6 +1630,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "proof",
+    80,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailResult, proof),
+    &bandera__flags__v1__guardrail_inputs__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__guardrail_result__field_indices_by_name[] = {
   14,   /* field[14] = blocking_units */
@@ -1644,6 +1656,7 @@ static const unsigned bandera__flags__v1__guardrail_result__field_indices_by_nam
   0,   /* field[0] = guardrail */
   16,   /* field[16] = inputs */
   10,   /* field[10] = problem */
+  22,   /* field[22] = proof */
   17,   /* field[17] = reason */
   8,   /* field[8] = recent_events */
   15,   /* field[15] = slice */
@@ -1659,7 +1672,7 @@ static const ProtobufCIntRange bandera__flags__v1__guardrail_result__number_rang
 {
   { 1, 0 },
   { 70, 12 },
-  { 0, 22 }
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descriptor =
 {
@@ -1669,7 +1682,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descripto
   "Bandera__Flags__V1__GuardrailResult",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__GuardrailResult),
-  22,
+  23,
   bandera__flags__v1__guardrail_result__field_descriptors,
   bandera__flags__v1__guardrail_result__field_indices_by_name,
   2,  bandera__flags__v1__guardrail_result__number_ranges,
@@ -2977,44 +2990,46 @@ const ProtobufCEnumDescriptor bandera__flags__v1__slice_kind__descriptor =
   bandera__flags__v1__slice_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue bandera__flags__v1__guardrail_reason__enum_values_by_number[15] =
+static const ProtobufCEnumValue bandera__flags__v1__guardrail_reason__enum_values_by_number[16] =
 {
   { "GUARDRAIL_REASON_UNSPECIFIED", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNSPECIFIED", 0 },
   { "GUARDRAIL_REASON_UNPROVEN", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNPROVEN", 1 },
   { "GUARDRAIL_REASON_NEW_UNITS", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NEW_UNITS", 2 },
   { "GUARDRAIL_REASON_PROOF_REQUIRED", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_PROOF_REQUIRED", 3 },
   { "GUARDRAIL_REASON_VALUES_UNDER_WAY", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_VALUES_UNDER_WAY", 4 },
-  { "GUARDRAIL_REASON_NO_DATA", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NO_DATA", 5 },
-  { "GUARDRAIL_REASON_MISSING_VALUES", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MISSING_VALUES", 6 },
-  { "GUARDRAIL_REASON_EXTRA_EVALUATIONS", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_EXTRA_EVALUATIONS", 7 },
-  { "GUARDRAIL_REASON_UNEXPOSED_UNITS", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNEXPOSED_UNITS", 8 },
-  { "GUARDRAIL_REASON_CAP", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_CAP", 9 },
-  { "GUARDRAIL_REASON_OVER_LIMIT", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OVER_LIMIT", 10 },
-  { "GUARDRAIL_REASON_OUTAGE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OUTAGE", 11 },
-  { "GUARDRAIL_REASON_POINTS_TO_HARM", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_POINTS_TO_HARM", 12 },
-  { "GUARDRAIL_REASON_WORSE_THAN_BEFORE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_WORSE_THAN_BEFORE", 13 },
-  { "GUARDRAIL_REASON_MASS_FAILURE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MASS_FAILURE", 14 },
+  { "GUARDRAIL_REASON_SILENCE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_SILENCE", 5 },
+  { "GUARDRAIL_REASON_NO_DATA", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NO_DATA", 6 },
+  { "GUARDRAIL_REASON_MISSING_VALUES", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MISSING_VALUES", 7 },
+  { "GUARDRAIL_REASON_EXTRA_EVALUATIONS", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_EXTRA_EVALUATIONS", 8 },
+  { "GUARDRAIL_REASON_UNEXPOSED_UNITS", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNEXPOSED_UNITS", 9 },
+  { "GUARDRAIL_REASON_CAP", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_CAP", 10 },
+  { "GUARDRAIL_REASON_OVER_LIMIT", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OVER_LIMIT", 11 },
+  { "GUARDRAIL_REASON_OUTAGE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OUTAGE", 12 },
+  { "GUARDRAIL_REASON_POINTS_TO_HARM", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_POINTS_TO_HARM", 13 },
+  { "GUARDRAIL_REASON_WORSE_THAN_BEFORE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_WORSE_THAN_BEFORE", 14 },
+  { "GUARDRAIL_REASON_MASS_FAILURE", "BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MASS_FAILURE", 15 },
 };
 static const ProtobufCIntRange bandera__flags__v1__guardrail_reason__value_ranges[] = {
-{0, 0},{0, 15}
+{0, 0},{0, 16}
 };
-static const ProtobufCEnumValueIndex bandera__flags__v1__guardrail_reason__enum_values_by_name[15] =
+static const ProtobufCEnumValueIndex bandera__flags__v1__guardrail_reason__enum_values_by_name[16] =
 {
-  { "GUARDRAIL_REASON_CAP", 9 },
-  { "GUARDRAIL_REASON_EXTRA_EVALUATIONS", 7 },
-  { "GUARDRAIL_REASON_MASS_FAILURE", 14 },
-  { "GUARDRAIL_REASON_MISSING_VALUES", 6 },
+  { "GUARDRAIL_REASON_CAP", 10 },
+  { "GUARDRAIL_REASON_EXTRA_EVALUATIONS", 8 },
+  { "GUARDRAIL_REASON_MASS_FAILURE", 15 },
+  { "GUARDRAIL_REASON_MISSING_VALUES", 7 },
   { "GUARDRAIL_REASON_NEW_UNITS", 2 },
-  { "GUARDRAIL_REASON_NO_DATA", 5 },
-  { "GUARDRAIL_REASON_OUTAGE", 11 },
-  { "GUARDRAIL_REASON_OVER_LIMIT", 10 },
-  { "GUARDRAIL_REASON_POINTS_TO_HARM", 12 },
+  { "GUARDRAIL_REASON_NO_DATA", 6 },
+  { "GUARDRAIL_REASON_OUTAGE", 12 },
+  { "GUARDRAIL_REASON_OVER_LIMIT", 11 },
+  { "GUARDRAIL_REASON_POINTS_TO_HARM", 13 },
   { "GUARDRAIL_REASON_PROOF_REQUIRED", 3 },
-  { "GUARDRAIL_REASON_UNEXPOSED_UNITS", 8 },
+  { "GUARDRAIL_REASON_SILENCE", 5 },
+  { "GUARDRAIL_REASON_UNEXPOSED_UNITS", 9 },
   { "GUARDRAIL_REASON_UNPROVEN", 1 },
   { "GUARDRAIL_REASON_UNSPECIFIED", 0 },
   { "GUARDRAIL_REASON_VALUES_UNDER_WAY", 4 },
-  { "GUARDRAIL_REASON_WORSE_THAN_BEFORE", 13 },
+  { "GUARDRAIL_REASON_WORSE_THAN_BEFORE", 14 },
 };
 const ProtobufCEnumDescriptor bandera__flags__v1__guardrail_reason__descriptor =
 {
@@ -3023,9 +3038,9 @@ const ProtobufCEnumDescriptor bandera__flags__v1__guardrail_reason__descriptor =
   "GuardrailReason",
   "Bandera__Flags__V1__GuardrailReason",
   "bandera.flags.v1",
-  15,
+  16,
   bandera__flags__v1__guardrail_reason__enum_values_by_number,
-  15,
+  16,
   bandera__flags__v1__guardrail_reason__enum_values_by_name,
   1,
   bandera__flags__v1__guardrail_reason__value_ranges,

@@ -1555,7 +1555,7 @@ struct  Bandera__Flags__V1__ReleasePlan
 {
   ProtobufCMessage base;
   /*
-   * The steps, in order; at least one.
+   * The steps, in order. A start or a preview without any uses the plan `guarded`.
    */
   size_t n_steps;
   Bandera__Flags__V1__ReleaseStep **steps;

@@ -116,45 +116,49 @@ typedef enum _Bandera__Flags__V1__GuardrailReason {
    */
   BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_VALUES_UNDER_WAY = 4,
   /*
+   * No report has arrived lately.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_SILENCE = 5,
+  /*
    * No unit has reported the metric.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NO_DATA = 5,
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_NO_DATA = 6,
   /*
    * The feature's group reports too few values, as if requests hung.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MISSING_VALUES = 6,
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MISSING_VALUES = 7,
   /*
    * The feature evaluates the flag more often, which hides errors in a rate.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_EXTRA_EVALUATIONS = 7,
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_EXTRA_EVALUATIONS = 8,
   /*
    * The limit is exceeded with the events of units that have no exposure.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNEXPOSED_UNITS = 8,
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_UNEXPOSED_UNITS = 9,
   /*
    * Without its cap, the guardrail would be breached.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_CAP = 9,
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_CAP = 10,
   /*
    * The feature's group exceeds the threshold, and the control group does not.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OVER_LIMIT = 10,
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OVER_LIMIT = 11,
   /*
    * Both groups exceed the threshold.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OUTAGE = 11,
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_OUTAGE = 12,
   /*
    * The feature's group is worse than chance explains well, but not enough for a breach.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_POINTS_TO_HARM = 12,
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_POINTS_TO_HARM = 13,
   /*
    * There is no control group, and the feature is clearly worse than that of an earlier step.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_WORSE_THAN_BEFORE = 13,
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_WORSE_THAN_BEFORE = 14,
   /*
    * Much of a group's traffic fails with the feature, and it has too few units for a test.
    */
-  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MASS_FAILURE = 14
+  BANDERA__FLAGS__V1__GUARDRAIL_REASON__GUARDRAIL_REASON_MASS_FAILURE = 15
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_REASON)
 } Bandera__Flags__V1__GuardrailReason;
 /*
@@ -584,6 +588,10 @@ struct  Bandera__Flags__V1__GuardrailResult
    */
   size_t n_failing_companies;
   ProtobufCBinaryData *failing_companies;
+  /*
+   * If the slice only explains a breach that was proven for more units: the inputs of that proof.
+   */
+  Bandera__Flags__V1__GuardrailInputs *proof;
   Bandera__Flags__V1__GuardrailResult__MeasuredCase measured_case;
   union {
     double value;
@@ -628,7 +636,7 @@ struct  Bandera__Flags__V1__GuardrailResult
 };
 #define BANDERA__FLAGS__V1__GUARDRAIL_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__guardrail_result__descriptor) \
-    , NULL, BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNSPECIFIED, {0,NULL}, 0, 0, NULL, 0, 0, {0,NULL}, 0, 0, 0, NULL, NULL, 0,NULL, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__COMPARED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__EXPLAINED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__OBSERVED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__USUAL__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__ESTIMATED__NOT_SET, {0} }
+    , NULL, BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNSPECIFIED, {0,NULL}, 0, 0, NULL, 0, 0, {0,NULL}, 0, 0, 0, NULL, NULL, 0,NULL, NULL, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__COMPARED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__EXPLAINED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__OBSERVED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__USUAL__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__ESTIMATED__NOT_SET, {0} }
 
 
 /*
