@@ -114,6 +114,13 @@ extension CommandFailure {
         // Nodes store these texts, so they cannot name the way back themselves.
         case _ where error.status?.cause == .flagArchived:
             self.init(.failed, sentence, next: "'bandera flag unarchive KEY' brings it back")
+        case _ where error.status?.cause == .flagOff:
+            self.init(
+                .failed,
+                sentence,
+                next:
+                    "use 'bandera release start KEY --turn-on'; after a rollback, 'bandera release retry KEY'; before a resume, 'bandera flag on KEY'"
+            )
         case _ where error.status?.cause == .mustReopen:
             self.init(.failed, sentence, next: "'bandera flag reopen KEY' makes it a draft")
         default:

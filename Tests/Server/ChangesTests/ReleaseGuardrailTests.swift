@@ -10,6 +10,7 @@ struct ReleaseGuardrailTests {
     @Test func aStartWithoutAPlanIsGuarded() throws {
         let admin = try Acme.start()
         try admin.run("flag create cart")
+        #expect(try admin.refusal("release start cart").contains("--turn-on"))
         try admin.createFlag("pay", ["rollout_percentage": 0])
         let warnings = try admin.command("release start pay").error
         #expect(warnings.contains("has no traffic yet") && !warnings.contains("control group"))
@@ -47,18 +48,56 @@ struct ReleaseGuardrailTests {
         try report(users: 300)
         for command in ["release preview pay", "release start pay --dry-run"] {
             #expect(
-                try admin.command(command).error.contains("users, step 2 can at best prove harm")
+                try admin.command(command).error.contains("users, the guardrails see harm to")
             )
         }
+        let few = try admin.command(
+            "release preview pay --guardrail latency --steps companies=acme:50%:1h"
+        )
+        #expect(!few.error.contains("the guardrails see"), "the size of an audience is unknown")
         try admin.run("release start pay")
         #expect(try self.events(of: "pay", admin) == ["error", "latency"])
+    }
+
+    @Test func aNewLeaderWaitsForTheReportsThatClientsHaveKept() throws {
+        let admin = try Acme.start()
+        let cluster = admin.cluster
+        try admin.createFlag("pay", ["rollout_percentage": 0])
+        try admin.run("release start pay --steps 50%:10m,100% --guardrail", "error_rate max=20%")
+        func report(failing: Bool) throws {
+            let units = (0..<400).map { user -> JSON in
+                let isOn = user.isMultiple(of: 2)
+                let errors: [JSON] = isOn && failing ? [["name": "error", "flag": "pay"]] : []
+                return [
+                    "context": ["targetingKey": "u\(user)"], "events": JSON(errors),
+                    "exposures": [["flag": "pay", "variant": isOn ? "on" : "off"]],
+                ]
+            }
+            try admin.send(
+                "POST",
+                "\(Acme.production)/observations",
+                ["units": JSON(units), "wait_for_commit": true]
+            )
+        }
+        try report(failing: false)
+        try cluster.stop(1)
+        cluster.skip(.seconds(3_600))
+        try cluster.start(1)
+        cluster.advance(by: .seconds(10))
+        #expect(try admin.flag("pay")["rollout_percentage"] == 50)
+        try report(failing: true)
+        try cluster.wait(for: "the rollback") { try admin.flag("pay")["status"] == "rolled_back" }
     }
 
     @Test func newGuardrailsBeginTheStepAgain() throws {
         let team = try self.started()
         let before = try team.ana.run("release show pay")
         team.admin.cluster.skip(.seconds(60))
-        try team.ana.run("release guardrails pay --dry-run --guardrail", "latency max=900ms")
+        let warnings = try team.ana.command(
+            "release guardrails pay --dry-run --guardrail",
+            ["latency max=900ms"]
+        ).error
+        #expect(warnings.contains("loses its guardrail 'error_rate max=2%'"))
         #expect(try self.events(of: "pay", team.ana) == ["error"])
         try team.ana.run(self.change, "latency max=900ms")
         let after = try team.ana.run("release show pay")
@@ -87,6 +126,12 @@ struct ReleaseGuardrailTests {
         try team.ana.command(self.change, ["latency max=900ms", "--propose"] + time)
         #expect(try self.events(of: "pay", team.ana) == ["error"])
         let id = try team.ben.run("proposal list --inbox")["proposals"][0]["id"]
+        if time.isEmpty {
+            #expect(
+                try team.ben.output("proposal show \(id) -o table").contains("0.02"),
+                "the old limit"
+            )
+        }
         try team.ben.run("proposal approve \(id)")
         #expect(try team.rollout(afterHours: 2) == 20)
         #expect(try self.events(of: "pay", team.ana) == ["latency"])

@@ -53,6 +53,18 @@ struct ReleasePlanTests {
         #expect(finished.text.contains("no step left"))
     }
 
+    @Test func aStartWithoutStepsIsGuardedAtEveryDoor() throws {
+        let admin = try self.start()
+        try admin.createFlag("cart", ["rollout_percentage": 20])
+        let preview = try admin.send("POST", "\(self.shop)/release-preview", [:])
+        #expect(preview["steps"].array.count == 5)
+        try admin.request("POST", "\(self.shop)/release", [:]).success()
+        try admin.run("release start cart")
+        let plan = try admin.run("release show shop")["plan"]
+        #expect(try plan == admin.run("release show cart")["plan"])
+        #expect(plan["steps"][0]["rollout_percentage"] == 20 && plan["guardrails"].array.count == 1)
+    }
+
     @Test func plansAreValidatedAndLimitedToFifty() throws {
         let admin = try Acme.start()
         func save(_ name: String, _ plan: JSON) throws -> VirtualResponse {
@@ -79,7 +91,7 @@ struct ReleasePlanTests {
         #expect(preview["steps"].each("step") == [1, 2])
         #expect(preview["steps"][0]["earliest_start"].string.hasPrefix("\(day)T00"))
         #expect(preview["steps"][1]["earliest_start"].string.hasPrefix("\(day)T01"))
-        try admin.request("POST", path, ["steps": []]).problem(400)
+        try admin.request("POST", path, ["steps": [["rollout_percentage": 101]]]).problem(400)
         try admin.request("POST", "\(Acme.flags)/missing/release-preview", self.steps).problem(404)
     }
 

@@ -1,6 +1,7 @@
 import BanderaClientProtocol
 import BanderaReleases
 import BanderaUsage
+import Experiments
 import FlagStore
 import Flags
 import Measurement
@@ -155,6 +156,25 @@ struct EventIntakeTests {
         try cluster.send(cluster.report(of: "a", events: [order]))
         cluster.settle()
         #expect(cluster.data?.attribution?.outcomesBeforeExposure == excluded)
+    }
+
+    @Test(arguments: [true, false])
+    func singleValuesNeedRoomInTheBudgetOfMemory(hasRoom: Bool) throws {
+        var cluster = EventCluster()
+        let plan = ReleasePlan(
+            steps: [ReleaseStep(holdMilliseconds: 60_000), ReleaseStep(rollout: .all)],
+            guardrails: [try Guardrail(text: "p95(latency) max=500ms")]
+        )
+        cluster.apply(.startRelease(EventCluster.production, "menu", plan))
+        var acme = try #require(cluster.store.organization("acme"))
+        acme.quotas.memory = hasRoom ? "1GiB" : "1B"
+        cluster.apply(.putOrganization(acme))
+        let events = ["evaluation", "latency"].map { cluster.events($0, 1, of: "a") }
+        try cluster.send(cluster.report(of: "a", events: events))
+        cluster.settle()
+        var hasValues: [Bool] = []
+        cluster.data?.forEachUnit { hasValues.append(!$1.values.isEmpty) }
+        #expect(hasValues == [hasRoom] && cluster.measured("latency") == 1)
     }
 
     @Test func theEventsOfAnSDKAreNoUsageASecondTime() throws {

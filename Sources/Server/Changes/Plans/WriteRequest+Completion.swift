@@ -53,7 +53,7 @@ extension WriteRequest {
             throw .invalid(error.phrase)
         }
         if case .startRelease(let environment, let key, let given) = command ?? self.command {
-            let plan = try given.resolvingHours(of: environment.organization, in: store, node: node)
+            let plan = try store.completing(given, for: key, in: environment, node: node)
             if plan != given { command = .startRelease(environment, key, plan) }
         }
         guard let command else { return nil }
@@ -77,6 +77,7 @@ extension WriteRequest {
         )
         all += store.startDateWarnings(about: self.command, now: time)
         all += store.skipWarnings(about: self.command, source: context.signals, now: time)
+        all += store.lostGuardrailWarnings(about: self.command)
         if case .startRelease(let environment, let key, let plan) = self.command {
             all += store.detectionWarnings(
                 about: plan,

@@ -9,7 +9,7 @@ extension FlagStore {
 
     /// Says which failure the guardrails of a plan can detect with the traffic of a flag.
     ///
-    /// Empty if no step has a control group, or the caller may not read usage.
+    /// Empty if no step for everybody has a control group, or the caller may not read usage.
     func detectionWarnings(
         about plan: ReleasePlan,
         of key: FlagKey,
@@ -24,7 +24,7 @@ extension FlagStore {
             abs(Int(step.rollout.thousandths) - Self.mostTellingShare)
         }
         let steps = plan.preview(from: flag, startingAt: self.time).filter {
-            $0.rollout.thousandths > 0 && $0.rollout != .all
+            $0.rollout.thousandths > 0 && $0.rollout != .all && $0.audience.isEverybody
         }
         guard let step = steps.min(by: { distance($0) < distance($1) }) else { return [] }
         let isByCompany = flag.bucketBy == "company"
@@ -43,7 +43,11 @@ extension FlagStore {
                 share: Double(step.rollout.thousandths) / 100_000
             )
         guard let share else { return [.detectsNothing(units, noun)] }
-        let permille = UInt32((share * 1_000).rounded(.up))
+        // Fewer errors than all guardrails allow are no breach.
+        let allowed = plan.guardrails.map {
+            $0.metric == .errorRate && !$0.relative ? $0.threshold ?? $0.margin ?? 0 : 0
+        }
+        let permille = UInt32((min(1, max(share, allowed.min() ?? 0)) * 1_000).rounded(.up))
         let percent = RolloutPercentage(
             thousandths: permille < 100 ? permille * 100 : (permille + 9) / 10 * 1_000
         )

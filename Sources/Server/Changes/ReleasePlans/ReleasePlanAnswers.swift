@@ -16,21 +16,12 @@ extension ReleasePlansRequest: ServedRequest {
 
 extension FitReleasePlanRequest: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> FitReleasePlanResponse {
-        let store = context.store
-        let organization = self.environment.organization
-        guard let flag = store.flag(self.environment, self.key)?.flag else {
-            throw .noFlag(self.key, self.environment)
-        }
-        let plans = store.releasePlans(in: self.environment, for: self.key, at: context.now)
-        guard let named = plans.first(where: { $0.isNamed(self.name) })
-        else { throw .noReleasePlan(self.name, of: organization) }
-        guard let plan = named.plan.fitted(to: flag, at: context.now) else {
-            throw Status(
-                code: .failedPrecondition,
-                message: .releasePlanPassed(self.key, flag.rollout, TextRules.quoted(named.name))
-            )
-        }
-        return FitReleasePlanResponse(flagRevision: flag.revision, plan: plan)
+        try context.store.releasePlan(
+            self.name,
+            for: self.key,
+            in: self.environment,
+            at: context.now
+        )
     }
 }
 
@@ -82,6 +73,43 @@ extension RemoveReleasePlanRequest: ServedRequest {
 }
 
 extension FlagStore {
+    /// The steps of a named plan for one flag.
+    func releasePlan(
+        _ name: String,
+        for key: FlagKey,
+        in environment: EnvironmentID,
+        at now: Timestamp
+    ) throws(Status) -> FitReleasePlanResponse {
+        guard let flag = self.flag(environment, key)?.flag else { throw .noFlag(key, environment) }
+        let plans = self.releasePlans(in: environment, for: key, at: now)
+        guard let named = plans.first(where: { $0.isNamed(name) })
+        else { throw .noReleasePlan(name, of: environment.organization) }
+        guard let plan = named.plan.fitted(to: flag, at: now) else {
+            throw Status(
+                code: .failedPrecondition,
+                message: .releasePlanPassed(key, flag.rollout, TextRules.quoted(named.name))
+            )
+        }
+        return FitReleasePlanResponse(flagRevision: flag.revision, plan: plan)
+    }
+
+    /// A plan as it runs: without steps, it gets those of the default plan, and its guardrails if it has none.
+    func completing(
+        _ given: ReleasePlan,
+        for key: FlagKey,
+        in environment: EnvironmentID,
+        node: NodeProfile
+    ) throws(Status) -> ReleasePlan {
+        var plan = given
+        if plan.steps.isEmpty {
+            let name = NamedReleasePlan.defaultName
+            let usual = try self.releasePlan(name, for: key, in: environment, at: self.time).plan
+            plan.steps = usual.steps
+            if plan.guardrails.isEmpty { plan.guardrails = usual.guardrails }
+        }
+        return try plan.resolvingHours(of: environment.organization, in: self, node: node)
+    }
+
     /// The resource that a write of this name changes; throws for a built-in plan.
     fileprivate func resource(
         ofReleasePlan name: String,

@@ -8,19 +8,23 @@ package import Service
 
 extension PreviewReleaseRequest: ServedRequest {
     package func answer(in context: ServiceContext) async throws(Status) -> PreviewReleaseResponse {
+        let (now, store, authority) = (context.now, context.store, context.caller.authority)
+        let plan = try store.completing(
+            self.plan,
+            for: self.key,
+            in: self.environment,
+            node: context.node
+        )
         do throws(FlagsError) {
-            try self.plan.validate()
+            try plan.validate()
         } catch {
             throw .invalid(error.phrase)
         }
         guard let flag = context.store.flag(self.environment, self.key)?.flag else {
             throw .noFlag(self.key, self.environment)
         }
-        let (now, store, authority) = (context.now, context.store, context.caller.authority)
-        let organization = self.environment.organization
-        let plan = try self.plan.resolvingHours(of: organization, in: store, node: context.node)
         // Every step repeats the flag's audience, which can be long.
-        return try await context.compute(for: organization) {
+        return try await context.compute(for: self.environment.organization) {
             var response = PreviewReleaseResponse(plan, of: flag, in: self.environment, now: now)
             response.warnings += store.detectionWarnings(
                 about: plan,

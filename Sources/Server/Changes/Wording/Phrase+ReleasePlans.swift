@@ -54,9 +54,9 @@ extension Phrase {
     )
     static let detects = Phrase(
         en:
-            "with about {0} {1}, step {2} can at best prove harm if the feature fails for at least {3} % of those who have it; milder harm can pass",
+            "with about {0} {1}, the guardrails see harm to {3} % or more of those who have the feature (best in step {2}); rarer or mild harm can pass",
         es:
-            "con cerca de {0} {1}, el paso {2} puede, en el mejor caso, demostrar un daño si la funcionalidad falla para al menos el {3} % de quienes la tienen; un daño menor puede pasar"
+            "con cerca de {0} {1}, los guardrails ven un daño al {3} % o más de quienes tienen la funcionalidad (mejor en el paso {2}); un daño más raro o leve puede pasar"
     )
     static let detectsNothing = Phrase(
         en:

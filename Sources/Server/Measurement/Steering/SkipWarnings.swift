@@ -25,6 +25,6 @@ extension FlagStore {
         guard result.isReliable else { return [warning { $0.headline(experiment) }] }
         return result.guardrails
             .filter { !$0.permitsProgress && (source != nil || $0.guardrail.metric != nil) }
-            .map { held in warning { $0.sentence(held, isRelease: true) } }
+            .map { held in warning { $0.sentence(held, isRelease: true, advises: false) } }
     }
 }

@@ -22,6 +22,7 @@ actor SteeringWorker {
     private let host: any FeatureHost
     /// When each command was proposed, by the uptime.
     private var attempts: [Attempt: Duration] = [:]
+    private var leadingSince: Timestamp?
     private var isAnalyzing = false
     /// The result of a slow analysis, for the next check.
     private var analyzed: SteeringCommand?
@@ -40,6 +41,7 @@ actor SteeringWorker {
             let open = store.openExperiments
             let analyzed = self.analyzed.take()
             self.signals.observe(open)
+            self.leadingSince = isLeader ? self.leadingSince ?? self.host.now : nil
             guard isLeader else { continue }
             self.attempts = self.attempts.filter {
                 self.host.runtime.uptime < $0.value + SteeringLimits.retryDelay
@@ -70,13 +72,23 @@ actor SteeringWorker {
         let attempt = Attempt(basedOn: experiment.revision, experiment: experiment.id)
         var command: SteeringCommand?
         if !steering.readsAllUnits {
-            command = steering.command(isStepDue: store.isStepDue(of: experiment, now: now))
+            command = steering.command(
+                isStepDue: store.isStepDue(of: experiment, now: now)
+                    && self.hasCaughtUp(with: experiment, now: now)
+            )
         } else if analyzed?.experiment == experiment.id {
             command = analyzed
         } else if self.attempts[attempt] == nil {
             self.analyze(steering)
         }
         if let command { self.propose(command, about: experiment, in: store) }
+    }
+
+    /// Whether clients have had time to send what they measured of this step while nobody led.
+    private func hasCaughtUp(with experiment: Experiment, now: Timestamp) -> Bool {
+        let since = self.leadingSince ?? now
+        let before = since.milliseconds(since: experiment.phaseStartedAt)
+        return now.milliseconds(since: since) >= min(SteeringLimits.catchUpMilliseconds, before / 4)
     }
 
     private func propose(

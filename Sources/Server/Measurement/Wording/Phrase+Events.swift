@@ -223,6 +223,10 @@ extension Phrase {
         en: "the query of guardrail {0} already exceeds its maximum, so it is breached at once",
         es: "la consulta del guardrail {0} ya supera su máximo, así que se incumple de inmediato"
     )
+    static let losesGuardrail = Phrase(
+        en: "the release of {0} loses its guardrail '{1}'",
+        es: "el lanzamiento de {0} pierde su guardrail '{1}'"
+    )
     static let skipsCheck = Phrase(
         en: "the step is skipped although a check holds it. {0}",
         es: "el paso se salta aunque una revisión lo retiene. {0}"

@@ -14,6 +14,8 @@ package enum RefusalCause: String, CaseIterable, Sendable {
     case flagArchived = "flag_archived"
     /// The flag can only become a draft.
     case mustReopen = "must_reopen"
+    /// A release needs a flag that is on.
+    case flagOff = "flag_off"
     /// The history after an export is longer than a node searches.
     case longHistory = "long_history"
     /// A node's file of raw events is damaged.
@@ -29,7 +31,7 @@ package enum RefusalCause: String, CaseIterable, Sendable {
         let entries: [(Phrase, RefusalCause)] = [
             (.changeMustBeProposed, .needsApproval), (.changeNeedsApproval, .needsApproval),
             (.somebodyElseMust, .ownApproval), (.noEnvironment, .unknownEnvironment),
-            (.flagArchived, .flagArchived),
+            (.flagArchived, .flagArchived), (.releaseNeedsServing, .flagOff),
         ]
         if let (_, cause) = entries.first(where: { arguments($0.0) != nil }) {
             self = cause

@@ -107,7 +107,9 @@ enum ReleaseRendering {
             ? "paused until 'bandera release resume \(release.flag)'" : "waiting for the guardrails"
         let obstacles = release.isUnfinished ? rendering.wording.obstacles(measured) : []
         return [
-            isHeld || isPaused ? "\(wait). \(rendering.wording.headline(measured))" : "",
+            isHeld || isPaused
+                ? "\(wait). \(rendering.wording.headline(measured))"
+                : rendering.wording.companiesOff(measured).joined(),
             obstacles.map { rendering.item($0) }.joined(separator: "\n"),
             rendering.guardrails(measured),
             "'bandera experiment show \(release.flag) --id \(release.id)' shows all decisions",

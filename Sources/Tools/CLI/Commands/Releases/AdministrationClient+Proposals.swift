@@ -2,6 +2,7 @@ internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaReleases
+internal import FlagStore
 internal import Flags
 
 extension AdministrationClient {
@@ -53,6 +54,13 @@ extension AdministrationClient {
                 before =
                     try await self.tenancy(organization: environment.organization).environments
                     .first { $0.id == environment }?.document ?? .null
+            case "release" where proposal.changesGuardrails:
+                let running = try await self.latestRelease(
+                    of: FlagKey(proposal.subject),
+                    in: environment
+                )
+                // Once it is applied, the guardrails that it replaced are only in the history.
+                if running.plan != proposal.plan { before = running.plan.document }
             default: break
             }
         }

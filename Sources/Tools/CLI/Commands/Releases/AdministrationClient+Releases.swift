@@ -17,7 +17,7 @@ extension AdministrationClient {
                 .failed,
                 code: .notFound,
                 "flag \(key.rawValue) has no releases",
-                next: "start one with 'bandera release start \(key.rawValue) --steps …'"
+                next: "start one with 'bandera release start \(key.rawValue)'"
             )
         }
         return release
