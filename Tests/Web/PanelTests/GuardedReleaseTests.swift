@@ -89,6 +89,33 @@ struct GuardedReleaseTests {
         #expect(!page.contains("<h3>Mean latency"))
     }
 
+    @Test func theEvidenceNamesACompanyAsText() throws {
+        let admin = try self.start()
+        try admin.run("release start shop --steps 50%:1h,100% --guardrail", "error_rate max=2%")
+        let id = try #require(try admin.get("\(Acme.production)/releases")["releases"][0]["id"].int)
+        let units = (0..<400).map { number -> JSON in
+            let (hasFeature, isHarmed) = (number.isMultiple(of: 2), number < 60)
+            let errors: [JSON] = hasFeature && isHarmed ? [["name": "error", "flag": "shop"]] : []
+            return [
+                "context": [
+                    "targetingKey": "u\(number)", "company": isHarmed ? "<globex>" : "initech",
+                ],
+                "events": JSON(errors),
+                "exposures": [["flag": "shop", "variant": hasFeature ? "on" : "off"]],
+            ]
+        }
+        try admin.limited(to: "server_sdk").send(
+            "POST",
+            "\(Acme.production)/observations",
+            ["id": "first", "units": JSON(units), "wait_for_commit": true]
+        )
+        try admin.cluster.wait(for: "the rollback") {
+            try admin.flag("shop")["status"] == "rolled_back"
+        }
+        let page = try admin.visitor().page("experiments/\(id)").text
+        #expect(page.contains("&lt;globex&gt;") && !page.contains("<globex>"))
+    }
+
     @Test(
         arguments: [0, 1, 24, 25, 150, 719, 720, 10_000, 600_000] as [Int64],
         [0, 30] as [Int64]

@@ -18,12 +18,21 @@ struct ReleaseGuardrailsTests {
         let releases = try ben.page("releases").text
         #expect(releases.contains("Change the guardrails…"))
         #expect(try ben.page("releases/guardrails?flag=pay").text.contains("Wait for proof"))
-        #expect(
+        let revision = try admin.flag("pay")["revision"].string
+        let statuses = try ["250ms", "900ms"].map { limit in
             try ben.act(
                 "release-guardrails",
-                ["key": "pay", "guardrail": "latency", "test": "threshold", "limit": "250ms"]
-            ).status == 200
+                [
+                    "key": "pay", "revision": revision, "guardrail": "latency", "test": "threshold",
+                    "limit": limit,
+                ]
+            ).status
+        }
+        #expect(
+            statuses[0] == 200 && statuses[1] != 200,
+            "the second form has not seen the first change"
         )
+        #expect(try ben.page("audit").text.contains("changed the guardrails of"))
         let plan = try admin.run("release show pay")["plan"]
         #expect(
             plan["hours"] == "Tue 09:00-17:00 UTC" && plan["guardrails"].each("threshold") == [250]

@@ -15,6 +15,8 @@ struct FlagChangeWords: PanelView {
         let recorded = AuditWords.verb(self.action, kind: "flag")
         let verb = self.say(recorded.english, recorded.spanish)
         switch HistoryAction(rawValue: self.action) {
+        case .update where changed.isEmpty && old["phase"] != new["phase"]:
+            return (self.say("changed the guardrails of", "cambió los guardrails de"), "")
         case .rolloutUpdate where changed.count > 1, .update:
             return (self.say("changed", "cambió"), self.list(changed))
         case .enable, .disable, .pause, .resume:

@@ -183,7 +183,7 @@ struct ChangeSetView: PanelView {
                 "<p class=\"diff\">\(text)</p>\(ExperimentPlanView(context: self.context, plan: plan).html)"
         case .changeGuardrails(_, let key, let guardrails, let requireProof):
             return
-                "<p class=\"diff\">\(key.rawValue): \(self.sentence(changingTo: guardrails, requireProof: requireProof))</p>"
+                "<p class=\"diff\">\(key.rawValue): \(self.sentence(changingTo: guardrails, requireProof: requireProof))\(self.lost(by: guardrails, of: key.rawValue))</p>"
         case .stopExperiment(_, let key, _):
             let text = self.say("Stop the experiment on \(key)", "Detener el experimento de \(key)")
             return "<p class=\"diff\">\(text)</p>"

@@ -42,7 +42,7 @@ struct ExperimentPage: PanelPage {
         return """
             \(self.head)
             <section class="now \(experiment.icon.rawValue)" aria-labelledby="verdict">\(icon: experiment.icon)
-            <div><h1 id="verdict">\(self.wording.headline(experiment))</h1><p>\(self.wording.reason(experiment))</p>
+            <div><h1 id="verdict">\(self.wording.headline(self.named(experiment)))</h1><p>\(self.wording.reason(experiment))</p>
             <small>\(plan.progress(of: experiment))</small></div></section>
             \(ExperimentChoices(context: context, experiment: experiment).html)
             \(self.section("over-time", self.say("Over time", "A lo largo del tiempo"), self.charts?.html ?? ""))

@@ -11,8 +11,8 @@ struct GuardrailFields: PanelView {
 
     let context: PanelContext
     var isRelease = false
-    var serversOnly = false
-    /// `nil` if the form has no such choice.
+    /// The options are `nil` if the form has no such choice.
+    var serversOnly: Bool? = false
     var requireProof: Bool?
     /// Keeps the IDs of several sets of inputs on one page apart.
     var id = "guardrail"
@@ -57,7 +57,7 @@ struct GuardrailFields: PanelView {
         )
         let servers = self.option(
             "servers_only",
-            self.serversOnly,
+            self.serversOnly == true,
             self.say(
                 "Count only reports of servers, not of web pages and apps",
                 "Contar solo reportes de servidores, no de páginas web ni apps"
@@ -66,10 +66,10 @@ struct GuardrailFields: PanelView {
         let metrics =
             [FlagMetric.errorRate, .latency, .conversion, .feedback].map(\.text)
             + self.earlierMetrics.map(\.guardrailText)
-        let isOpen = !guardrails.isEmpty || self.serversOnly || self.requireProof == true
+        let isOpen = !guardrails.isEmpty || self.serversOnly == true || self.requireProof == true
         return """
             <details class="fold"\(if: isOpen, " open")><summary>\(self.say("More: other metrics and options", "Más: otras métricas y opciones"))</summary>
-            <small>\(hint)</small>\(rows)\(if: self.requireProof != nil, proof)\(servers)
+            <small>\(hint)</small>\(rows)\(if: self.requireProof != nil, proof)\(if: self.serversOnly != nil, servers)
             \(HTML.datalist("\(self.id)-metrics", metrics))</details>
             """
     }
@@ -82,6 +82,7 @@ struct GuardrailFields: PanelView {
     }
 
     private func guardrail(_ row: PanelForm) throws -> Guardrail {
+        try self.checkIsUnambiguous(row["limit"])
         let unit = row["limit"].last?.isNumber == true ? row["limit_unit"] : ""
         let (subject, limit) = (row["guardrail"], try self.amount(row["limit"] + unit))
         var guardrail = Guardrail(

@@ -38,6 +38,13 @@ extension PanelView {
         return named
     }
 
+    /// The experiment with names instead of IDs in its decisions.
+    func named(_ experiment: Experiment) -> Experiment {
+        var named = experiment
+        named.decisions = experiment.decisions.map { self.named($0) }
+        return named
+    }
+
     /// An automatic decision with its evidence.
     func sentence(_ decision: SteeringDecision, of experiment: Experiment) -> String {
         self.wording(for: experiment.plan).sentence(self.named(decision), of: experiment)

@@ -46,8 +46,18 @@ struct FlagNotices: PanelView {
         )
         return """
             <div id="notices">\(self.notices(inversion.map { [$0] } ?? []))\(measured ?? "")\(unstarted ?? "")\(self.overdue)\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
-            \(if: self.flag.status == .rolledBack && !self.flag.isArchived, .notice(.undo, "\(rolledBack)\(ReleaseRetryAction(context: self.context).button(self.flag))"))</div>
+            \(if: self.flag.status == .rolledBack && !self.flag.isArchived, .notice(.undo, "\(self.cause)\(rolledBack)\(ReleaseRetryAction(context: self.context).button(self.flag))"))</div>
             """
+    }
+
+    /// The evidence of the guardrail that rolled the flag back, if one did.
+    private var cause: HTML {
+        guard let release = self.store.releases(in: self.environment, flag: self.flag.key).first,
+            release.canBeRetried(on: self.flag), let experiment = self.storedExperiment(release.id),
+            let decision = experiment.decisions.last, decision.action == .rollback
+        else { return "" }
+        let report = GuardrailsView(context: self.context).reportLink(experiment.id)
+        return "<p>\(self.sentence(decision, of: experiment)) \(report)</p>"
     }
 
     private var overdue: HTML {

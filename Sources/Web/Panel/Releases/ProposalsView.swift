@@ -102,7 +102,9 @@ struct ProposalsView: PanelView {
         }
         let text: String
         if let plan = proposal.plan, proposal.changesGuardrails {
-            text = self.sentence(changingTo: plan.guardrails, requireProof: plan.requireProof)
+            text =
+                self.sentence(changingTo: plan.guardrails, requireProof: plan.requireProof)
+                + self.lost(by: plan.guardrails, of: proposal.subject)
         } else if let plan = proposal.plan {
             text =
                 self.say("Start a release: ", "Iniciar un lanzamiento: ")

@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import BanderaWire
+internal import Experiments
 internal import Flags
 internal import Views
 
@@ -42,6 +43,8 @@ struct ReleaseControlAction: PanelAction {
                 )
             ],
             effect: self.say("Effect: ", "Efecto: ") + words.effect + ".",
+            advice: self.storedExperiment(id).map { self.wording.companiesOff(self.named($0)) }
+                ?? [],
             isDestructive: action == .abort
         )
     }

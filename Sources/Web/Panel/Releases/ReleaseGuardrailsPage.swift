@@ -29,16 +29,17 @@ struct ReleaseGuardrailsPage: PanelPage {
             return "<h1>\(self.title)</h1><p>\(self.noGuardedRelease)</p>"
         }
         let plan = release.plan
+        let revision = self.store.flag(self.environment, release.flag)?.revision ?? release.revision
         let fields = GuardrailFields(
             context: self.context,
             isRelease: true,
-            serversOnly: plan.serversOnly,
+            serversOnly: nil,
             requireProof: self.storedExperiment(release.id)?.waivesProof == false
         )
         return """
             <form class="fast" method="post" action="\(self.link(to: ReleaseGuardrailsAction.self))" data-edit>
             \(self.flagCrumbs(release.flag))<h1>\(self.title)</h1>\(self.readOnlyNotice(self.proposable(.release)))
-            \(HTML.hidden([("key", release.flag.rawValue)]))\(fields.html(plan.guardrails))
+            \(HTML.hidden([("key", release.flag.rawValue), ("revision", revision.description)]))\(fields.html(plan.guardrails))
             <div class="acts"><button class="button go"\(self.needs(self.proposable(.release)))>\(self.say("Review…", "Revisar…"))</button>
             <a class="button" href="\(self.link(.releases))">\(self.say("Cancel", "Cancelar"))</a></div></form>
             """
@@ -56,14 +57,6 @@ struct ReleaseGuardrailsAction: PanelAction {
         guard let release = self.guardedRelease(of: form["key"]) else {
             throw InputError(self.noGuardedRelease, code: .failedPrecondition)
         }
-        guard form.has("servers_only") == release.plan.serversOnly else {
-            throw InputError(
-                self.say(
-                    "A running release cannot change whose reports count.",
-                    "Un lanzamiento en curso no puede cambiar qué reportes cuentan."
-                )
-            )
-        }
         let guardrails = try GuardrailFields(context: self.context).read(form)
         let requireProof = form.has("require_proof")
         let kind = TenancyCommand.Kind.changeGuardrails(
@@ -78,7 +71,12 @@ struct ReleaseGuardrailsAction: PanelAction {
                 "Cambiar los guardrails de \(release.flag)"
             ),
             verb: self.here("Change", "Cambiar"),
-            writes: [WriteRequest(command: .tenancy(TenancyCommand(kind: kind)))],
+            writes: [
+                WriteRequest(
+                    command: .tenancy(TenancyCommand(kind: kind)),
+                    basedOn: try form.revision("revision")
+                )
+            ],
             effect: self.sentence(changingTo: guardrails, requireProof: requireProof),
             destination: { _ in self.link(.releases) }
         )
@@ -101,6 +99,14 @@ extension PanelView {
         return ([lead] + GuardrailsView(context: self.context).rules(guardrails)).joined(
             separator: " "
         )
+    }
+
+    /// The guardrails of a running release that are not among these; empty if there are none.
+    func lost(by guardrails: [Guardrail], of key: String) -> String {
+        let lost = self.guardedRelease(of: key)?.plan.guardrails.filter { !guardrails.contains($0) }
+        let rules = GuardrailsView(context: self.context).rules(lost ?? [])
+        return rules.isEmpty
+            ? "" : self.say(" Removed: ", " Se quita: ") + rules.joined(separator: " ")
     }
 
     fileprivate var noGuardedRelease: String {

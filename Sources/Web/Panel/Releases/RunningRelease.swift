@@ -80,18 +80,25 @@ struct RunningRelease: PanelView {
             self.say("missing: ", "faltan: ") + self.format.whole(number)
         }
         var lines: [HTML] = []
-        if self.step.holdMilliseconds > 0 || self.holdEnd > self.context.now {
-            let until = self.say("until ", "hasta el ") + self.format.moment(self.holdEnd)
-            let state =
-                self.release.state == .paused ? self.say("clock stopped", "reloj detenido") : until
+        let until = { (end: Timestamp) in
+            self.release.state == .paused
+                ? self.say("clock stopped", "reloj detenido")
+                : self.say("until ", "hasta el ") + self.format.moment(end)
+        }
+        let holdsUntil = self.gate.holdsUntil
+        if self.step.holdMilliseconds > 0 {
             lines.append(
                 wait(
                     .clock,
                     self.format.duration(milliseconds: self.step.holdMilliseconds),
-                    isOver: self.holdEnd <= self.context.now,
-                    state
+                    isOver: holdsUntil <= self.release.pausedAt ?? self.context.now,
+                    until(holdsUntil)
                 )
             )
+        }
+        if self.gate.opening(from: self.context.now) > max(holdsUntil, self.context.now) {
+            let hours = self.say("Working hours: ", "Horario laboral: ") + self.release.plan.hours
+            lines.append(self.line(.clock, hours, until(self.holdEnd)))
         }
         if self.step.approvalsNeeded > 0 {
             let names = self.approvals.map { self.person($0.actor) }.joined(separator: ", ")
