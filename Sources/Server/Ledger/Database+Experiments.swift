@@ -124,9 +124,11 @@ extension Database {
 extension UnitRecord {
     fileprivate var storedText: String {
         func text(_ numbers: [UInt64]) -> String {
-            numbers.map(\.description).joined(separator: " ")
+            numbers.map { String($0) }.joined(separator: " ")
         }
-        var parts = [self.totals.map { "\($0.count) \($0.sum)" }.joined(separator: " ")]
+        var parts = [
+            self.totals.map { String($0.count) + " " + String($0.sum) }.joined(separator: " ")
+        ]
         if !self.timeline.isEmpty || self.clock != nil {
             parts.append(text(self.timeline.storedNumbers))
         }
