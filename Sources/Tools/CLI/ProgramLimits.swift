@@ -4,6 +4,7 @@ enum ProgramLimits {
     static let releaseWait = Duration.seconds(3_600)
     static let releaseWaitMax = Duration.seconds(30 * 86_400)
     static let releaseWaitInterval = Duration.milliseconds(500)
+    static let releaseWaitFiguresInterval = Duration.seconds(30)
     /// Bytes of differences in Markdown, and characters of a line: GitHub's comments have 65,536.
     static let markdownBytesMax = 55_000
     static let markdownLineMax = 1_000

@@ -268,7 +268,8 @@ struct SliceTests {
         step.signals.canTurnOff = { _ in true }
         #expect(try step.requireDecision().company == "tiny", "a warning does not settle it")
         step.experiment.result = step.result
-        #expect(ExperimentWording(.english).headline(step.experiment).contains("off for \"tiny\""))
+        let headline = ExperimentWording(.english).headline(step.experiment)
+        #expect(headline.hasPrefix("A guardrail found harm to \"tiny\""))
     }
 
     @Test(arguments: [

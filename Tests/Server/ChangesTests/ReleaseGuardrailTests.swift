@@ -59,6 +59,15 @@ struct ReleaseGuardrailTests {
         #expect(try self.events(of: "pay", admin) == ["error", "latency"])
     }
 
+    @Test func aStartSaysIfNothingGuardsIt() throws {
+        let admin = try Acme.start()
+        try admin.createFlag("pay", ["rollout_percentage": 0])
+        let start = try admin.command("release start pay --steps 5%:1m,100% -o table")
+        #expect(start.error.contains("has no guardrails"))
+        try admin.run("flag emergency-rollback pay --reason test")
+        #expect(try admin.output("release show pay -o table").contains("release retry pay"))
+    }
+
     @Test func aNewLeaderWaitsForTheReportsThatClientsHaveKept() throws {
         let admin = try Acme.start()
         let cluster = admin.cluster
@@ -97,7 +106,7 @@ struct ReleaseGuardrailTests {
             "release guardrails pay --dry-run --guardrail",
             ["latency max=900ms"]
         ).error
-        #expect(warnings.contains("loses its guardrail 'error_rate max=2%'"))
+        #expect(warnings.contains("'error_rate max=2%' of pay no longer applies"))
         #expect(try self.events(of: "pay", team.ana) == ["error"])
         try team.ana.run(self.change, "latency max=900ms")
         let after = try team.ana.run("release show pay")

@@ -101,6 +101,14 @@ extension ExperimentWording {
     ///
     /// - Parameter lastRollout: that of the release's last step.
     package func advice(on guardrails: [Guardrail], lastRollout: RolloutPercentage?) -> [String] {
+        guard !guardrails.isEmpty else {
+            return [
+                self.say(
+                    "This release has no guardrails, and cannot get any later.",
+                    "Este lanzamiento no tiene guardrails, y no podrá tenerlos después."
+                )
+            ]
+        }
         var advice = [self.blindSpot(of: guardrails)].compactMap(\.self)
         if guardrails.contains(where: { BuiltInEvent.alwaysCounts($0.metric?.event ?? "") }) {
             advice.append(
@@ -110,7 +118,7 @@ extension ExperimentWording {
                 )
             )
         }
-        if lastRollout == .all, !guardrails.isEmpty {
+        if lastRollout == .all {
             advice.append(
                 self.say(
                     "The guardrails end with the release: afterwards, they do not watch the flag at 100 %.",

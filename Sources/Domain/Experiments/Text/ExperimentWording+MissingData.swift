@@ -19,8 +19,8 @@ extension ExperimentWording {
 
     var crashAdvice: String {
         self.say(
-            "If the application has traffic, the feature may crash its process before it reports.",
-            "Si la aplicación tiene tráfico, puede que la funcionalidad haga caer su proceso antes de que reporte."
+            "If this lasts although the application has traffic, the feature may crash its process before it reports.",
+            "Si esto dura aunque la aplicación tenga tráfico, puede que la funcionalidad haga caer su proceso antes de que reporte."
         )
     }
 

@@ -26,7 +26,19 @@ extension ExperimentWording {
             return self.say("The result is unknown.", "Se desconoce el resultado.")
         }
         if experiment.isRelease, let text = self.headline(ofRelease: experiment, result) {
-            return ([text] + self.companiesOff(experiment)).joined(separator: " ")
+            let isWellElsewhere =
+                experiment.isRunning && !experiment.companiesTurnedOff.isEmpty
+                && result.guardrails.allSatisfy {
+                    $0.status == .passed
+                        || [.unproven, .newUnits, .proofRequired].contains($0.reason)
+                }
+            let elsewhere = self.say(
+                "Nothing points to harm elsewhere.",
+                "Nada apunta a un daño en el resto."
+            )
+            return (self.companiesOff(experiment) + [isWellElsewhere ? elsewhere : text]).joined(
+                separator: " "
+            )
         }
         let leader = self.quoted(variation: result.leader)
         let control = self.quoted(variation: experiment.plan.variations.first?.variation ?? "")
@@ -93,8 +105,8 @@ extension ExperimentWording {
         let list = Set(names).sorted().map { self.quoted($0) }.joined(separator: ", ")
         return [
             self.say(
-                "A guardrail turned the feature off for \(list), until somebody removes the override.",
-                "Un guardrail apagó la funcionalidad para \(list), hasta que alguien quite el override."
+                "A guardrail found harm to \(list), and turned the feature off there with an override.",
+                "Un guardrail encontró un daño a \(list), y apagó allí la funcionalidad con un override."
             )
         ]
     }
@@ -141,7 +153,7 @@ extension ExperimentWording {
     package func reason(_ experiment: Experiment) -> String {
         guard let result = experiment.result else { return "" }
         func describe(_ guardrail: GuardrailResult) -> String {
-            self.sentence(guardrail, isRelease: experiment.isRelease)
+            self.sentence(guardrail, isRelease: experiment.isRelease, advises: experiment.isRunning)
         }
         switch result.recommendation {
         case .noExposures: return self.missingExposures(experiment.plan, result.quality)

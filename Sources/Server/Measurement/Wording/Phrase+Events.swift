@@ -224,8 +224,8 @@ extension Phrase {
         es: "la consulta del guardrail {0} ya supera su máximo, así que se incumple de inmediato"
     )
     static let losesGuardrail = Phrase(
-        en: "the release of {0} loses its guardrail '{1}'",
-        es: "el lanzamiento de {0} pierde su guardrail '{1}'"
+        en: "the guardrail '{1}' of {0} no longer applies",
+        es: "el guardrail '{1}' de {0} deja de aplicarse"
     )
     static let skipsCheck = Phrase(
         en: "the step is skipped although a check holds it. {0}",

@@ -105,6 +105,7 @@ extension ExperimentRendering {
     /// The rules of a release that is about to start, and the harm that they cannot see.
     func rulesWithAdvice(_ guardrails: [Guardrail], lastRollout: RolloutPercentage?) -> String {
         let advice = self.wording.advice(on: guardrails, lastRollout: lastRollout)
+        guard !guardrails.isEmpty else { return advice.joined() }
         return self.rules(guardrails) + advice.map { "\n" + self.item($0) }.joined()
     }
 }

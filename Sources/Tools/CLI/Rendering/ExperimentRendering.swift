@@ -93,7 +93,13 @@ struct ExperimentRendering {
             )
             return self.item(
                 "\(name): \(limit) [\(self.wording.name(result.status))]",
-                details: [self.wording.evidence(result, isRelease: experiment.isRelease)]
+                details: [
+                    self.wording.evidence(
+                        result,
+                        isRelease: experiment.isRelease,
+                        advises: experiment.isRunning
+                    )
+                ]
             )
         }
         return self.section("Guardrails", items)

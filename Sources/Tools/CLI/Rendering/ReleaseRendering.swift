@@ -80,9 +80,12 @@ enum ReleaseRendering {
             : Table.printable(
                 "problem: \(release.problem); take it over with 'bandera release resume \(release.flag)'"
             )
+        let retry =
+            release.state == .rolledBack
+            ? "after a fix, 'bandera release retry \(release.flag)' starts again" : ""
         let lines =
             [heading, table.text, waits, problem] + self.settings(release.plan)
-            + self.guardrails(of: release, measured)
+            + self.guardrails(of: release, measured) + [retry]
         let text = lines.filter { !$0.isEmpty }.joined(separator: "\n")
         return Document(text: text, json: release.document)
     }
@@ -104,7 +107,8 @@ enum ReleaseRendering {
         let isPaused = release.state == .paused
         let wait =
             isPaused
-            ? "paused until 'bandera release resume \(release.flag)'" : "waiting for the guardrails"
+            ? "paused until 'bandera release resume \(release.flag)'; its users keep the feature"
+            : "waiting for the guardrails"
         let obstacles = release.isUnfinished ? rendering.wording.obstacles(measured) : []
         return [
             isHeld || isPaused

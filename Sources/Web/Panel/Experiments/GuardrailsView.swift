@@ -20,7 +20,11 @@ struct GuardrailsView: PanelView {
             return .check(
                 result.icon,
                 wording.rule(result.guardrail, isRelease: experiment.isRelease),
-                detail: wording.evidence(self.named(result), isRelease: experiment.isRelease),
+                detail: wording.evidence(
+                    self.named(result),
+                    isRelease: experiment.isRelease,
+                    advises: experiment.isRunning
+                ),
                 answer: self.state(result, in: experiment)
             )
         }

@@ -33,10 +33,6 @@ struct ReleaseStartAction: PanelAction {
             on: plan.guardrails,
             lastRollout: plan.steps.compactMap(\.rollout).last
         )
-        let unguarded = self.say(
-            "This release has no guardrails, and cannot get any later.",
-            "Este lanzamiento no tiene guardrails, y no podrá tenerlos después."
-        )
         return PanelChange(
             title: self.say(
                 "Start the release of \(flag.key)",
@@ -45,7 +41,7 @@ struct ReleaseStartAction: PanelAction {
             verb: self.here("Start", "Iniciar"),
             writes: writes,
             effect: self.say("Steps: ", "Pasos: ") + steps,
-            advice: plan.guardrails.isEmpty ? [unguarded] : advice,
+            advice: advice,
             destination: { _ in self.link(.releases) }
         )
     }

@@ -140,7 +140,11 @@ struct ReportLists: PanelView {
     private func reason(of event: Activations.Event, _ alert: Alert?) -> String {
         if let cause = alert.flatMap({ AlertCause($0, in: self.store) }) {
             let evidence = cause.decision.evidence.map {
-                self.wording.sentence(self.named($0), isRelease: cause.experiment.isRelease)
+                self.wording.sentence(
+                    self.named($0),
+                    isRelease: cause.experiment.isRelease,
+                    advises: false
+                )
             }
             return evidence.first ?? self.sentence(cause.decision, of: cause.experiment)
         }

@@ -71,13 +71,15 @@ struct ReleaseStartCommand: AsyncParsableCommand {
                 .startRelease(environment, key, plan)
             )
             mutation.basis = basis
-            if session.format == .table, !plan.guardrails.isEmpty {
-                StandardStreams.output(
-                    ExperimentRendering().rulesWithAdvice(
-                        plan.guardrails,
-                        lastRollout: plan.steps.compactMap(\.rollout).last
-                    ) + "\n"
+            if session.format == .table {
+                let lastRollout = plan.steps.compactMap(\.rollout).last
+                let text = ExperimentRendering().rulesWithAdvice(
+                    plan.guardrails,
+                    lastRollout: lastRollout
                 )
+                // Scripts read the one line that a start without guardrails prints.
+                let write = plan.guardrails.isEmpty ? StandardStreams.error : StandardStreams.output
+                write(text + "\n")
             }
             let terms = self.change.terms
             if let both = try await self.opening.request(

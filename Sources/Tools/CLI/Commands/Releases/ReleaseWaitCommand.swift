@@ -93,9 +93,10 @@ struct ReleaseWaitCommand: AsyncParsableCommand {
         _ client: AdministrationClient
     ) async throws -> ReleaseWaitResponse {
         var request = request
-        var reported = ""
+        var reported = (text: "", words: "", at: ContinuousClock.now)
         while true {
             let progress: String
+            var step = ""
             do throws(BanderaError) {
                 let result = try await client.call(request)
                 if request.release == .zero, let end = result.release?.finishedAt {
@@ -107,14 +108,20 @@ struct ReleaseWaitCommand: AsyncParsableCommand {
                 guard result.outcome == .timedOut, .now < deadline else { return result }
                 request.release = result.id
                 progress = result.summary
+                step = result.release?.step.description ?? ""
             } catch {
                 guard error.isOutage, .now < deadline else {
                     throw error
                 }
                 progress = "the cluster is unavailable; trying again"
             }
-            if progress != reported { StandardStreams.error(progress + "\n") }
-            reported = progress
+            // The figures of guardrails change with every report, so alone they are news only now and then.
+            let words = step + progress.filter(\.isLetter)
+            let isDue = .now > reported.at + ProgramLimits.releaseWaitFiguresInterval
+            if words != reported.words || isDue && progress != reported.text {
+                StandardStreams.error(progress + "\n")
+                reported = (progress, words, .now)
+            }
             try await Task.sleep(until: min(deadline, .now + ProgramLimits.releaseWaitInterval))
         }
     }
