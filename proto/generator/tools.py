@@ -12,15 +12,15 @@ from web import Operation
 # Switches that are always on where a method has them.
 ALWAYS = ("explain", "linearizable")
 # Parameters that only programs need.
-HIDDEN = {*ALWAYS, "at_least", "effects_of", "region", "signature", "salt", "overrides"}
+HIDDEN = {*ALWAYS, "at_least", "effects_of", "region", "signature", "salt", "overrides", "utc_offsets"}
 # Longer lists of values cost a model more than the error message that has them.
 ENUM_MAX = 12
 ENVIRONMENT = TEXT | {"description": "organization/environment"}
 TERMS: Schemas = {
-    "reason": TEXT | {"description": "Why, for reviewers and the history"},
-    "dry_run": {"type": "boolean", "description": "Only return the difference"},
+    "reason": TEXT | {"description": "Why, for reviewers"},
+    "dry_run": {"type": "boolean", "description": "Only show the changes"},
 }
-BASIS: Schemas = {"if_revision": {"type": "integer", "description": "The flag's revision that you read; fails if it changed"}}
+BASIS: Schemas = {"if_revision": {"type": "integer", "description": "Fails unless the flag has this revision"}}
 
 
 def compact(document: Components, schema: Schema, isDescribed: bool = False) -> Schema:
@@ -100,7 +100,7 @@ def written(verb: str, path: str, name: str, description: str, required: list[st
     )
 
 
-OTHER = TEXT | {"description": "An environment, without the organization"}
+OTHER = TEXT | {"description": "An environment, such as staging"}
 CHANGE: Schema = {
     "type": "object",
     "properties": {"operation": {"type": "string", "enum": ["createFlag", "updateFlag", "archiveFlag", "startRelease"]}},
