@@ -43,9 +43,9 @@ class Node:
         self.process.terminate()
         self.process.wait()
 
-    def is_ready(self):
+    def is_ready(self, client=None, scheme="http"):
         try:
-            return Client().get(f"http://{self.web}/readyz").ok
+            return (client or Client()).get(f"{scheme}://{self.web}/readyz").ok
         except requests.ConnectionError:
             return False
 
@@ -132,7 +132,8 @@ class Cluster:
                 return False
             # A healthy node may still be applying the entries from before its start.
             members = {int(node["id"]) for node in status["nodes"]}
-            return all(node.is_ready() for node in self.nodes if node.number in members)
+            scheme = self.api.partition(":")[0]
+            return all(node.is_ready(self.http, scheme) for node in self.nodes if node.number in members)
 
         wait_until(is_healthy, 60)
 
