@@ -74,6 +74,7 @@ struct RouterTests {
     @Test("A cancelled handler has failed, unless its client has left", arguments: [true, false])
     func cancellation(byTimeout: Bool) async throws {
         let flags = self.flags
+        flags.set(.forecasts, to: true)
         let router = Router()
         router.add(middleware: EvaluationContextMiddleware(reportingTo: flags) { _, _ in nil })
         router.get("forecasts") { _, _ -> String in
