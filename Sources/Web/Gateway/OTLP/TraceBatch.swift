@@ -151,14 +151,14 @@ package struct TraceBatch: Sendable {
         let attributes = try Attributes(of: event, field: 3)
         guard let flag = attributes.first("feature_flag.key"), attributes.first("error.type") == nil
         else { return nil }
-        let provider = attributes.first("feature_flag.provider.name", "feature_flag.provider_name")
+        let provider =
+            attributes.first("feature_flag.provider.name", "feature_flag.provider_name")?
+            .lowercased() ?? ""
         return Evaluation(
             flag: flag,
             variant: attributes.first("feature_flag.result.variant", "feature_flag.variant") ?? "",
             context: context.merging(attributes.context),
-            isReported: Self.countingProviders.contains {
-                provider?.lowercased().hasPrefix($0) == true
-            },
+            isReported: Self.countingProviders.contains { provider.hasPrefix($0) },
             time: Timestamp(nanoseconds: try event.whole((1, "timeUnixNano")) ?? 0)
         )
     }

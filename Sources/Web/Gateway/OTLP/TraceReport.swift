@@ -50,11 +50,12 @@ package struct TraceReport: Sendable {
     /// Adds an exposure, a latency and perhaps an error for each flag that a request has read.
     mutating func add(_ request: TraceBatch.Span, _ evaluations: [TraceBatch.Evaluation]) {
         guard let microseconds = request.microseconds else { return self.reject(.malformed) }
-        var reads = Dictionary(grouping: evaluations) { Read($0, in: request) }
+        let evaluations = evaluations.sorted { $0.time < $1.time }
+        let reads = evaluations.map { Read($0, in: request) }
+        var counts = Dictionary(reads.map { ($0, 1) }, uniquingKeysWith: +)
         var units: [EvaluationContext: [UnitEvent]] = [:]
-        for evaluation in evaluations.sorted(by: { $0.time < $1.time }) {
-            let read = Read(evaluation, in: request)
-            guard let repeats = reads.removeValue(forKey: read)?.count else { continue }
+        for (evaluation, read) in zip(evaluations, reads) {
+            guard let repeats = counts.removeValue(forKey: read) else { continue }
             func add(_ kind: BuiltInEvent, count: Int = 1, sum: Int64 = 0, at time: Timestamp) {
                 let total = EventTotal(count: UInt64(count), sum: sum)
                 var event = UnitEvent(kind.rawValue, total, flag: read.flag, variant: read.variant)
