@@ -107,7 +107,7 @@ enum ReleaseRendering {
         let isPaused = release.state == .paused
         let wait =
             isPaused
-            ? "paused until 'bandera release resume \(release.flag)'; its users keep the feature"
+            ? "paused until 'bandera release resume \(release.flag)'; the flag keeps its rollout"
             : "waiting for the guardrails"
         let obstacles = release.isUnfinished ? rendering.wording.obstacles(measured) : []
         return [
