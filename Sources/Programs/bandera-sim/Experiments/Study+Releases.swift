@@ -49,9 +49,11 @@ extension Study {
                 Self.quantile(0.5, of: runs.map(\.users))
             )
             self.expect(stopped, in: 0...0.05, "\(name): false rollbacks")
-            // A step that waits for ten minutes beyond a limit rightly warns.
+            // With errors right at the threshold, a step waits beyond it for ten minutes, and rightly warns.
+            if guardrail.threshold != 0.01 {
+                self.expect(warned, in: 0...0.15, "\(name): false predictions")
+            }
             if stalling.contains(where: { $0.0 == name }) { continue }
-            self.expect(warned, in: 0...0.15, "\(name): false predictions")
             self.expect(Frequency(runs, \.isFinished), in: 0.9...1, "\(name): finished")
         }
     }
