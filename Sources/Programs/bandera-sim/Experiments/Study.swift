@@ -6,7 +6,7 @@ struct Study {
     let runs: Int
     var seeds: SplitMix64
     /// The seconds between two looks at a whole release.
-    var interval: Int64 = 30
+    let interval: Int64
     var broken: [String] = []
 
     /// How often something happened.

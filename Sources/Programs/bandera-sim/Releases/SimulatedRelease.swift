@@ -32,8 +32,6 @@ struct SimulatedRelease {
         var warnsOfHarm = false
         /// Whether the feature had an effect on any request before the last step.
         var hadEffect = false
-        /// The evidence of the last decision that was no advance.
-        var evidence: GuardrailResult?
         /// What a restart has changed, or which decision does not follow from its stored inputs.
         var fault: String?
     }
@@ -55,15 +53,16 @@ struct SimulatedRelease {
     /// The minutes in which 30 % of all requests fail, and all take three times as long.
     var outage: Range<Int64> = 0..<0
     /// The seconds between two reports, and so between two looks at new data.
-    var interval: Int64 = 30
+    private let interval: Int64
     private var random: SplitMix64
     private var store = FlagStore()
     private var batcher = EventBatcher(EventQueue(), node: 1, isPublic: false)
     private var now = Self.start
     private var outcome = Outcome()
 
-    init(guardrails: [Guardrail], seed: UInt64) {
+    init(guardrails: [Guardrail], interval: Int64, seed: UInt64) {
         self.guardrails = guardrails
+        self.interval = interval
         self.random = SplitMix64(seed: seed)
     }
 
@@ -219,7 +218,6 @@ struct SimulatedRelease {
         self.apply(.tenancy(TenancyCommand(kind: .steer(command))))
         guard decision.cause != .passed else { return }
         self.outcome.isRolledBack = decision.action == .rollback
-        self.outcome.evidence = decision.evidence.first
         let isOutage =
             self.outage.contains(self.minute) || decision.evidence.contains { $0.reason == .outage }
         if !isOutage { self.outcome.warnsOfHarm = true }

@@ -148,8 +148,12 @@ extension Study {
         let guardrails = try guardrails.map(Guardrail.init(text:))
         let divisor = product.companies == 40 ? 1 : product.companies == 400 ? 2 : 5
         return (0..<max(1, count / divisor)).map { run in
-            var release = SimulatedRelease(guardrails: guardrails, seed: self.seeds.next())
-            (release.unit, release.interval) = (product.unit, self.interval)
+            var release = SimulatedRelease(
+                guardrails: guardrails,
+                interval: self.interval,
+                seed: self.seeds.next()
+            )
+            release.unit = product.unit
             let start = Int64(self.seeds.next(in: 0...UInt64(SimulatedRelease.plannedMinutes)))
             if hasOutages, run % 3 == 2 { release.outage = start..<start + 5 }
             let outcome = release.run(companies: product.companies, effect)
