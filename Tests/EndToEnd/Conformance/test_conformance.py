@@ -1,11 +1,13 @@
 """The files of Tests/SDK/Conformance."""
 
+import base64
 import json
 
 import pytest
 
 from drivers import comparable
-from programs import ROOT, eventually
+from programs import ROOT, eventually, run
+from scenarios import cases
 
 FOLDER = ROOT / "Tests/SDK/Conformance"
 EVALUATIONS, STREAMS = (sorted((FOLDER / name).glob("*.json")) for name in ("evaluation", "streams"))
@@ -60,3 +62,31 @@ def test_streams(sdk, node, path, gzip):
                 expect(sdk, expected["revision"], expected["values"])
             case _:
                 pytest.fail(f"unknown step: {step}")
+
+
+def test_signatures(sdk, tmp_path):
+    def sign(text):
+        (tmp_path / "text").write_bytes(text.encode())
+        run(*"openssl pkeyutl -sign -rawin -inkey key.pem -in text -out signature".split(), cwd=tmp_path)
+        return (tmp_path / "signature").read_bytes().hex()
+
+    file = json.loads((FOLDER / "signatures.json").read_bytes())
+    (tmp_path / "key.der").write_bytes(bytes.fromhex(file["pkcs8"]))
+    run(*"openssl pkey -inform DER -in key.der -out key.pem".split(), cwd=tmp_path)
+    for case in file["cases"]:
+        members = {name: case[name] for name in ("context", "unsigned") if name in case}
+        answer = sdk.call("sign", may_fail=True, key_file=str(tmp_path / "key.pem"), environment=file["environment"], **members)
+        assert ("failure" in answer) == ("text" not in case), (case, answer)
+        if "attributes" in case:
+            encoded, signature = answer["signature"].split(".")
+            assert not set(encoded) & set("+/="), case
+            covered = json.loads(base64.urlsafe_b64decode(encoded + "=="))
+            assert comparable(covered) == comparable({name: case[name] for name in ("attributes", "unsigned")})
+            assert signature == sign(f"{case['text']}\n{encoded}"), case
+        elif "text" in case:
+            assert answer["signature"] == case["signature"] == sign(case["text"]), case
+
+
+@pytest.mark.parametrize("scenario", cases(slow=False))
+def test_scenarios(scenario, plays, request):
+    plays[request.node].result()

@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import signal
 import socket
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
@@ -26,13 +27,19 @@ def of_kind(kind, events):
     return [event for event in events if event["kind"] == kind]
 
 
+def freeze(process):
+    """Returns when all threads of a child process have stopped."""
+    process.send_signal(signal.SIGSTOP)
+    os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+
+
 class Program:
     """A process whose standard input and output time out."""
 
-    def __init__(self, command, variables):
+    def __init__(self, command, variables, log=None):
         self.socket, theirs = socket.socketpair()
         with theirs:
-            self.process = subprocess.Popen(command, stdin=theirs, stdout=theirs, env=variables)
+            self.process = subprocess.Popen(command, stdin=theirs, stdout=theirs, stderr=log, env=variables)
         # The first answer can take a build.
         self.socket.settimeout(5 * PATIENCE)
         self.output = self.socket.makefile("rb")
@@ -40,6 +47,12 @@ class Program:
     def memory(self, field):
         """`VmRSS` or its peak `VmHWM`, in MiB."""
         return int(re.search(rf"{field}:\s*(\d+)", Path(f"/proc/{self.process.pid}/status").read_text())[1]) / 1024
+
+    def freeze(self):
+        freeze(self.process)
+
+    def thaw(self):
+        self.process.send_signal(signal.SIGCONT)
 
     def kill(self):
         self.process.kill()
@@ -55,8 +68,8 @@ class Program:
 
 
 class Driver(Program):
-    def __init__(self, language, **variables):
-        super().__init__([script(language, "driver")], os.environ | {"GORACE": "halt_on_error=1"} | variables)
+    def __init__(self, language, log=None, **variables):
+        super().__init__([script(language, "driver")], os.environ | {"GORACE": "halt_on_error=1"} | variables, log)
         self.language = language
         self.unanswered = 0
         self.heard = []

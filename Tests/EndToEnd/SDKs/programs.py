@@ -14,7 +14,7 @@ from cluster import HOST, PORT_BASE, wait_until
 ROOT = Path(__file__).resolve().parents[3]
 LANGUAGES = os.environ.get("BANDERA_LANGUAGES", "node python go").split()
 # The seconds after which a test gives up. Only a test that fails waits so long.
-PATIENCE = 120
+PATIENCE = int(os.environ.get("BANDERA_PATIENCE", 120))
 # A port that the system chose could go to another program while a service is being built.
 PORTS = itertools.cycle(range(PORT_BASE + 300, PORT_BASE + 400))
 

@@ -21,8 +21,12 @@ def event(name, id=None, **data):
     return (f"id: {id}\n" if id else "") + f"event: {name}\ndata: {json.dumps(data)}\n\n"
 
 
+def now():
+    return time.time_ns() // 10**6
+
+
 def hello(node=1, region="MX"):
-    return event("hello", stream="s1", node=node, region=region, time_ms=time.time_ns() // 10**6, stale=False)
+    return event("hello", stream="s1", node=node, region=region, time_ms=now(), stale=False)
 
 
 def flag(key, value="kept", **members):
@@ -56,6 +60,8 @@ class Stream:
         self.lock = threading.RLock()
         self.compressor = None
         self.is_between_events = False
+        # How far the time in heartbeats is behind.
+        self.lag_ms = 0
         self.ended = threading.Event()
 
     def write(self, data):
@@ -102,14 +108,18 @@ class Stream:
             self.connection.shutdown(socket.SHUT_WR)
 
     def serve(self):
-        """Returns when the client has left. Sends comments, so that a slow test does not look like a silent node."""
+        """Returns when the client has left. Sends heartbeats, so that a slow test does not look like a silent node."""
         poll = select.poll()
         poll.register(self.connection, select.POLLIN)
-        while not poll.poll(1000):
+        # Only heartbeats that are over a second apart can set a clock back.
+        while not poll.poll(1100):
             with self.lock:
                 if self.is_between_events:
-                    self.send(":\n\n")
+                    self.beat()
         self.ended.set()
+
+    def beat(self):
+        self.send(event("heartbeat", time_ms=now() - self.lag_ms, stale=False))
 
     def wait_until_left(self):
         assert self.ended.wait(PATIENCE), "the client keeps the stream"
@@ -133,14 +143,15 @@ class Handler(BaseHTTPRequestHandler):
         size = int(self.headers["Content-Length"])
         body = self.rfile.read(size)
         if not self.path.endswith("/reports") or len(body) < size:
-            self.server.acknowledged_at.append(time.monotonic())
-            return self.answer(self.server.acknowledgement_status)
+            return self.answer(204)
         status = self.server.report_status
         self.server.reports.append((status, body))
         self.answer(status, b'{"dropped": 0}')
 
-    def answer(self, status, body=b""):
+    def answer(self, status, body=b"", headers=()):
         self.send_response(status)
+        for name, value in headers:
+            self.send_header(name, value)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
@@ -153,21 +164,35 @@ class Handler(BaseHTTPRequestHandler):
         pass
 
 
-class ScriptedNode(ThreadingHTTPServer):
+class Listener(ThreadingHTTPServer):
+    """An HTTP server on a free port."""
+
     request_queue_size = 64
 
-    def __init__(self):
-        super().__init__((HOST, 0), Handler)
+    def __init__(self, handler):
+        super().__init__((HOST, 0), handler)
         self.url = f"http://{HOST}:{self.server_port}"
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def stop(self):
+        # Wakes the thread that accepts connections.
+        self.socket.shutdown(socket.SHUT_RDWR)
+        self.shutdown()
+        self.server_close()
+
+    def __exit__(self, *_):
+        self.stop()
+
+
+class ScriptedNode(Listener):
+    def __init__(self):
+        super().__init__(Handler)
         self.settings = {"urls": [self.url], "environment": ENVIRONMENT, "token": TOKEN, "discover": False}
         self.streams = queue.SimpleQueue()
         self.topology = None
-        self.acknowledgement_status = 204
-        self.acknowledged_at = []
         self.report_status = 200
         # The status and the body of each request.
         self.reports = []
-        threading.Thread(target=self.serve_forever, args=[0.02], daemon=True).start()
 
     def accept(self):
         """The next request for events whose client still waits."""
@@ -185,13 +210,12 @@ class ScriptedNode(ThreadingHTTPServer):
         return stream
 
     def accepted_reports(self):
-        """The reports that a cluster would count. Those with one ID must be the same."""
-        bodies = {}
-        for _, body in list(self.reports):
-            assert bodies.setdefault(json.loads(body)["id"], body) == body
-        accepted = {body for status, body in self.reports if status == 200}
-        return [json.loads(body.decode()) for body in accepted]
-
-    def __exit__(self, *_):
-        self.shutdown()
-        self.server_close()
+        """The reports that a cluster would count. Those with one ID may differ only in `wait_for_commit`."""
+        seen, accepted = {}, {}
+        for status, body in list(self.reports):
+            report = json.loads(body.decode())
+            report.pop("wait_for_commit", None)
+            assert seen.setdefault(report["id"], report) == report
+            if status == 200:
+                accepted[report["id"]] = report
+        return list(accepted.values())

@@ -8,6 +8,7 @@ import pytest
 from drivers import Driver, Fleet
 from nodes import Organization
 from programs import LANGUAGES, ROOT, run
+from scenarios import Lane
 from scripted import ScriptedNode
 
 
@@ -59,6 +60,24 @@ def drivers():
 
     yield driver
     assert {language: driver.stop() for language, driver in running.items()} == dict.fromkeys(running, 0)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def plays(request):
+    """A future for each selected test with the parameter `scenario`. Scenarios mostly wait, so they run beside other tests."""
+    lanes, futures = {}, {}
+    for test in request.session.items:
+        if "scenario" in test.fixturenames:
+            language, case = test.callspec.params["scenario"]
+            key = test if case.get("slow") else language
+            if key not in lanes:
+                lanes[key] = Lane(language)
+            futures[test] = lanes[key].submit(case)
+    for lane in lanes.values():
+        lane.finish()
+    yield futures
+    for lane in lanes.values():
+        lane.close()
 
 
 @pytest.fixture(params=LANGUAGES)

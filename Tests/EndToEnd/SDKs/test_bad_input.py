@@ -104,17 +104,6 @@ def test_a_redirect_is_not_followed(sdk, node):
         assert other.streams.empty()
 
 
-def test_flags_become_stale_without_a_node(sdk, node):
-    node.serve(sdk, flag("a"), stale_after_ms=50).close()
-    for _ in range(3):
-        node.accept().refuse(503)
-    eventually(lambda: sdk.events("stale"))
-    assert (sdk.status()["state"], sdk.details("a")["reason"]) == ("stale", "STALE")
-    assert len(recover(sdk, node.accept())) == 1
-    assert len(sdk.events("stale")) == 1
-    assert sdk.details("a")["reason"] == "STATIC"
-
-
 def by_email(key):
     clause = {"attribute": "email", "operator": "ends_with", "values": ["@acme.example"]}
     return flag(key, rollout_percentage=50, rules=[{"id": "staff", "clauses": [clause], "serve": {"variation": "on"}}])

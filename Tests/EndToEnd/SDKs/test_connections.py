@@ -12,19 +12,11 @@ from nodes import URLS, VICTIM_REGION, VICTIM_URL, frozen, killed, settings
 from operated import Cluster
 from programs import PATIENCE, eventually
 from proxy import Proxy
-from scripted import ScriptedNode, flag, hello, snapshot
 
 
 def test_a_client_finds_the_node_of_its_region(sdks, organization, client):
     sdks.connect(**settings(organization, client, region="co", home_stable_ms=100))
     sdks.wait_for_node(URLS[1])
-
-
-def test_a_node_that_does_not_answer_is_passed_over(sdk, node):
-    with ScriptedNode() as mute:
-        sdk.start(**node.settings | {"urls": [mute.url, node.url]})
-        node.accept().open().send(hello() + snapshot(flag("a")))
-        assert (sdk.ready(), sdk.status()["url"]) == ("live", node.url)
 
 
 @pytest.mark.parametrize("failure", [killed, frozen])
@@ -95,15 +87,11 @@ def test_a_rollback_waits_for_the_clients(sdks, organization, client):
 
 def test_behind_a_load_balancer(sdks, organization, client, tmp_path):
     upstream = "upstream bandera { %s keepalive 8; }" % " ".join(f"server {node};" for node in NODES)
-    server = """
-        access_log requests.log;
-        location / { proxy_pass http://bandera; proxy_http_version 1.1; proxy_set_header Connection ""; }
-    """
+    server = 'location / { proxy_pass http://bandera; proxy_http_version 1.1; proxy_set_header Connection ""; }'
     proxy = Proxy(tmp_path, upstream, server)
     try:
         sdks.connect(**settings(organization, client, urls=[proxy.address], discover=False, region="CO", home_stable_ms=1))
-        log = tmp_path / "requests.log"
-        eventually(lambda: is_rollback_acknowledged(organization, sdks) and '/acknowledgements HTTP/1.1" 421' in log.read_text())
+        eventually(lambda: is_rollback_acknowledged(organization, sdks))
         sdks.wait_for_node(proxy.address)
     finally:
         proxy.stop()

@@ -19,39 +19,6 @@ def rows(reports, member):
     return [row for report in reports for row in report.get(member) or []]
 
 
-def evaluations(reports):
-    return sum(row["counts"].get("evaluations", 0) for row in rows(reports, "usage"))
-
-
-@pytest.mark.parametrize("status", [429, 503])
-def test_a_report_is_repeated_unchanged(sdk, node, status):
-    node.report_status = status
-    node.serve(sdk, flag("a", **EXPERIMENT))
-    sdk.details("a")
-    eventually(lambda: node.reports)
-    sdk.details("a")
-    node.report_status = 200
-
-    def accepted():
-        sdk.call("flush", may_fail=True)
-        return evaluations(node.accepted_reports())
-
-    assert eventually(lambda: (count := accepted()) >= 2 and count) == 2
-    assert (200, node.reports[0][1]) in node.reports
-
-
-def test_a_rejected_report_is_dropped(sdk, node):
-    node.report_status = 400
-    node.serve(sdk, flag("a"))
-    sdk.details("a")
-    sdk.call("flush", may_fail=True)
-    eventually(lambda: node.reports)
-    node.report_status = 200
-    sdk.details("a")
-    sdk.call("flush")
-    assert evaluations(eventually(node.accepted_reports)) == 1
-
-
 def test_exposures_have_the_labels_of_their_context(sdk, node):
     node.serve(sdk, flag("a", revision=1, release=1, phase={"id": 1, "experiment": 1, "events": ["evaluation"]}))
     full = {"company": "globex", "plan": "PREMIUM", "region": "MX"}

@@ -40,14 +40,9 @@ def test_only_heartbeats_that_agree_set_the_clock_back(pairs):
         stream.send(heartbeat(63) + heartbeat(60) + heartbeat(60) + change(2, flag("later")))
         sdk.reach(2)
         assert sdk.value("a") == "kept", sdk
-    while streams:
-        time.sleep(1.1)
-        for sdk, stream in list(streams.items()):
-            stream.send(heartbeat(60) + change(revision := sdk.status()["revision"] + 1, flag("later")))
-            sdk.reach(revision)
-            assert revision < 20, sdk
-            if sdk.value("a") == "off":
-                del streams[sdk]
+        stream.lag_ms = 60_000
+    for sdk in streams:
+        eventually(lambda: sdk.value("a") == "off")
 
 
 def test_retry_after_is_respected(sdk, node):
@@ -57,13 +52,3 @@ def test_retry_after_is_respected(sdk, node):
     stream.refuse(503, "Retry-After: 1\r\n")
     node.accept()
     assert time.monotonic() - refused_at >= 1
-
-
-def test_misdirected_acknowledgements_back_off(pairs):
-    attempts = 17
-    for sdk, node in pairs:
-        node.acknowledgement_status = 421
-        node.serve(sdk, flag("a"))
-    for sdk, node in pairs:
-        eventually(lambda: len(node.acknowledged_at) > 2 * attempts)
-        assert node.acknowledged_at[2 * attempts] - node.acknowledged_at[attempts] > 1.5, sdk
