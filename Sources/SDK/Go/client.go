@@ -2,7 +2,6 @@ package bandera
 
 import (
 	"context"
-	"log"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -11,7 +10,7 @@ import (
 	"bandera.example/sdk/internal/transport"
 )
 
-const lastReportTimeout = time.Second
+const closeTimeout = time.Second
 
 // A Client evaluates the flags of one environment. It is safe for concurrent use; create one for
 // the whole program.
@@ -24,8 +23,13 @@ type Client struct {
 	records  *records  // Nil outside of tests.
 	clock    clock
 
-	nodes  *transport.Client // Nil without a cluster.
-	keeper *keeper           // Nil without a last-known-good file.
+	nodes   *transport.Client // Nil without a cluster.
+	watcher *watcher          // Nil without a cluster.
+	keeper  *keeper           // Nil without a last-known-good file.
+
+	log      Logger
+	mistakes mistakes
+	wishes   wishes
 
 	ctx     context.Context // Ends the tasks.
 	cancel  context.CancelFunc
@@ -35,7 +39,6 @@ type Client struct {
 	mutex    sync.Mutex // Orders changes of view, and protects the members below.
 	store    evaluation.Store
 	notifier notifier
-	log      *log.Logger
 }
 
 // New returns a client that connects in the background, and keeps trying. It fails only for an
@@ -57,11 +60,8 @@ func New(config Config) (*Client, error) {
 func FromEnvironment() (*Client, error) { return New(ConfigFromEnvironment()) }
 
 func newClient(config Config) *Client {
-	c := &Client{defaults: config.DefaultContext.clone(), log: config.ErrorLog}
+	c := &Client{defaults: config.DefaultContext.withFields().clone(), log: config.logger()}
 	c.notifier.state = StateNotReady
-	if c.log == nil {
-		c.log = log.Default()
-	}
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	c.workers.New = func() any { return c.newWorker() }
 	c.view.Store(&view{state: StateNotReady, superseded: make(chan struct{})})
@@ -75,29 +75,29 @@ func (c *Client) connect(config Config) (err error) {
 	if c.nodes, err = config.transport(); err != nil {
 		return err
 	}
-	c.update(func(v *view) { v.urls = config.URLs })
+	c.update(func(v *view) { v.urls, v.staleAfter, v.heardAt = config.URLs, config.StaleAfter, time.Now() })
 	if config.CacheFile != "" {
 		c.keeper = newKeeper(c, config)
 		c.spawn(c.keeper.run)
 	}
 	if !config.DisableUsage {
-		c.reporter = newReporter(c)
+		c.reporter = newReporter(c, config.Application)
 		c.spawn(c.reporter.runCollector)
 		c.spawn(c.reporter.counts.runSender)
 		c.spawn(c.reporter.raw.runSender)
 	}
-	c.spawn(newWatcher(c, config).run)
+	c.watcher = newWatcher(c, config)
+	c.spawn(c.watcher.run)
 	return nil
 }
 
-// Close sends the last report, saves the last-known-good file, and ends all goroutines and
-// subscriptions. It waits for the cluster for at most a second, and returns an error if counts were
-// lost. Afterwards, evaluations use the last flags, with [ReasonStale].
+// Close sends the last report, tells the cluster that the subscriber leaves, saves the last-known-good
+// file, and ends all goroutines and subscriptions. It waits for the cluster for at most a second, and
+// returns an error if the last counts were not committed by then. Afterwards, evaluations use the last
+// flags, with [ReasonStale].
 func (c *Client) Close() (err error) {
 	c.closing.Do(func() {
-		ctx, cancel := context.WithTimeout(c.ctx, lastReportTimeout)
-		defer cancel()
-		err = c.Flush(ctx)
+		err = c.signOff()
 		c.cancel()
 		c.tasks.Wait()
 		if c.keeper != nil {
@@ -114,6 +114,28 @@ func (c *Client) Close() (err error) {
 			v.setState(StateStale)
 		})
 	})
+	return err
+}
+
+// signOff sends the last report and the last acknowledgement side by side, while the stream is open.
+func (c *Client) signOff() (err error) {
+	if c.watcher == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(c.ctx, closeTimeout)
+	defer cancel()
+	c.watcher.stop() // A new stream would list the subscriber again.
+	left := make(chan struct{})
+	go func() {
+		defer close(left)
+		if a := c.view.Load().acknowledger; a != nil {
+			a.leave(ctx)
+		}
+	}()
+	if c.reporter != nil {
+		err, _ = c.reporter.flush(ctx) // Far from a node, a second is too short for all repetitions.
+	}
+	<-left
 	return err
 }
 

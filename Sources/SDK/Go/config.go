@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log"
+	"net/http"
 	"os"
 	"regexp"
 	"strings"
@@ -30,6 +31,9 @@ type Config struct {
 	Environment string
 	// Region is the region whose nodes the client prefers. Without one, it takes the nearest node.
 	Region string
+	// Application names the program in the list of subscribers. Empty means BANDERA_APPLICATION, or else
+	// OTEL_SERVICE_NAME, or else the name of the token.
+	Application string
 
 	// Token is a token with the role server_sdk.
 	Token string
@@ -41,6 +45,11 @@ type Config struct {
 	TokenFunc func(context.Context) (string, error)
 	// CAFile is a PEM file whose authorities replace the system's for https.
 	CAFile string
+	// ExtraCAFile is a PEM file whose authorities are added to the system's. CAFile takes precedence.
+	ExtraCAFile string
+	// HTTPClient sends all requests, with its own authorities and proxy. The SDK ignores its Timeout,
+	// follows no redirects, and keeps no standby connection. Nil means connections of the SDK's own.
+	HTTPClient *http.Client
 
 	// CacheFile is the path of a last-known-good file, from which the client starts if no node is
 	// reachable. Its folder must exist.
@@ -54,32 +63,38 @@ type Config struct {
 	DisableDiscovery bool
 	// DisableUsage turns off counting. Experiments and guardrails then learn nothing from the client.
 	DisableUsage bool
-	// StaleAfter is the time without a node after which flags are stale. Zero means 15 seconds.
+	// DisableStandby turns off the idle connection to a second node, which speeds up a failover.
+	DisableStandby bool
+	// StaleAfter is the time without an event from an up-to-date node after which flags are stale. Zero
+	// means 15 seconds. While a stream is open, it is at least 5 seconds.
 	StaleAfter time.Duration
 	// HomeStableFor is how long a node in Region must be healthy before the client returns to it.
 	// Zero means 5 seconds.
 	HomeStableFor time.Duration
-	// ErrorLog receives each problem once. Nil means the standard logger of package log.
+	// Logger, such as a *slog.Logger, receives each problem once.
+	Logger Logger
+	// ErrorLog applies without a Logger. Nil means the standard logger of package log.
 	ErrorLog *log.Logger
 }
 
 // ConfigFromEnvironment returns the configuration in the variables BANDERA_WEB (URLs with commas
 // between them), BANDERA_ENVIRONMENT, BANDERA_REGION, BANDERA_SDK_TOKEN, BANDERA_SDK_TOKEN_FILE,
-// BANDERA_CA, BANDERA_CACHE_FILE and BANDERA_FLAG_FILE. If BANDERA_WEB is one of the URLs in
-// BANDERA_NODE_URLS, the configuration has all of them.
+// BANDERA_CA (as ExtraCAFile), BANDERA_CACHE_FILE and BANDERA_FLAG_FILE. If BANDERA_WEB is one of the
+// URLs in BANDERA_NODE_URLS, the configuration has all of them.
 func ConfigFromEnvironment() Config {
-	variable := func(name string) string { return strings.TrimSpace(os.Getenv(name)) }
 	return Config{
 		URLs:        startingURLs(variable("BANDERA_WEB"), variable("BANDERA_NODE_URLS")),
 		Environment: variable("BANDERA_ENVIRONMENT"),
 		Region:      variable("BANDERA_REGION"),
 		Token:       variable("BANDERA_SDK_TOKEN"),
 		TokenFile:   variable("BANDERA_SDK_TOKEN_FILE"),
-		CAFile:      variable("BANDERA_CA"),
+		ExtraCAFile: variable("BANDERA_CA"),
 		CacheFile:   variable("BANDERA_CACHE_FILE"),
 		FlagFile:    variable("BANDERA_FLAG_FILE"),
 	}
 }
+
+func variable(name string) string { return strings.TrimSpace(os.Getenv(name)) }
 
 // startingURLs adds the other nodes to web, if it is one of them. Any other address is a relay or
 // another cluster, whose token must not go to these nodes.
@@ -131,6 +146,11 @@ func (c *Config) validate() error {
 	if c.StaleAfter < 0 || c.HomeStableFor < 0 {
 		return invalid("StaleAfter and HomeStableFor", errors.New("must not be negative"))
 	}
+	if c.HTTPClient != nil && c.CAFile != "" {
+		return invalid("CAFile", errors.New("does not apply to HTTPClient; set the authorities in its transport"))
+	}
+	fill(&c.Application, variable("BANDERA_APPLICATION"))
+	fill(&c.Application, variable("OTEL_SERVICE_NAME"))
 	if c.StaleAfter == 0 {
 		c.StaleAfter = defaultStaleAfter
 	}
@@ -162,20 +182,38 @@ func (c *Config) tokenSource() (func(context.Context) (string, error), error) {
 	return source, nil
 }
 
+// trust returns the setting that selects the authorities, and its file or "".
+func (c *Config) trust() (setting, path string) {
+	switch {
+	case c.HTTPClient != nil:
+		return "HTTPClient", ""
+	case c.CAFile != "":
+		return "CAFile (which overrides BANDERA_CA)", c.CAFile
+	default:
+		return "ExtraCAFile (BANDERA_CA)", c.ExtraCAFile
+	}
+}
+
 // authorities returns nil for those of the system.
 func (c *Config) authorities() (*x509.CertPool, error) {
-	if c.CAFile == "" {
+	setting, path := c.trust()
+	if path == "" {
 		return nil, nil
 	}
 	pool := x509.NewCertPool()
-	text, err := files.ReadText(c.CAFile, authoritiesBytesMax)
+	if c.CAFile == "" {
+		if system, err := x509.SystemCertPool(); err == nil {
+			pool = system
+		}
+	}
+	text, err := files.ReadText(path, authoritiesBytesMax)
 	if err == nil && !pool.AppendCertsFromPEM(text) {
 		err = errors.New("it has no certificate in the PEM format")
 	}
 	// Without https, a shell's setting for the command line must not be in the way.
 	for _, url := range c.URLs {
 		if err != nil && connection.IsSecure(url) {
-			return nil, invalid("CAFile (BANDERA_CA) "+c.CAFile, err)
+			return nil, invalid(setting+" "+path, err)
 		}
 	}
 	return pool, nil
@@ -190,11 +228,15 @@ func (c *Config) transport() (*transport.Client, error) {
 	if err != nil {
 		return nil, err
 	}
+	trustSetting, _ := c.trust()
+	host, _ := os.Hostname() // The name is optional.
 	return transport.NewClient(transport.Options{
-		SDK:         "go/" + Version,
-		Environment: c.Environment,
-		Region:      c.Region,
-		Token:       token,
-		Authorities: authorities,
+		SDK:          "go/" + Version,
+		Environment:  c.Environment,
+		Subscriber:   transport.Subscriber{ID: randomBits() | 1, Application: c.Application, Host: host, Region: c.Region},
+		Token:        token,
+		Authorities:  authorities,
+		HTTPClient:   c.HTTPClient,
+		TrustSetting: trustSetting,
 	}), nil
 }

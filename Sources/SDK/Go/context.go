@@ -18,7 +18,8 @@ type EvaluationContext struct {
 	Role string
 	// Region is the user's region.
 	Region string
-	// Attributes has everything else that rules compare. It cannot set the five fields.
+	// Attributes has everything else that rules compare. Its members targetingKey, company, plan, role
+	// and region apply if that field is empty.
 	//
 	// A value means what its form in encoding/json means, and a [time.Time] is RFC 3339 in UTC with
 	// milliseconds. The client neither copies nor changes the map, and reads it only during a call.
@@ -35,6 +36,17 @@ func EvaluationContextOf(object map[string]any) EvaluationContext {
 
 func publicContext(c evaluation.Context) EvaluationContext {
 	return EvaluationContext{c.TargetingKey, c.Company, c.Plan, c.Role, c.Region, c.Attributes, nil}
+}
+
+// withFields returns a copy whose empty fields have the attributes of their names.
+func (c EvaluationContext) withFields() EvaluationContext {
+	fields := evaluation.Context{
+		TargetingKey: c.TargetingKey, Company: c.Company, Plan: c.Plan, Role: c.Role, Region: c.Region, Attributes: c.Attributes,
+	}
+	fields.FillFields()
+	filled := publicContext(fields)
+	filled.request = c.request
+	return filled
 }
 
 type contextKey struct{}
@@ -56,7 +68,8 @@ func FromContext(ctx context.Context) EvaluationContext {
 // the user of ctx fills its gaps.
 func (c EvaluationContext) In(ctx context.Context) EvaluationContext {
 	user := FromContext(ctx)
-	if c.TargetingKey == "" {
+	if c = c.withFields(); c.TargetingKey == "" {
+		user = user.withFields()
 		c.TargetingKey = user.TargetingKey
 		fill(&c.Company, user.Company)
 		fill(&c.Plan, user.Plan)

@@ -94,7 +94,7 @@ func newDetails[T any](key string, result evaluation.Result, v *view, fallback T
 	failure := result.Failure
 	if failure == nil {
 		if value, ok := convert(result.Variation.Value); ok {
-			details.Value, details.Variant, details.Reason = value, result.Variation.Name, reasonOf(result, v.state)
+			details.Value, details.Variant, details.Reason = value, result.Variation.Name, reasonOf(result, v.stateNow())
 			return details
 		}
 		failure = evaluation.TypeMismatch

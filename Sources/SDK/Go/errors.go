@@ -1,9 +1,7 @@
 package bandera
 
 import (
-	"crypto/x509"
 	"errors"
-	"net/http"
 
 	"bandera.example/sdk/internal/stream"
 	"bandera.example/sdk/internal/transport"
@@ -24,7 +22,8 @@ const (
 	ErrTypeMismatch ErrorCode = "TYPE_MISMATCH"
 	// ErrTargetingKeyMissing means that the context lacks the attribute that a percentage needs.
 	ErrTargetingKeyMissing ErrorCode = "TARGETING_KEY_MISSING"
-	// ErrInvalidContext means that a string in the context is not valid UTF-8.
+	// ErrInvalidContext means that a string in the context is not valid UTF-8, or that a context
+	// cannot be signed.
 	ErrInvalidContext ErrorCode = "INVALID_CONTEXT"
 	// ErrGeneral means that this SDK cannot evaluate the flag.
 	ErrGeneral ErrorCode = "GENERAL"
@@ -90,15 +89,10 @@ func closedError() *Error { return newError(ErrClosed, "the client is closed", n
 // nodeError classifies the failure of a request to a node.
 func nodeError(url string, cause error) *Error {
 	code := ErrUnavailable
-	var refusal *transport.StatusError
-	switch status := transport.StatusOf(cause); {
-	case status == http.StatusUnauthorized, status == http.StatusForbidden,
-		errors.As(cause, new(*transport.TokenError)),
-		errors.As(cause, new(x509.UnknownAuthorityError)),
-		errors.As(cause, new(x509.HostnameError)),
-		errors.As(cause, new(x509.CertificateInvalidError)):
+	switch {
+	case transport.IsTokenRefused(cause), transport.IsUntrusted(cause), errors.As(cause, new(*transport.TokenError)):
 		code = ErrUnauthorized
-	case errors.As(cause, &refusal) && !refusal.IsTemporary():
+	case !transport.IsTemporary(cause):
 		code = ErrRefused
 	case errors.Is(cause, stream.ErrMalformed):
 		code = ErrProtocol

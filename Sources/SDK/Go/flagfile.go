@@ -68,6 +68,6 @@ func (f *flagFile) read() error {
 		return err
 	}
 	f.text, update.Revision = text, f.client.view.Load().revision()+1
-	f.client.publish(update, "", StateLive)
+	f.client.publish(update, "", func(v *view) { v.state = StateLive })
 	return nil
 }

@@ -1,5 +1,7 @@
 package bandera
 
+import "context"
+
 // A BoolFlag declares the key and the default of a Boolean flag.
 // The command 'bandera flag types --language go' declares such values for all flags.
 type BoolFlag struct {
@@ -10,6 +12,11 @@ type BoolFlag struct {
 // Value calls [Client.BoolValue].
 func (f BoolFlag) Value(c *Client, user EvaluationContext) bool {
 	return c.BoolValue(f.Key, user, f.Default)
+}
+
+// ValueContext calls [Client.BoolValueContext].
+func (f BoolFlag) ValueContext(ctx context.Context, c *Client) bool {
+	return c.BoolValueContext(ctx, f.Key, f.Default)
 }
 
 // Details calls [Client.BoolDetails].
@@ -28,6 +35,11 @@ func (f StringFlag) Value(c *Client, user EvaluationContext) string {
 	return c.StringValue(f.Key, user, f.Default)
 }
 
+// ValueContext calls [Client.StringValueContext].
+func (f StringFlag) ValueContext(ctx context.Context, c *Client) string {
+	return c.StringValueContext(ctx, f.Key, f.Default)
+}
+
 // Details calls [Client.StringDetails].
 func (f StringFlag) Details(c *Client, user EvaluationContext) Details[string] {
 	return c.StringDetails(f.Key, user, f.Default)
@@ -42,6 +54,11 @@ type IntFlag struct {
 // Value calls [Client.IntValue].
 func (f IntFlag) Value(c *Client, user EvaluationContext) int64 {
 	return c.IntValue(f.Key, user, f.Default)
+}
+
+// ValueContext calls [Client.IntValueContext].
+func (f IntFlag) ValueContext(ctx context.Context, c *Client) int64 {
+	return c.IntValueContext(ctx, f.Key, f.Default)
 }
 
 // Details calls [Client.IntDetails].
@@ -60,6 +77,11 @@ func (f FloatFlag) Value(c *Client, user EvaluationContext) float64 {
 	return c.FloatValue(f.Key, user, f.Default)
 }
 
+// ValueContext calls [Client.FloatValueContext].
+func (f FloatFlag) ValueContext(ctx context.Context, c *Client) float64 {
+	return c.FloatValueContext(ctx, f.Key, f.Default)
+}
+
 // Details calls [Client.FloatDetails].
 func (f FloatFlag) Details(c *Client, user EvaluationContext) Details[float64] {
 	return c.FloatDetails(f.Key, user, f.Default)
@@ -74,6 +96,11 @@ type ObjectFlag struct {
 // Value calls [Client.ObjectValue].
 func (f ObjectFlag) Value(c *Client, user EvaluationContext) any {
 	return c.ObjectValue(f.Key, user, f.Default)
+}
+
+// ValueContext calls [Client.ObjectValueContext].
+func (f ObjectFlag) ValueContext(ctx context.Context, c *Client) any {
+	return c.ObjectValueContext(ctx, f.Key, f.Default)
 }
 
 // Details calls [Client.ObjectDetails].

@@ -87,13 +87,18 @@ func valueOf[T any](c *Client, key string, user EvaluationContext, fallback T, c
 		if value, ok := convert(result.Variation.Value); ok {
 			return value
 		}
+		c.noteFailure(key, evaluation.TypeMismatch)
 	}
 	return fallback
 }
 
 func detailsOf[T any](c *Client, key string, user EvaluationContext, fallback T, convert converter[T]) Details[T] {
 	result, v := c.evaluate(key, &user)
-	return newDetails(key, result, v, fallback, convert)
+	details := newDetails(key, result, v, fallback, convert)
+	if details.ErrorCode == ErrTypeMismatch {
+		c.noteFailure(key, evaluation.TypeMismatch)
+	}
+	return details
 }
 
 func asBool(value any) (bool, bool) {

@@ -29,7 +29,7 @@ type version struct {
 func newKeeper(c *Client, config Config) *keeper {
 	k := &keeper{client: c, cache: files.Cache{Path: config.CacheFile, Environment: config.Environment, URLs: config.URLs}}
 	if content, err := k.cache.Load(); err == nil {
-		c.publish(content.Update, content.EventID, StateCached)
+		c.publish(content.Update, content.EventID, func(v *view) { v.state = StateCached })
 		if !config.DisableDiscovery {
 			c.update(func(v *view) { v.urls = append(append([]string(nil), config.URLs...), content.Nodes...) })
 		}

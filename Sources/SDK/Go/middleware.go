@@ -2,6 +2,7 @@ package bandera
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"sync"
 	"time"
@@ -82,7 +83,9 @@ func (h *measuredHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (h *measuredHandler) attempt(call func()) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			h.logging.Do(func() { h.Client.log.Print("bandera: Middleware.User or Middleware.IsError panicked: ", cause) })
+			h.logging.Do(func() {
+				h.Client.log.Error(fmt.Sprint("bandera: Middleware.User or Middleware.IsError panicked: ", cause))
+			})
 		}
 	}()
 	call()

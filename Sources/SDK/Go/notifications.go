@@ -54,8 +54,10 @@ func (c *Client) tell(kind Kind, problem *Error) {
 	c.mutex.Lock()
 	isNew := c.notifier.open(kind, problem)
 	c.mutex.Unlock()
-	if isNew {
-		c.log.Print(problem)
+	if isNew && kind == Failed {
+		c.log.Error(problem.Error(), "code", string(problem.Code))
+	} else if isNew {
+		c.log.Warn(problem.Error(), "code", string(problem.Code))
 	}
 }
 

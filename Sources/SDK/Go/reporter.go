@@ -6,12 +6,9 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math/rand"
-	"net/http"
 	"sync/atomic"
 	"time"
 
-	"bandera.example/sdk/internal/connection"
-	"bandera.example/sdk/internal/transport"
 	"bandera.example/sdk/internal/usage"
 )
 
@@ -20,7 +17,6 @@ const (
 	reportInterval      = 5 * time.Second
 	// While no node takes reports, fewer and fuller ones make the outbox last longer.
 	outageReportInterval = time.Minute
-	flushAttempts        = 3
 )
 
 // A reporter collects a client's counts and raw events, and delivers them.
@@ -31,26 +27,20 @@ type reporter struct {
 	counts, raw *lane
 
 	seenLosses atomic.Uint64
+	flushes    atomic.Int32          // While a flush runs, each report waits for its commit.
+	rejection  atomic.Pointer[Error] // Of the last report that a node has rejected for good.
 }
 
-// A lane delivers the reports of one outbox, in order.
-type lane struct {
-	client   *Client
-	recorder *usage.Recorder
-	outbox   *usage.Outbox
-
-	collected signal
-	turn      chan struct{} // Full while a goroutine delivers.
-	isFailing atomic.Bool
-}
-
-func newReporter(c *Client) *reporter {
-	newOutbox := func() *usage.Outbox { return usage.NewOutbox(fmt.Sprintf("%016x%016x", randomBits(), randomBits())) }
-	recorder := usage.NewRecorder(c.clock.now, newOutbox())
-	newLane := func(outbox *usage.Outbox) *lane {
-		return &lane{client: c, recorder: recorder, outbox: outbox, collected: newSignal(), turn: make(chan struct{}, 1)}
+func newReporter(c *Client, application string) *reporter {
+	newOutbox := func() *usage.Outbox {
+		return usage.NewOutbox(fmt.Sprintf("%016x%016x", randomBits(), randomBits()), application)
 	}
-	return &reporter{client: c, recorder: recorder, counts: newLane(newOutbox()), raw: newLane(recorder.RawOutbox)}
+	r := &reporter{client: c, recorder: usage.NewRecorder(c.clock.now, newOutbox())}
+	newLane := func(outbox *usage.Outbox) *lane {
+		return &lane{reporter: r, outbox: outbox, collected: newSignal(), turn: make(chan struct{}, 1)}
+	}
+	r.counts, r.raw = newLane(newOutbox()), newLane(r.recorder.RawOutbox)
+	return r
 }
 
 // randomBits differs between processes, unlike package math/rand before Go 1.20.
@@ -76,6 +66,9 @@ func (r *reporter) runCollector() {
 		// Raw events wait for the response to the first report.
 		added, _ := r.counts.outbox.Progress()
 		isFilling := r.recorder.IsRawFilling()
+		if time.Now().Before(r.client.view.Load().calmUntil) && !isFilling && !r.recorder.IsUrgent(isDelivering) {
+			continue
+		}
 		if isDue := time.Since(last) >= interval; isDue || r.recorder.IsUrgent(isDelivering) || isFilling && added == 0 {
 			r.collect()
 			if isDue {
@@ -112,101 +105,30 @@ func (r *reporter) resolveLosses() {
 	}
 }
 
-func (r *reporter) flush(ctx context.Context) error {
+// flush has the cluster commit all counts so far. It returns the error of the reports that no node
+// had accepted yet, and that of repeating the recently accepted ones.
+func (r *reporter) flush(ctx context.Context) (unsent, unconfirmed error) {
 	if r.client.ctx.Err() != nil {
-		return closedError()
+		return closedError(), nil
 	}
+	start, oldRejection := time.Now(), r.rejection.Load()
+	r.flushes.Add(1)
+	defer r.flushes.Add(-1)
 	r.collect()
-	err := r.counts.flush(ctx)
-	if err == nil || err.Code == ErrDropped {
+	if unsent = r.counts.drain(ctx); unsent == nil {
 		// The response to the counts says whether to send the raw events.
 		r.collectRaw()
-		if rawErr := r.raw.flush(ctx); rawErr != nil {
-			err = rawErr
+		unsent = r.raw.drain(ctx)
+	}
+	for _, l := range []*lane{r.counts, r.raw} {
+		l.outbox.Repeat(start)
+		if unsent == nil && unconfirmed == nil {
+			unconfirmed = l.drain(ctx)
 		}
+		l.collected.raise() // After a failure, the sender keeps trying.
 	}
-	if err != nil {
-		return err
+	if rejection := r.rejection.Load(); unsent == nil && rejection != oldRejection {
+		unsent = rejection
 	}
-	return nil
-}
-
-func (l *lane) runSender() {
-	ctx, random := l.client.ctx, newRandom()
-	for failures := 0; ctx.Err() == nil; {
-		if l.outbox.First() == nil {
-			select {
-			case <-l.collected:
-			case <-ctx.Done():
-			}
-		} else if err := l.deliverFirst(ctx); err == nil || err.Code == ErrDropped {
-			failures = 0
-		} else {
-			failures++
-			sleep(ctx, connection.Backoff(failures, random)+transport.RetryAfter(err))
-		}
-	}
-}
-
-// flush delivers the reports so far.
-func (l *lane) flush(ctx context.Context) *Error {
-	random := newRandom()
-	added, removed := l.outbox.Progress()
-	var rejection *Error
-	for failures := 0; removed < added; _, removed = l.outbox.Progress() {
-		switch err := l.deliverFirst(ctx); {
-		case l.client.ctx.Err() != nil:
-			l.client.nodes.Close() // Close has not waited for this connection.
-			return closedError()
-		case err == nil:
-		case err.Code == ErrDropped:
-			rejection = err
-		default:
-			if failures++; failures == flushAttempts || !sleep(ctx, connection.Backoff(failures, random)) {
-				return err
-			}
-		}
-	}
-	return rejection
-}
-
-// deliverFirst offers the oldest report to each node in turn. It removes the report if one accepts
-// it, or rejects it for good: the error is then ErrDropped.
-func (l *lane) deliverFirst(ctx context.Context) (failure *Error) {
-	select {
-	case l.turn <- struct{}{}:
-		defer func() { <-l.turn }()
-	case <-ctx.Done():
-		return newError(ErrUnavailable, "no node has accepted the report", ctx.Err())
-	}
-	report := l.outbox.First()
-	if report == nil {
-		return nil
-	}
-	if l.outbox == l.recorder.RawOutbox && !l.recorder.KeepsEvents() {
-		l.outbox.RemoveFirst(0)
-		return nil
-	}
-	for _, url := range l.client.view.Load().urls {
-		receipt, err := l.client.nodes.Report(ctx, url, report.Body)
-		if err == nil {
-			l.recorder.SetKeepsEvents(receipt.KeepEvents)
-			l.outbox.RemoveFirst(receipt.Dropped)
-			l.isFailing.Store(false)
-			return nil
-		}
-		failure = nodeError(url, err)
-		if failure.Code == ErrRefused || transport.StatusOf(err) == http.StatusForbidden {
-			l.outbox.RemoveFirst(report.Events)
-			l.isFailing.Store(false)
-			failure = newError(ErrDropped, url+" has rejected a report", err)
-			l.client.tell(Warning, failure)
-			return failure
-		}
-		if ctx.Err() != nil {
-			return failure
-		}
-	}
-	l.isFailing.Store(true)
-	return failure
+	return unsent, unconfirmed
 }

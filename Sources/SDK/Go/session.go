@@ -2,8 +2,6 @@ package bandera
 
 import (
 	"context"
-	"net/http"
-	"sync"
 	"time"
 
 	"bandera.example/sdk/internal/evaluation"
@@ -11,8 +9,7 @@ import (
 	"bandera.example/sdk/internal/transport"
 )
 
-// A session is one stream, from its dial to its end. Except for the acknowledgements, its members
-// belong to the watcher's goroutine.
+// A session is one stream, from its dial to its end. Its members belong to the watcher's goroutine.
 type session struct {
 	url    string
 	ctx    context.Context
@@ -23,25 +20,24 @@ type session struct {
 	base      *evaluation.Ruleset // The ruleset at eventID. Nil once the receiver has its segments.
 	snapshots uint64
 
-	receiver *stream.Receiver // Nil until the stream carries the client's flags.
-	id       string
-	isCutOff bool
-	expiry   int64
-
-	mutex            sync.Mutex
-	acknowledgements stream.Acknowledgements
-	added            signal
+	events     *transport.Stream // Set before the first message.
+	heardAt    time.Time         // When the latest message was read.
+	receiver   *stream.Receiver  // Nil until the stream carries the client's flags.
+	id         string
+	isCutOff   bool
+	expiry     int64
+	hasStandby bool // Whether keepStandby runs.
+	isProbed   bool // Whether its node was asked for the other nodes.
 }
 
 // read passes the messages of the stream to receive, and returns the error that ends it.
-func (s *session) read(c *Client, receive func(stream.Message)) error {
-	events, err := c.nodes.Open(s.ctx, s.url, s.eventID)
-	if err != nil {
+func (s *session) read(c *Client, receive func(message stream.Message, heardAt time.Time)) (err error) {
+	if s.events, err = c.nodes.Open(s.ctx, s.url, s.eventID); err != nil {
 		return err
 	}
-	defer events.Close()
-	for isFirst := true; ; isFirst = false {
-		event, err := events.Next()
+	defer s.events.Close()
+	for {
+		event, heardAt, err := s.events.Next()
 		if err != nil {
 			return err
 		}
@@ -49,43 +45,7 @@ func (s *session) read(c *Client, receive func(stream.Message)) error {
 		if err != nil {
 			return err
 		}
-		if id := message.Status.Stream; isFirst && id != "" {
-			c.spawn(func() { s.runAcknowledger(events, id) })
-		}
-		receive(message)
-	}
-}
-
-// acknowledge notes that evaluations include a revision.
-func (s *session) acknowledge(revision uint64, isUrgent bool) {
-	s.mutex.Lock()
-	s.acknowledgements.Add(revision, isUrgent, time.Now())
-	s.mutex.Unlock()
-	s.added.raise()
-}
-
-func (s *session) runAcknowledger(events *transport.Stream, id string) {
-	for s.ctx.Err() == nil {
-		s.mutex.Lock()
-		now := time.Now()
-		due, isPending := s.acknowledgements.Due()
-		if !isPending || now.Before(due) {
-			s.mutex.Unlock()
-			waitFor[struct{}](s.ctx, s.added, due, isPending)
-			continue
-		}
-		revision, oldest := s.acknowledgements.Take(now)
-		s.mutex.Unlock()
-
-		err := events.Acknowledge(s.ctx, id, revision, oldest)
-		status := transport.StatusOf(err)
-		s.mutex.Lock()
-		if err != nil && (status/100 != 4 || status == http.StatusMisdirectedRequest) {
-			s.acknowledgements.Retry(oldest)
-		} else {
-			s.acknowledgements.Answered()
-		}
-		s.mutex.Unlock()
+		receive(message, heardAt)
 	}
 }
 

@@ -1,11 +1,10 @@
 package bandera
 
 import (
-	"context"
-	"errors"
-	"fmt"
+	"time"
 
 	"bandera.example/sdk/internal/evaluation"
+	"bandera.example/sdk/internal/transport"
 )
 
 // A State says how current a client's flags are.
@@ -18,8 +17,8 @@ const (
 	StateLive State = "live"
 	// StateCached means that the flags are those of the last-known-good file.
 	StateCached State = "cached"
-	// StateStale means that the client has had no up-to-date node for [Config.StaleAfter], has
-	// its first flags from a node that is cut off, or is closed.
+	// StateStale means that the client has heard no up-to-date node for [Config.StaleAfter], has
+	// its first flags from a node that is cut off, has a token that all nodes reject, or is closed.
 	StateStale State = "stale"
 )
 
@@ -48,14 +47,22 @@ type Status struct {
 // A view is everything that callers can observe of a client. It is immutable.
 type view struct {
 	ruleset *evaluation.Ruleset // Nil if and only if the state is StateNotReady.
-	state   State
-	eventID string // The place of ruleset in the stream.
-	edition uint64 // Counts the updates that had flags or segments.
+	state   State               // As subscribers were told. See stateNow.
+	eventID string              // The place of ruleset in the stream.
+	edition uint64              // Counts the updates that had flags or segments.
+
+	heardAt    time.Time     // Of the last event from an up-to-date node, or of the client's start.
+	staleAfter time.Duration // 0 without a cluster: the flags do not age.
+	isInSync   bool          // Whether a stream from an up-to-date node is open, and has caught up.
+
+	acknowledger *acknowledger // Of the current stream, or nil.
+	calmUntil    time.Time     // Routine requests wait so long after a failover.
 
 	node     Node
 	urls     []string // The best first.
 	causes   string   // Why no node has answered.
 	refusal  *Error   // Why waiting for a node cannot help, or nil.
+	isCutOff bool     // Whether all nodes were tried, and the best one is cut off.
 	isClosed bool
 
 	superseded chan struct{} // Closed when there is a newer view.
@@ -68,6 +75,36 @@ func (v *view) setState(state State) {
 	}
 }
 
+// timeToStale returns how long the flags stay live or cached without another event, if they age.
+func (v *view) timeToStale() (time.Duration, bool) {
+	limit := v.staleAfter
+	if limit == 0 || v.state != StateLive && v.state != StateCached {
+		return 0, false
+	}
+	if v.isInSync && limit < transport.SilenceMax {
+		limit = transport.SilenceMax
+	}
+	return limit - transport.Age(v.heardAt), true
+}
+
+// stateNow reads the clock, so it is correct in a thawed process before any timer has fired.
+func (v *view) stateNow() State {
+	if left, ages := v.timeToStale(); ages && left <= 0 {
+		return StateStale
+	}
+	return v.state
+}
+
+// isCurrent reports whether the flags are live, and their stream works.
+func (v *view) isCurrent() bool {
+	return v.state == StateLive && (v.staleAfter == 0 || v.isInSync && transport.Age(v.heardAt) < transport.SilenceMax)
+}
+
+// isHopeless reports whether the nodes' responses rule out live flags for now.
+func (v *view) isHopeless() bool {
+	return !v.isClosed && v.stateNow() != StateLive && (v.refusal != nil || v.isCutOff && v.ruleset != nil)
+}
+
 func (v *view) revision() uint64 {
 	if v.ruleset == nil {
 		return 0
@@ -78,60 +115,11 @@ func (v *view) revision() uint64 {
 // Status returns the client's current status.
 func (c *Client) Status() Status {
 	v := c.view.Load()
-	status := Status{State: v.state, Revision: v.revision(), Node: v.node}
+	status := Status{State: v.stateNow(), Revision: v.revision(), Node: v.node}
 	if c.reporter != nil {
 		status.Dropped = c.reporter.dropped()
 	}
 	return status
-}
-
-// WaitUntilReady waits until the client is live, for as long as ctx allows. It stops earlier if
-// every node was tried and the cluster rejects the client.
-//
-// A client that is not live by then, but has older flags, returns [StateCached] or [StateStale]
-// without an error. Otherwise the error names the cause, and the client keeps trying.
-func (c *Client) WaitUntilReady(ctx context.Context) (State, error) {
-	v, err := c.wait(ctx, "the client has no flags", func(v *view) bool {
-		return v.state == StateLive || v.refusal != nil && !v.isClosed
-	})
-	switch {
-	case v.ruleset != nil && (err == nil || errors.Is(err, context.DeadlineExceeded)):
-		return v.state, nil
-	case err == nil:
-		return v.state, v.refusal
-	default:
-		return v.state, err
-	}
-}
-
-// WaitForRevision waits until evaluations include a revision, such as the one that a write has
-// returned.
-func (c *Client) WaitForRevision(ctx context.Context, revision uint64) error {
-	_, err := c.wait(ctx, fmt.Sprintf("the client lacks revision %d", revision), func(v *view) bool {
-		return v.ruleset != nil && v.ruleset.Revision >= revision
-	})
-	return err
-}
-
-// wait returns the first view that is wanted, or else the last one and an error.
-func (c *Client) wait(ctx context.Context, failure string, isWanted func(*view) bool) (*view, error) {
-	for {
-		v := c.view.Load()
-		switch {
-		case isWanted(v):
-			return v, nil
-		case v.isClosed:
-			return v, closedError()
-		case ctx.Err() != nil && v.causes != "":
-			return v, newError(ErrUnavailable, failure+" ("+v.causes+")", ctx.Err())
-		case ctx.Err() != nil:
-			return v, newError(ErrUnavailable, failure, ctx.Err())
-		}
-		select {
-		case <-v.superseded:
-		case <-ctx.Done():
-		}
-	}
 }
 
 // update replaces the view by a changed copy.
@@ -152,13 +140,14 @@ func (c *Client) replaceView(change func(*view)) {
 	c.notifier.setState(next.state, next.revision())
 }
 
-// publish makes evaluations include an update.
-func (c *Client) publish(update evaluation.Update, eventID string, state State) {
+// publish makes evaluations include an update. The function sets the state, in the same step.
+func (c *Client) publish(update evaluation.Update, eventID string, setState func(*view)) {
 	c.mutex.Lock()
 	hadFlags := c.view.Load().ruleset != nil
 	ruleset, changed := c.store.Apply(update)
 	c.replaceView(func(v *view) {
-		v.ruleset, v.eventID, v.state = ruleset, eventID, state
+		v.ruleset, v.eventID = ruleset, eventID
+		setState(v)
 		if update.IsSnapshot || update.Size() > 0 {
 			v.edition++
 		}

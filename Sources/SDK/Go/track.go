@@ -101,13 +101,17 @@ func (c *Client) TrackWithMetadata(event Event, user EvaluationContext, metadata
 	}
 }
 
-// Flush reports all counts and raw events now, and waits until a node has accepted them. If none
-// does, it returns an error, and the client keeps trying.
+// Flush reports all counts and raw events now, and waits until the cluster has committed them, so that
+// they survive the crash of a node. Otherwise it returns an error, and the client keeps trying.
 func (c *Client) Flush(ctx context.Context) error {
 	if c.reporter == nil {
 		return nil
 	}
-	return c.reporter.flush(ctx)
+	unsent, unconfirmed := c.reporter.flush(ctx)
+	if unsent != nil {
+		return unsent
+	}
+	return unconfirmed
 }
 
 func (e *Event) isBuiltIn() bool {

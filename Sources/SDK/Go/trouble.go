@@ -1,8 +1,11 @@
 package bandera
 
 import (
+	"errors"
 	"sort"
 	"strings"
+
+	"bandera.example/sdk/internal/transport"
 )
 
 const causesMax = 3
@@ -39,6 +42,26 @@ func (t *trouble) refusal(urls []string) *Error {
 		return t.answer
 	}
 	return nil
+}
+
+// isTokenRefused reports whether each URL has rejected the token in its last response.
+func (t *trouble) isTokenRefused(urls []string) bool {
+	for _, url := range urls {
+		if failure := t.failures[url]; failure == nil || !transport.IsTokenRefused(failure) {
+			return false
+		}
+	}
+	return true
+}
+
+// isCutOff reports whether all URLs were tried, and one is cut off.
+func (t *trouble) isCutOff(urls []string) bool {
+	for _, url := range urls {
+		if failure := t.failures[url]; failure != nil && errors.Is(failure, errCutOff) {
+			return t.hasTried(urls)
+		}
+	}
+	return false
 }
 
 func (t *trouble) causes() string {

@@ -25,17 +25,18 @@ var (
 // A watcher carries out a connection plan, and gives the client the changes of the current stream.
 // One goroutine owns its members; the goroutines of requests send it functions to run.
 type watcher struct {
-	client      *Client
-	environment string
-	staleAfter  time.Duration
-	plan        *connection.Plan
-	inbox       chan func()
+	client       *Client
+	environment  string
+	keepsStandby bool
+	plan         *connection.Plan
+	inbox        chan func()
+	ctx          context.Context // Ends the watcher, but not its streams.
+	stop         context.CancelFunc
 
 	current       *session // Carries the client's flags, or is nil.
 	snapshots     uint64
 	needsSnapshot bool // Set from an unusable edit until the next snapshot.
 	trouble       trouble
-	staleAt       time.Time // Zero while the client is in sync or already stale.
 
 	warnedExpiry int64
 	warnedAt     time.Time
@@ -49,20 +50,22 @@ func newWatcher(c *Client, config Config) *watcher {
 		Discovers:     !config.DisableDiscovery,
 		HomeStableFor: config.HomeStableFor,
 	}
+	ctx, stop := context.WithCancel(c.ctx)
 	return &watcher{
-		client:      c,
-		environment: config.Environment,
-		staleAfter:  config.StaleAfter,
-		plan:        connection.NewPlan(settings, newRandom()),
-		inbox:       make(chan func()),
+		ctx:          ctx,
+		stop:         stop,
+		client:       c,
+		environment:  config.Environment,
+		keepsStandby: !config.DisableStandby && config.HTTPClient == nil,
+		plan:         connection.NewPlan(settings, newRandom()),
+		inbox:        make(chan func()),
 	}
 }
 
 func (w *watcher) run() {
-	for ctx := w.client.ctx; ctx.Err() == nil; {
-		now := time.Now()
-		w.checkStaleness(now)
-		action := w.plan.Next(now)
+	for w.ctx.Err() == nil {
+		staleAt := w.announceStaleness()
+		action := w.plan.Next(time.Now())
 		switch {
 		case action.Dial != "":
 			w.dial(action.Dial)
@@ -70,17 +73,17 @@ func (w *watcher) run() {
 			w.probe(action.Probe)
 		default:
 			until := action.Until
-			if until.IsZero() || !w.staleAt.IsZero() && w.staleAt.Before(until) {
-				until = w.staleAt
+			if until.IsZero() || !staleAt.IsZero() && staleAt.Before(until) {
+				until = staleAt
 			}
-			if input, ok := waitFor(ctx, w.inbox, until, !until.IsZero()); ok {
+			if input, ok := waitFor(w.ctx, w.inbox, until, !until.IsZero()); ok {
 				input()
 			}
 		}
 	}
 }
 
-// post has the watcher's goroutine run input, unless ctx ends first.
+// post has the watcher's goroutine run input, unless ctx or the watcher ends first.
 func (w *watcher) post(ctx context.Context, input func()) {
 	select {
 	case w.inbox <- func() {
@@ -89,18 +92,30 @@ func (w *watcher) post(ctx context.Context, input func()) {
 		}
 	}:
 	case <-ctx.Done():
+	case <-w.ctx.Done():
+	}
+}
+
+// hurry connects now, unless the stream works. After a suspend, the timer of a silent stream is late.
+func (w *watcher) hurry() {
+	if w.current != nil && w.current.events.IsSilent() {
+		w.end(w.current, transport.ErrSilent)
+	}
+	if !w.isInSync() {
+		w.plan.Hurry()
 	}
 }
 
 func (w *watcher) dial(url string) {
-	s := &session{url: url, snapshots: w.snapshots, added: newSignal()}
+	s := &session{url: url, snapshots: w.snapshots}
 	if v := w.client.view.Load(); !w.needsSnapshot {
 		s.eventID, s.base = v.eventID, v.ruleset
 	}
 	s.ctx, s.cancel = context.WithCancel(w.client.ctx)
 	w.client.spawn(func() {
-		err := s.read(w.client, func(message stream.Message) {
+		err := s.read(w.client, func(message stream.Message, heardAt time.Time) {
 			w.post(s.ctx, func() {
+				s.heardAt = heardAt
 				if err := w.receive(s, message); err != nil {
 					w.end(s, err)
 				}
@@ -120,10 +135,13 @@ func (w *watcher) probe(url string) {
 		w.post(ctx, func() {
 			if err != nil {
 				w.plan.ProbeFailed(url)
-				return
+			} else {
+				w.plan.Probed(url, topology, roundTrip, time.Now())
 			}
-			w.plan.Probed(url, topology, roundTrip, time.Now())
-			w.client.update(func(v *view) { v.urls = w.plan.URLs() })
+			if w.current != nil && w.current.url == url {
+				w.current.isProbed = true
+			}
+			w.client.update(w.describe)
 		})
 	})
 }
@@ -147,6 +165,9 @@ func (w *watcher) receive(s *session, message stream.Message) error {
 	if commit != nil {
 		return w.commit(s, commit)
 	}
+	if err == nil && w.isInSync() {
+		w.client.update(w.describe)
+	}
 	return err
 }
 
@@ -160,16 +181,29 @@ func (w *watcher) adopt(s *session, hello stream.Status) bool {
 	if !w.plan.Connected(s.url, hello.Node, hello.Region, time.Now()) {
 		return false
 	}
+	var calmUntil time.Time
+	if s.url == w.plan.Standby && !w.isInSync() {
+		calmUntil = time.Now().Add(connection.Between(calmMin, calmMax, newRandom()))
+	}
+	w.plan.Calm(calmUntil)
 	if w.current != nil {
 		w.current.cancel()
 	}
+	w.dropStandby()
 	var floor uint64
 	if v := w.client.view.Load(); v.eventID != s.eventID {
 		floor = v.revision()
 	}
 	w.current, s.receiver = s, stream.NewReceiver(w.environment, s.eventID != "", floor, s.base)
 	s.base = nil
-	w.client.update(func(v *view) { v.node, v.urls = Node{s.url, hello.Node, hello.Region}, w.plan.URLs() })
+	var acknowledger *acknowledger
+	if hello.Stream != "" {
+		acknowledger = w.client.startAcknowledger(s.ctx, s.events, hello.Stream)
+	}
+	w.client.update(func(v *view) {
+		v.node, v.acknowledger, v.calmUntil = Node{s.url, hello.Node, hello.Region}, acknowledger, calmUntil
+		w.describe(v)
+	})
 	return true
 }
 
@@ -186,34 +220,31 @@ func (w *watcher) hear(s *session, message stream.Message) {
 	w.checkExpiry(s.expiry)
 	if w.isInSync() {
 		w.endTrouble(true)
-		if w.client.view.Load().state != StateLive {
-			w.client.update(func(v *view) { v.setState(StateLive) })
-		}
 	}
+	w.client.update(w.describe)
 }
 
 func (w *watcher) commit(s *session, commit *stream.Commit) error {
 	v := w.client.view.Load()
-	state := StateLive
 	switch {
 	case v.ruleset != nil && v.ruleset.Size() > stream.DefinitionsMax && !commit.IsSnapshot:
 		return errTooLarge
 	case !s.isCutOff:
 		w.endTrouble(commit.ID != v.eventID)
-	case v.ruleset == nil:
-		state = StateStale
-	case commit.IsSnapshot:
+	case v.ruleset != nil && commit.IsSnapshot:
 		return errCutOff
-	default:
-		state = v.state
 	}
 	if commit.IsSnapshot {
 		w.snapshots++
 		w.needsSnapshot = false
 	}
-	w.client.publish(commit.Update, commit.ID, state)
-	if commit.IsUrgent || commit.Size() > 0 {
-		s.acknowledge(commit.Revision, commit.IsUrgent)
+	w.client.publish(commit.Update, commit.ID, w.describe)
+	if v.acknowledger != nil {
+		v.acknowledger.add(commit)
+	}
+	if w.keepsStandby && !s.hasStandby {
+		s.hasStandby = true
+		w.client.spawn(func() { w.keepStandby(s.ctx) })
 	}
 	return nil
 }
@@ -233,12 +264,28 @@ func (w *watcher) end(s *session, cause error) {
 			w.client.tell(Failed, problem)
 		}
 	}
-	w.client.update(func(v *view) {
-		v.urls, v.causes, v.refusal = urls, w.trouble.causes(), w.trouble.refusal(urls)
-		if wasCurrent {
-			v.node = Node{}
-		}
-	})
+	w.client.update(w.describe)
+}
+
+// describe writes the state of the connections into a view.
+func (w *watcher) describe(v *view) {
+	s, urls := w.current, w.plan.URLs()
+	v.urls, v.causes, v.refusal = urls, w.trouble.causes(), w.trouble.refusal(urls)
+	if s == nil {
+		v.node, v.acknowledger, v.isInSync, v.isCutOff = Node{}, nil, false, w.trouble.isCutOff(urls)
+	} else {
+		// A move stays in sync while its new stream catches up.
+		v.isInSync = (v.isInSync || s.receiver.HasCommitted()) && !s.isCutOff
+		v.isCutOff = s.isCutOff && s.isProbed && w.trouble.hasTried(urls[1:])
+		v.refusal = nil
+	}
+	switch {
+	case w.isInSync():
+		v.heardAt = s.heardAt
+		v.setState(StateLive)
+	case v.state == StateNotReady, v.state == StateLive && s == nil && w.trouble.isTokenRefused(urls):
+		v.setState(StateStale)
+	}
 }
 
 func (w *watcher) isInSync() bool {
@@ -250,7 +297,6 @@ func (w *watcher) isInSync() bool {
 func (w *watcher) endTrouble(hasProgressed bool) {
 	if w.trouble.failures != nil {
 		w.trouble = trouble{}
-		w.client.update(func(v *view) { v.causes, v.refusal = "", nil })
 		w.client.resolve(ErrUnavailable, ErrUnauthorized, ErrRefused)
 	}
 	if hasProgressed {
@@ -258,17 +304,17 @@ func (w *watcher) endTrouble(hasProgressed bool) {
 	}
 }
 
-func (w *watcher) checkStaleness(now time.Time) {
-	switch state := w.client.view.Load().state; {
-	case w.isInSync() || state == StateNotReady || state == StateStale:
-		w.staleAt = time.Time{}
-	case w.staleAt.IsZero():
-		w.staleAt = now.Add(w.staleAfter)
-	case !now.Before(w.staleAt):
-		w.staleAt = time.Time{}
+// announceStaleness tells subscribers and the log if the flags have become stale. Otherwise it returns
+// when they will, or zero.
+func (w *watcher) announceStaleness() time.Time {
+	v := w.client.view.Load()
+	if left, ages := v.timeToStale(); ages && left > 0 {
+		return time.Now().Add(left)
+	} else if ages {
 		w.client.update(func(v *view) { v.setState(StateStale) })
-		w.client.log.Printf("bandera: the flags are stale: no up-to-date node for %v", w.staleAfter)
+		w.client.log.Warn(fmt.Sprint("bandera: the flags are stale: no up-to-date node for ", v.staleAfter))
 	}
+	return time.Time{}
 }
 
 // checkExpiry warns once a day of a token that expires soon.

@@ -25,6 +25,9 @@ func (c *Client) worker(user *EvaluationContext) *worker {
 	to := &w.Context
 	to.TargetingKey, to.Company, to.Plan = user.TargetingKey, user.Company, user.Plan
 	to.Role, to.Region, to.Attributes = user.Role, user.Region, user.Attributes
+	if len(to.Attributes) > 0 {
+		to.FillFields()
+	}
 	fill(&to.TargetingKey, c.defaults.TargetingKey)
 	fill(&to.Company, c.defaults.Company)
 	fill(&to.Plan, c.defaults.Plan)
@@ -53,7 +56,13 @@ func (c *Client) evaluate(key string, user *EvaluationContext) (evaluation.Resul
 				w.countEvaluation(result)
 			}
 		}
+		if w.Unreadable != "" {
+			c.noteUnreadable(key, w.Unreadable)
+		}
 		c.workers.Put(w)
+	}
+	if counts && result.Failure != nil {
+		c.noteFailure(key, result.Failure)
 	}
 	if counts && c.records != nil {
 		c.records.addEvaluation(*user, newDetails[any](key, result, v, nil, asAny))

@@ -34,6 +34,8 @@ func TestAnInvalidConfigurationNamesItsSetting(t *testing.T) {
 		"BANDERA_SDK_TOKEN)":     func(c *bandera.Config) { c.Token += "\nHost: x" },
 		"BANDERA_SDK_TOKEN_FILE": func(c *bandera.Config) { c.TokenFile = missing + token },
 		"BANDERA_CA":             func(c *bandera.Config) { c.URLs, c.CAFile = []string{"HTTPS://127.0.0.1:1"}, missing },
+		"ExtraCAFile":            func(c *bandera.Config) { c.URLs, c.ExtraCAFile = []string{"https://127.0.0.1:1"}, missing },
+		"HTTPClient":             func(c *bandera.Config) { c.HTTPClient, c.CAFile = new(http.Client), missing },
 		"BANDERA_FLAG_FILE":      func(c *bandera.Config) { c.FlagFile = missing },
 		"StaleAfter":             func(c *bandera.Config) { c.StaleAfter = -1 },
 	} {
@@ -172,6 +174,26 @@ func TestANodeThatIsCutOffLeadsToAnother(t *testing.T) {
 	equal(t, []any{state, err}, []any{bandera.StateLive, nil})
 }
 
+func TestTheWaitEndsAtACutOffRelayWhoseNodesAreDown(t *testing.T) {
+	relay, down := newNode(t), newNode(t)
+	down.status.Store(http.StatusServiceUnavailable)
+	relay.topology.Store(encode(object{"nodes": []object{{"id": 2, "web_url": down.URL}}}))
+	client, ctx := start(t, relay.config()), patiently(t)
+	receive(t, relay.streams).text <- hello(`, "stale": true`) + snapshot(1, everybody)
+	state, err := client.WaitUntilReady(ctx)
+	equal(t, []any{state, err, ctx.Err()}, []any{bandera.StateStale, nil, nil})
+}
+
+func TestAFarRevisionDoesNotHideANearOne(t *testing.T) {
+	n := newNode(t)
+	client, _ := n.serve(t, n.config())
+	for _, revision := range []uint64{99, 2} {
+		go client.WaitForRevision(patiently(t), revision)
+		for receive(t, n.acknowledgements)["wanted"] != float64(revision) {
+		}
+	}
+}
+
 func TestAMoveHomeRepeatsNoOldValue(t *testing.T) {
 	away, home := newNode(t), newNode(t)
 	for id, n := range []*node{away, home} {
@@ -197,9 +219,9 @@ func TestAMoveHomeRepeatsNoOldValue(t *testing.T) {
 	receive(t, old.ended)
 }
 
-func TestAnAcknowledgementFindsItsNodeBehindALoadBalancer(t *testing.T) {
+func TestAMisdirectedAcknowledgementIsRepeated(t *testing.T) {
 	n := newNode(t)
-	n.misdirections.Store(5)
+	n.misdirections.Store(2)
 	n.serve(t, n.config())
 	acknowledgement := receive(t, n.acknowledgements)
 	equal(t, []any{acknowledgement["stream"], acknowledgement["revision"]}, []any{"s1", 1.0})

@@ -187,3 +187,27 @@ func TestAnyOutagesEndAtHome(t *testing.T) {
 		}
 	}
 }
+
+func TestTheStandbyIsDialedFirstAndProbesWait(t *testing.T) {
+	s := simulate(1, connection.Settings{Discovers: true}, millisecond, millisecond, millisecond)
+	s.run(time.Second)
+	equal(t, s.plan.NextChoice(""), "https://CO")
+	s.plan.Standby, s.probes = s.plan.NextChoice("https://CO"), 0
+	s.plan.Calm(s.now.Add(3 * time.Second))
+	s.setDown("https://MX", true)
+	s.run(2 * time.Second)
+	equal(t, fmt.Sprint(s.current, " ", s.probes), "https://AR 0")
+	s.run(2 * time.Second)
+	equal(t, s.probes, 1)
+}
+
+func TestHurryShortensABackoffButNoRetryAfter(t *testing.T) {
+	s := simulate(1, connection.Settings{}, millisecond, millisecond, millisecond)
+	for _, retryAfter := range []time.Duration{0, time.Minute} {
+		for i := 0; i < 10; i++ {
+			s.plan.Failed("https://MX", retryAfter, s.now)
+		}
+		s.plan.Hurry()
+		equal(t, s.plan.Next(s.now).Until, s.now.Add(retryAfter+250*millisecond))
+	}
+}

@@ -2,6 +2,7 @@ package tests
 
 import (
 	"context"
+	"database/sql"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -66,6 +67,8 @@ func TestNativeAttributes(t *testing.T) {
 	others := map[string][]any{
 		is("x", "cidr", `"10.0.0.0/8"`): {net.IPv4(10, 1, 2, 3), netip.MustParseAddr("10.1.2.3"), []net.IP{net.IPv4(10, 0, 0, 1)}},
 		is("/x/a/b", "in", `1`):         {map[tier]map[string]seats{"a": {"b": 1}}, &settings{"a": object{"b": 1}}},
+		is("x", "in", `"a", 1`):         {sql.NullString{String: "a", Valid: true}, &sql.NullInt32{Int32: 1, Valid: true}},
+		is("/x/a", "in", `1`):           {map[any]any{"a": 1}},
 		is("x", "exists", ``):           {struct{}{}, math.NaN(), make(chan int), []int{}},
 	}
 	for _, cases := range []map[string][]any{nativeAttributes, others} {
@@ -82,7 +85,7 @@ func TestNativeAttributes(t *testing.T) {
 func TestAttributesWithoutAValueAreMissing(t *testing.T) {
 	var cycle any
 	cycle = &cycle
-	for i, x := range []any{nil, (*int)(nil), (*time.Time)(nil), cycle, json.Number("many"), panicky{}} {
+	for i, x := range []any{nil, (*int)(nil), (*time.Time)(nil), cycle, json.Number("many"), panicky{}, sql.NullString{}} {
 		if meets(is("x", "exists", ``), x) {
 			t.Errorf("value %d exists", i)
 		}
@@ -122,6 +125,42 @@ func TestFieldsOfAnObjectBecomeText(t *testing.T) {
 func TestAContextCarriesAUser(t *testing.T) {
 	equal(t, bandera.FromContext(bandera.NewContext(context.Background(), ana)), ana)
 	equal(t, bandera.FromContext(context.Background()), user{})
+}
+
+func TestGettersTakeTheUserOfAContext(t *testing.T) {
+	flags := bandera.NewInMemory()
+	for key, value := range (object{"b": true, "s": "x", "n": 2, "o": []any{"x"}}) {
+		flags.SetFor(key, ana, value)
+	}
+	ctx, cancel := context.WithCancel(bandera.NewContext(context.Background(), ana))
+	cancel()
+	want, c := []any{true, "x", int64(2), 2.0, []any{"x"}}, flags.Client
+	equal(t, []any{
+		bandera.BoolFlag{Key: "b"}.ValueContext(ctx, c), bandera.StringFlag{Key: "s"}.ValueContext(ctx, c),
+		bandera.IntFlag{Key: "n"}.ValueContext(ctx, c), bandera.FloatFlag{Key: "n"}.ValueContext(ctx, c),
+		bandera.ObjectFlag{Key: "o"}.ValueContext(ctx, c),
+	}, want)
+	equal(t, []any{
+		c.BoolDetailsContext(ctx, "b", false).Value, c.StringDetailsContext(ctx, "s", "").Value,
+		c.IntDetailsContext(ctx, "n", 0).Value, c.FloatDetailsContext(ctx, "n", 0).Value, c.ObjectDetailsContext(ctx, "o", nil).Value,
+	}, want)
+	equal(t, c.IsEnabledContext(ctx, "b"), true)
+	c.TrackContext(ctx, bandera.Event{Name: "order"})
+	equal(t, flags.Events()[0].User, ana)
+}
+
+func TestAttributesFillEmptyFields(t *testing.T) {
+	n := newNode(t)
+	config := n.config()
+	config.DefaultContext = user{Plan: "BASIC", Attributes: object{"company": 7}}
+	client, _ := n.serve(t, config, flag("f", `"rollout_percentage": 100, "target_plans": ["PREMIUM"]`))
+	premium := user{Attributes: object{"plan": tier("PREMIUM")}}
+	equal(t, client.IsEnabled("f", premium), true)
+	row := n.flush(t, client).Usage[0]
+	equal(t, []string{row.Plan, row.Company}, []string{"PREMIUM", "7"})
+	equal(t, client.IsEnabled("f", premium.In(bandera.NewContext(context.Background(), user{Plan: "FREE"}))), true)
+	premium.Plan = "FREE"
+	equal(t, client.IsEnabled("f", premium), false)
 }
 
 func TestTheDefaultContextFillsGaps(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
-	"time"
 
 	"bandera.example/sdk/internal/evaluation"
 	"bandera.example/sdk/internal/stream"
@@ -60,6 +59,15 @@ func TestReaderLimitsAnEventButNotAStream(t *testing.T) {
 	for _, text := range []string{strings.Repeat("data: 123\n", 100), strings.Repeat("data\n", 100), strings.Repeat("x", 100)} {
 		_, err := readAll(strings.NewReader(text), 50)
 		equal(t, errors.Is(err, stream.ErrMalformed), true)
+	}
+}
+
+func TestACommentCanEndAStream(t *testing.T) {
+	reader := stream.NewReader(strings.NewReader("data: 1\n\n: ping\ndata: 2\n\n"), 50)
+	reader.OnComment = func() error { return io.ErrNoProgress }
+	for _, want := range []error{nil, io.ErrNoProgress} {
+		_, err := reader.Next()
+		equal(t, err, want)
 	}
 }
 
@@ -182,30 +190,6 @@ func TestStreamsThatAreCutAnywhereGiveOnlyStatesOfTheNode(t *testing.T) {
 			}
 		}
 	}
-}
-
-func TestOnlyUrgentAcknowledgementsSkipTheInterval(t *testing.T) {
-	var plan stream.Acknowledgements
-	at := func(milliseconds int64) time.Time { return time.UnixMilli(1_000_000 + milliseconds) }
-	due := func() any {
-		if moment, isPending := plan.Due(); isPending {
-			return moment
-		}
-		return nil
-	}
-	equal(t, due(), nil)
-	plan.Add(1, false, at(0))
-	equal[any](t, due(), at(0))
-	plan.Take(at(0))
-	plan.Add(2, false, at(10))
-	equal[any](t, due(), at(1_000))
-	plan.Add(3, true, at(20))
-	equal[any](t, due(), at(10))
-
-	revision, oldest := plan.Take(at(20))
-	equal(t, []any{revision, oldest, due()}, []any{uint64(3), at(10), nil})
-	plan.Retry(oldest)
-	equal[any](t, due(), at(1_020))
 }
 
 func FuzzStream(f *testing.F) {

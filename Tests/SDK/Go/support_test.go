@@ -180,7 +180,10 @@ func (n *node) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case n.misdirections.Add(-1) >= 0:
 		w.WriteHeader(http.StatusMisdirectedRequest)
 	default:
-		n.acknowledgements <- decode[object](r.Body)
+		select {
+		case n.acknowledgements <- decode[object](r.Body):
+		default: // The test does not read them.
+		}
 	}
 }
 
@@ -193,18 +196,19 @@ func (n *node) stream(w http.ResponseWriter, r *http.Request) {
 	stream := &response{r.Header, make(chan string, 100), r.Context().Done()}
 	n.streams <- stream
 	w.Header().Set("Content-Type", "text/event-stream")
-	// Comments keep a slow test from looking like a silent node.
-	comments := time.NewTicker(time.Second)
-	defer comments.Stop()
-	for {
+	// These keep a slow test from looking like a silent node. No event may precede the hello.
+	fillers := time.NewTicker(time.Second)
+	defer fillers.Stop()
+	for filler := ":\n"; ; {
 		select {
 		case text, isOpen := <-stream.text:
 			if !isOpen {
 				return
 			}
 			fmt.Fprint(w, text)
-		case <-comments.C:
-			fmt.Fprint(w, ":\n")
+			filler = event("filler", "", "{}")
+		case <-fillers.C:
+			fmt.Fprint(w, filler)
 		case <-stream.ended:
 			return
 		}
@@ -254,6 +258,7 @@ type report struct {
 		Flag, Variant string
 		Keys          []string
 	}
+	Failures      []failure
 	Observations  []observation
 	Events        []rawEvent
 	EventsDropped int `json:"events_dropped"`
@@ -267,8 +272,20 @@ type observation struct {
 	Count, Dropped                 uint64
 }
 
+type failure struct {
+	Flag, Code string
+	Count      int
+}
+
+// merge counts a repeated report once, as a cluster does.
 func merge(reports []report) (all report) {
+	seen := map[string]bool{}
 	for _, r := range reports {
+		if seen[r.ID] {
+			continue
+		}
+		seen[r.ID] = true
+		all.Failures = append(all.Failures, r.Failures...)
 		all.Dropped += r.Dropped
 		all.Usage, all.Users = append(all.Usage, r.Usage...), append(all.Users, r.Users...)
 		all.Observations = append(all.Observations, r.Observations...)

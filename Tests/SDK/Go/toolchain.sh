@@ -10,6 +10,7 @@ export GOPROXY=off GOFLAGS="-mod=mod -buildvcs=false" GOTOOLCHAIN=local GOWORK=o
 export GOCACHE="$output/cache" GOPATH="$output/path"
 
 # Builds a package, with the race detector if BANDERA_RACE is 1, and replaces the shell by it.
+# Further arguments go to the program.
 build_and_run() {
     local program="$output/${1##*/}" options=()
     if [[ "${BANDERA_RACE:-}" == 1 ]]; then
@@ -18,5 +19,5 @@ build_and_run() {
     fi
     mkdir -p "$output"
     (cd "$tests" && flock "$output/lock" go build "${options[@]}" -o "$program" "$1") >&2
-    exec "$program"
+    exec "$program" "${@:2}"
 }

@@ -156,7 +156,7 @@ type ledger struct {
 }
 
 func newLedger() ledger {
-	return ledger{usage.NewRecorder(func() int64 { return 1 }, usage.NewOutbox("raw")), usage.NewOutbox("test")}
+	return ledger{usage.NewRecorder(func() int64 { return 1 }, usage.NewOutbox("raw", "")), usage.NewOutbox("test", "")}
 }
 
 func (l ledger) record(fill func(*usage.Buffer)) {
@@ -231,4 +231,16 @@ func TestObservationsAddUpUnlessTheirTimeMatters(t *testing.T) {
 		{Unit: "a", Event: "large", Time: 3, Count: 1, Sum: 1 << 52},
 		{Flag: "f", Dropped: 1},
 	})
+}
+
+func TestUnconfirmedReportsAreBoundedAndExpire(t *testing.T) {
+	outbox, now := usage.NewOutbox("test", ""), time.Unix(1e9, 0)
+	for large := (&usage.Report{Body: make([]byte, 1<<20)}); outbox.CanKeep(large, now); now = now.Add(time.Second) {
+		outbox.Keep(large, now)
+	}
+	equal(t, now, time.Unix(1e9+8, 0))
+	outbox.Repeat(time.Unix(1e9+20, 0))
+	outbox.Repeat(time.Unix(1e9+20, 0))
+	added, _ := outbox.Progress()
+	equal(t, []any{added, outbox.First().IsRepetition}, []any{uint64(3), true})
 }

@@ -3,23 +3,19 @@ package openfeature
 
 import (
 	"context"
-	"time"
+	"errors"
 
 	bandera "bandera.example/sdk"
+	"bandera.example/sdk/internal/provider"
 	of "github.com/open-feature/go-sdk/openfeature"
 )
 
-const (
-	name        = "Bandera"
-	initTimeout = 5 * time.Second
-)
+const name = "Bandera"
 
 // A Provider evaluates flags with a Bandera client, and has its events and its tracking.
 type Provider struct {
-	client *bandera.Client
+	core   *provider.Core
 	events chan of.Event
-	done   context.Context
-	stop   context.CancelFunc
 }
 
 var (
@@ -29,10 +25,18 @@ var (
 	_ of.Tracker                  = (*Provider)(nil)
 )
 
-// NewProvider returns a provider that owns client: its shutdown closes the client.
+// NewProvider returns a provider that uses client. Its shutdown flushes the client, and leaves it open.
 func NewProvider(client *bandera.Client) *Provider {
-	p := &Provider{client: client, events: make(chan of.Event)}
-	p.done, p.stop = context.WithCancel(context.Background())
+	p := &Provider{events: make(chan of.Event)}
+	p.core = provider.Borrowing(client, p.emit)
+	return p
+}
+
+// NewProviderFromConfig returns a provider that creates a client when it is initialized, and closes it
+// at its shutdown.
+func NewProviderFromConfig(config bandera.Config) *Provider {
+	p := &Provider{events: make(chan of.Event)}
+	p.core = provider.Owning(config, p.emit)
 	return p
 }
 
@@ -52,99 +56,74 @@ func (p *Provider) Init(user of.EvaluationContext) error {
 
 // InitWithContext waits for flags until the deadline of ctx, or for five seconds if it has none.
 func (p *Provider) InitWithContext(ctx context.Context, _ of.EvaluationContext) error {
-	if _, hasDeadline := ctx.Deadline(); !hasDeadline {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, initTimeout)
-		defer cancel()
+	err := p.core.Init(ctx)
+	if provider.StatusAfter(err) == provider.Fatal {
+		return errors.Join(err, &of.ProviderInitError{ErrorCode: of.ProviderFatalCode, Message: "check the token and the settings"})
 	}
-	_, err := p.client.WaitUntilReady(ctx)
-	notifications, _ := p.client.Subscribe()
-	go p.forward(notifications, err == nil)
 	return err
 }
 
-// Shutdown closes the client.
+// Shutdown calls [Provider.ShutdownWithContext].
 func (p *Provider) Shutdown() { _ = p.ShutdownWithContext(context.Background()) }
 
-// ShutdownWithContext closes the client, which takes at most a second.
-func (p *Provider) ShutdownWithContext(context.Context) error {
-	p.stop()
-	return p.client.Close()
+// ShutdownWithContext sends the last report. The provider can then be initialized again.
+func (p *Provider) ShutdownWithContext(ctx context.Context) error { return p.core.Shutdown(ctx) }
+
+var eventTypes = map[provider.Kind]of.EventType{
+	provider.Ready:   of.ProviderReady,
+	provider.Changed: of.ProviderConfigChange,
+	provider.Stale:   of.ProviderStale,
 }
 
-var eventTypes = map[bandera.Kind]of.EventType{
-	bandera.Ready:   of.ProviderReady,
-	bandera.Changed: of.ProviderConfigChange,
-	bandera.Stale:   of.ProviderStale,
-	bandera.Failed:  of.ProviderError,
-}
-
-// forward omits the first notification if OpenFeature has already announced it.
-func (p *Provider) forward(notifications <-chan bandera.Notification, isAnnounced bool) {
-	for n := range notifications {
-		eventType, ok := eventTypes[n.Kind]
-		isRepeated := isAnnounced && n.Kind == bandera.Ready
-		if isAnnounced = false; !ok || isRepeated {
-			continue
-		}
-		event := of.Event{ProviderName: name, EventType: eventType}
-		event.FlagChanges = n.Flags
-		if n.Err != nil {
-			event.Message, event.ErrorCode = n.Err.Message, of.GeneralCode
-		}
-		select {
-		case p.events <- event:
-		case <-p.done.Done():
-			return
-		}
+func (p *Provider) emit(ctx context.Context, event provider.Event) {
+	converted := of.Event{ProviderName: name, EventType: eventTypes[event.Kind]}
+	converted.FlagChanges = event.Flags
+	select {
+	case p.events <- converted:
+	case <-ctx.Done():
 	}
 }
 
-// Track counts an event. The attribute flag of details names the flag of a built-in event, and
-// the attribute metadata can be a map[string]any.
+// Track counts an event. The attributes flag and variant of details belong to a built-in event. The
+// other attributes become its metadata.
 func (p *Provider) Track(ctx context.Context, event string, user of.EvaluationContext, details of.TrackingEventDetails) {
-	converted := bandera.EvaluationContextOf(user.Attributes())
-	if key := user.TargetingKey(); key != "" {
-		converted.TargetingKey = key
-	}
-	attributes := details.Attributes()
-	metadata, _ := attributes["metadata"].(map[string]any)
-	p.client.TrackWithMetadata(bandera.EventOf(event, details.Value(), attributes), converted.In(ctx), metadata)
+	converted := bandera.EvaluationContext{TargetingKey: user.TargetingKey(), Attributes: user.Attributes()}
+	p.core.Track(ctx, event, converted, details.Value(), details.Attributes())
 }
 
 // BooleanEvaluation evaluates a Boolean flag.
 func (p *Provider) BooleanEvaluation(
 	ctx context.Context, flag string, fallback bool, user of.FlattenedContext,
 ) of.BoolResolutionDetail {
-	return resolution(p.client.BoolDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
+	return resolution(provider.Evaluate(ctx, p.core, (*bandera.Client).BoolDetails, flag, user, fallback))
 }
 
 // StringEvaluation evaluates a string flag.
 func (p *Provider) StringEvaluation(
 	ctx context.Context, flag string, fallback string, user of.FlattenedContext,
 ) of.StringResolutionDetail {
-	return resolution(p.client.StringDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
+	return resolution(provider.Evaluate(ctx, p.core, (*bandera.Client).StringDetails, flag, user, fallback))
 }
 
 // IntEvaluation evaluates a flag with whole numbers.
 func (p *Provider) IntEvaluation(
 	ctx context.Context, flag string, fallback int64, user of.FlattenedContext,
 ) of.IntResolutionDetail {
-	return resolution(p.client.IntDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
+	return resolution(provider.Evaluate(ctx, p.core, (*bandera.Client).IntDetails, flag, user, fallback))
 }
 
 // FloatEvaluation evaluates a number flag.
 func (p *Provider) FloatEvaluation(
 	ctx context.Context, flag string, fallback float64, user of.FlattenedContext,
 ) of.FloatResolutionDetail {
-	return resolution(p.client.FloatDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
+	return resolution(provider.Evaluate(ctx, p.core, (*bandera.Client).FloatDetails, flag, user, fallback))
 }
 
 // ObjectEvaluation evaluates a flag with objects or lists.
 func (p *Provider) ObjectEvaluation(
 	ctx context.Context, flag string, fallback any, user of.FlattenedContext,
 ) of.InterfaceResolutionDetail {
-	return resolution(p.client.ObjectDetails(flag, bandera.EvaluationContextOf(user).In(ctx), fallback))
+	return resolution(provider.Evaluate(ctx, p.core, (*bandera.Client).ObjectDetails, flag, user, fallback))
 }
 
 func resolution[T any](d bandera.Details[T]) of.GenericResolutionDetail[T] {

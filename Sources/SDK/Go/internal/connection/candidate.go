@@ -25,7 +25,12 @@ func Backoff(failures int, random *rand.Rand) time.Duration {
 	if full > backoffMax {
 		full = backoffMax
 	}
-	return full - time.Duration(random.Int63n(int64(full/2)+1))
+	return full - Between(0, full/2, random)
+}
+
+// Between returns a random duration from shortest to longest.
+func Between(shortest, longest time.Duration, random *rand.Rand) time.Duration {
+	return shortest + time.Duration(random.Int63n(int64(longest-shortest)+1))
 }
 
 // A candidate is a URL, and what the client knows of the node behind it.
@@ -46,6 +51,7 @@ type candidate struct {
 	distance     distance
 	failures     int
 	notBefore    time.Time
+	soonest      time.Time // The limit to which Hurry advances notBefore.
 	healthySince time.Time // Zero after a failure.
 	lastProbe    time.Time
 	pauseFactor  float64 // Keeps the probes of many clients apart.

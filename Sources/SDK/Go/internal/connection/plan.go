@@ -15,6 +15,8 @@ const (
 
 	dialsMax  = 4
 	raceDelay = 250 * time.Millisecond
+	// hurriedBackoff limits the dials of an application that waits in each of its requests.
+	hurriedBackoff = 250 * time.Millisecond
 )
 
 // Settings configure a plan.
@@ -46,6 +48,9 @@ type Action struct {
 // from home, the plan probes nodes, and moves home or to one that is clearly nearer. A stream is
 // replaced only after its successor has answered.
 type Plan struct {
+	// Standby is the URL with an idle connection, which is dialed first, or "".
+	Standby string
+
 	settings   Settings
 	random     *rand.Rand
 	home       string
@@ -58,6 +63,7 @@ type Plan struct {
 	isProbing    bool
 	nextRace     time.Time
 	nextTopology time.Time
+	calmUntil    time.Time
 }
 
 // NewPlan returns a plan without a stream.
@@ -116,9 +122,34 @@ func (p *Plan) Failed(url string, retryAfter time.Duration, now time.Time) {
 	c.healthySince, c.distance.streak = time.Time{}, 0
 	wait := Backoff(c.failures, p.random)
 	if retryAfter > wait {
-		wait = retryAfter + time.Duration(p.random.Int63n(int64(retryAfter/2)+1))
+		wait = retryAfter + Between(0, retryAfter/2, p.random)
 	}
-	c.notBefore, p.nextRace = now.Add(wait), now
+	c.notBefore, c.soonest, p.nextRace = now.Add(wait), now.Add(retryAfter+hurriedBackoff), now
+	if url == p.Standby {
+		p.Standby = ""
+	}
+}
+
+// Hurry shortens the current backoffs, because the application waits. A Retry-After still applies.
+func (p *Plan) Hurry() {
+	for _, c := range p.candidates {
+		if c.soonest.Before(c.notBefore) {
+			c.notBefore = c.soonest
+		}
+	}
+}
+
+// Calm postpones probes and moves, as long as the current stream works.
+func (p *Plan) Calm(until time.Time) { p.calmUntil = until }
+
+// NextChoice returns the best healthy URL beside the current one, or "". The avoided URL comes last.
+func (p *Plan) NextChoice(avoided string) (url string) {
+	for _, c := range p.ranked() {
+		if c != p.current && !c.isLagging && !c.isUnreachable && (url == "" || url == avoided) {
+			url = c.url
+		}
+	}
+	return url
 }
 
 // SetCutOff notes whether the current node is cut off. While it is, the plan looks for another.
@@ -136,6 +167,9 @@ func (p *Plan) Next(now time.Time) Action {
 	}
 	if p.isProbing || p.destination != nil {
 		return Action{}
+	}
+	if now.Before(p.calmUntil) {
+		return Action{Until: p.calmUntil}
 	}
 	if p.destination = p.betterCandidate(now); p.destination != nil {
 		p.destination.isDialing = true
@@ -171,7 +205,7 @@ func (p *Plan) nextDial(now time.Time) Action {
 			if earliest.IsZero() || c.notBefore.Before(earliest) {
 				earliest = c.notBefore
 			}
-		case best == nil:
+		case best == nil || c.url == p.Standby:
 			best = c
 		}
 	}

@@ -87,5 +87,8 @@ func (e *Evaluator) compare(m matcher, v value) verdict {
 	if v.kind == kindList {
 		return e.anyElement(m)
 	}
+	if v.kind == kindObject {
+		e.Unreadable = e.attribute
+	}
 	return m.match(e, v)
 }

@@ -31,6 +31,8 @@ type Evaluator struct {
 	Defaults map[string]any
 	// Clock returns the time in milliseconds since 1970.
 	Clock func() int64
+	// Unreadable names an attribute that the last evaluation could not compare, or is empty.
+	Unreadable string
 
 	ruleset        *Ruleset
 	steps          int
@@ -38,7 +40,10 @@ type Evaluator struct {
 	now            int64
 	hasNow         bool
 	reachedRollout bool
-	readsTime      bool // As in the reference that was looked up last.
+
+	// As in the reference that was looked up last.
+	attribute string
+	readsTime bool
 
 	list    any      // The slice or array that was converted last, possibly behind pointers.
 	digits  [32]byte // The text of the number that is being compared.
@@ -49,6 +54,7 @@ type Evaluator struct {
 // Evaluate returns the result of a flag for e.Context.
 func (e *Evaluator) Evaluate(ruleset *Ruleset, key string) Result {
 	e.ruleset, e.steps, e.failure, e.hasNow, e.reachedRollout = ruleset, stepsMax, nil, false, false
+	e.Unreadable = ""
 	flag := ruleset.Flag(key)
 	result := e.evaluate(flag, 0)
 	if e.failure != nil {

@@ -2,6 +2,7 @@ package evaluation
 
 import (
 	"bytes"
+	"database/sql/driver"
 	"encoding"
 	"encoding/json"
 	"reflect"
@@ -31,19 +32,33 @@ func receiver(v reflect.Value) reflect.Value {
 	return v
 }
 
-// marshaled returns the decoded JSON form of a marshaler, or nil if its method fails or panics.
+// isNullable reports whether a value is a sql.NullString or one of its siblings.
+func isNullable(v reflect.Value) bool {
+	return v.Type().PkgPath() == "database/sql" && strings.HasPrefix(v.Type().Name(), "Null")
+}
+
+// unreadable stands for a value without a JSON form. It is a missing attribute.
+type unreadable struct{}
+
+// marshaled returns the decoded JSON form of a marshaler, or the content of a nullable value. It is
+// unreadable if the method fails or panics.
 func marshaled(v reflect.Value) (decoded any) {
 	defer func() { _ = recover() }()
+	decoded = unreadable{}
 	switch marshaler := receiver(v).Interface().(type) {
 	case json.Marshaler:
 		if data, err := marshaler.MarshalJSON(); err == nil {
 			decoder := json.NewDecoder(bytes.NewReader(data))
 			decoder.UseNumber()
-			_ = decoder.Decode(&decoded) // An error leaves it nil.
+			_ = decoder.Decode(&decoded) // An error leaves it unreadable.
 		}
 	case encoding.TextMarshaler:
 		if text, err := marshaler.MarshalText(); err == nil {
 			decoded = string(text)
+		}
+	case driver.Valuer:
+		if content, err := marshaler.Value(); err == nil {
+			decoded = content
 		}
 	}
 	return decoded

@@ -38,6 +38,9 @@ func (e *Evaluator) convert(native any) value {
 		return numberValue(typed)
 	case time.Time:
 		return e.convertTime(typed)
+	case unreadable:
+		e.Unreadable = e.attribute
+		return value{}
 	case []any, []string:
 		e.list = native
 		return value{kind: kindList}
@@ -79,6 +82,8 @@ func (e *Evaluator) convertReflected(v reflect.Value) value {
 		return stringValue(base64.StdEncoding.EncodeToString(v.Bytes()))
 	case v.Kind() == reflect.Slice || v.Kind() == reflect.Array:
 		return value{kind: kindList}
+	case isNullable(v):
+		return e.convert(marshaled(v))
 	default:
 		return value{kind: kindObject}
 	}
@@ -145,8 +150,13 @@ func (e *Evaluator) convertMember(object any, key string) value {
 
 // member returns the element of a map with string keys, the field of a struct, or nil.
 func member(object any, key string) any {
-	if object, ok := object.(map[string]any); ok {
+	switch object := object.(type) {
+	case map[string]any:
 		return object[key]
+	case map[any]any: // From YAML and session stores.
+		return object[key]
+	case unreadable:
+		return object
 	}
 	v := indirect(reflect.ValueOf(object))
 	switch {
@@ -154,9 +164,10 @@ func member(object any, key string) any {
 		return member(marshaled(v), key)
 	case v.Kind() == reflect.Struct:
 		return structMember(v, key)
-	}
-	if v.Kind() != reflect.Map || v.Type().Key().Kind() != reflect.String {
+	case v.Kind() != reflect.Map:
 		return nil
+	case v.Type().Key().Kind() != reflect.String:
+		return unreadable{}
 	}
 	if v.CanConvert(objectType) {
 		return v.Convert(objectType).Interface().(map[string]any)[key]
@@ -204,6 +215,9 @@ func (e *Evaluator) anyElement(m matcher) verdict {
 			element = e.convert(natives[i])
 		default:
 			element = e.convertReflected(elements.Index(i))
+		}
+		if element.kind == kindObject {
+			e.Unreadable = e.attribute
 		}
 		result = result.or(m.match(e, element))
 	}

@@ -86,7 +86,7 @@ func (e *Evaluator) lookUp(r *reference) value {
 		}
 		return value{}
 	}
-	e.readsTime = r.readsTime
+	e.attribute, e.readsTime = r.attribute, r.readsTime
 	native := e.Context.Attributes[r.attribute]
 	if e.Defaults != nil && isNil(native) {
 		native = e.Defaults[r.attribute]
@@ -103,20 +103,34 @@ func (e *Evaluator) lookUp(r *reference) value {
 
 // ContextOf returns the context that a JSON object describes. It keeps the map as the attributes.
 func ContextOf(object map[string]any) Context {
-	text := func(name string) string {
-		switch native := object[name].(type) {
-		case nil:
-			return ""
-		case string:
-			return native
-		default:
-			e := new(Evaluator)
-			text, _ := e.textOf(e.convert(native))
-			if e.failure != nil {
-				return "\xff" // An evaluation that reads the field must still fail.
-			}
-			return strings.Clone(text)
-		}
+	context := Context{Attributes: object}
+	context.FillFields()
+	return context
+}
+
+// FillFields sets each empty field to the attribute of its name.
+func (c *Context) FillFields() {
+	c.fillField(&c.TargetingKey, "targetingKey")
+	c.fillField(&c.Company, "company")
+	c.fillField(&c.Plan, "plan")
+	c.fillField(&c.Role, "role")
+	c.fillField(&c.Region, "region")
+}
+
+func (c *Context) fillField(field *string, name string) {
+	if *field == "" {
+		*field = fieldText(c.Attributes[name])
 	}
-	return Context{text("targetingKey"), text("company"), text("plan"), text("role"), text("region"), object}
+}
+
+func fieldText(native any) string {
+	if text, isString := native.(string); isString || native == nil {
+		return text
+	}
+	e := new(Evaluator)
+	text, _ := e.textOf(e.convert(native))
+	if e.failure != nil {
+		return "\xff" // An evaluation that reads the field must still fail.
+	}
+	return strings.Clone(text)
 }

@@ -28,13 +28,16 @@ type Event struct {
 
 // A Reader splits a stream into events.
 type Reader struct {
+	// OnComment is called for each comment, unless it is nil. Its error ends the stream.
+	OnComment func() error
+
 	source   *bufio.Reader
 	bytesMax int
 }
 
 // NewReader returns a reader that rejects events of more than bytesMax bytes.
 func NewReader(source io.Reader, bytesMax int) *Reader {
-	return &Reader{bufio.NewReader(source), bytesMax}
+	return &Reader{source: bufio.NewReader(source), bytesMax: bytesMax}
 }
 
 // Next returns the next event with data. It returns io.EOF only between events.
@@ -44,6 +47,9 @@ func (r *Reader) Next() (Event, error) {
 		line, err := r.line(r.bytesMax - len(event.Data))
 		if err == io.EOF && (len(line) > 0 || event.Data != nil) {
 			err = io.ErrUnexpectedEOF
+		}
+		if err == nil && r.OnComment != nil && bytes.HasPrefix(line, []byte(":")) {
+			err = r.OnComment()
 		}
 		if err != nil {
 			return Event{}, err

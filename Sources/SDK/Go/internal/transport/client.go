@@ -4,11 +4,9 @@ package transport
 import (
 	"bytes"
 	"context"
-	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptrace"
 	"net/url"
@@ -30,80 +28,74 @@ type Options struct {
 	// SDK is the language and the version, such as go/0.3.0.
 	SDK         string
 	Environment string
-	Region      string
+	Subscriber  Subscriber
 	Token       func(context.Context) (string, error)
 	// Authorities replaces the system's, unless it is nil.
 	Authorities *x509.CertPool
+	// HTTPClient sends all requests, unless it is nil.
+	HTTPClient *http.Client
+	// TrustSetting names the setting that mends a certificate error.
+	TrustSetting string
 }
 
 // A Client calls the nodes of one environment. It is safe for concurrent use.
 type Client struct {
-	sdk    string
-	path   string
-	tokens tokens
+	sdk          string
+	path         string
+	tokens       tokens
+	subscriber   Subscriber
+	trustSetting string
 	// topology is the path that lists the nodes, and the relays of the region.
 	topology string
 
-	// Transports follow no redirects. Acknowledgements have their own, whose connection stays with
-	// the right node behind a load balancer.
-	streams, calls, acknowledgements *http.Transport
+	// The only idle connection of streams is the standby.
+	streams, calls route
 }
 
 // NewClient returns a client without connections.
 func NewClient(options Options) *Client {
-	calls := &http.Transport{
-		Proxy:               secureProxy,
-		DialContext:         (&net.Dialer{Timeout: connectTimeout}).DialContext,
-		TLSClientConfig:     &tls.Config{RootCAs: options.Authorities, MinVersion: tls.VersionTLS12},
-		TLSHandshakeTimeout: connectTimeout,
-		IdleConnTimeout:     time.Minute,
-		DisableCompression:  true,
+	c := &Client{
+		sdk:          options.SDK,
+		path:         "/api/v1/environments/" + options.Environment,
+		tokens:       tokens{source: options.Token},
+		subscriber:   options.Subscriber,
+		trustSetting: options.TrustSetting,
+		topology:     "/api/v1/cluster/topology",
 	}
-	streams := calls.Clone()
-	streams.DisableKeepAlives = true
-	topology := "/api/v1/cluster/topology"
-	if options.Region != "" {
-		topology += "?" + url.Values{"environment": {options.Environment}, "region": {options.Region}}.Encode()
+	if region := options.Subscriber.Region; region != "" {
+		c.topology += "?" + url.Values{"environment": {options.Environment}, "region": {region}}.Encode()
 	}
-	return &Client{
-		topology:         topology,
-		sdk:              options.SDK,
-		path:             "/api/v1/environments/" + options.Environment,
-		tokens:           tokens{source: options.Token},
-		streams:          streams,
-		calls:            calls,
-		acknowledgements: calls.Clone(),
+	if options.HTTPClient != nil {
+		c.calls = borrow(*options.HTTPClient)
+		c.streams = c.calls
+	} else {
+		c.streams, c.calls = newRoute(options.Authorities, 0), newRoute(options.Authorities, time.Minute)
 	}
-}
-
-// secureProxy ignores HTTP_PROXY: a proxy must not see the token.
-func secureProxy(request *http.Request) (*url.URL, error) {
-	if request.URL.Scheme != "https" {
-		return nil, nil
-	}
-	return http.ProxyFromEnvironment(request)
+	return c
 }
 
 // Close closes the connections. All requests must have ended.
 func (c *Client) Close() {
 	c.streams.CloseIdleConnections()
 	c.calls.CloseIdleConnections()
-	c.acknowledgements.CloseIdleConnections()
 }
 
 // Topology returns a node's view of the cluster, and the round trip without the handshakes. A node
 // that is cut off answers only with the ID of a stream that it serves.
 func (c *Client) Topology(ctx context.Context, node, stream string) (connection.Topology, time.Duration, error) {
 	var topology connection.Topology
-	var start time.Time
+	request := call{via: c.calls, url: node + c.topology}
+	if stream != "" {
+		request.header = http.Header{"Bandera-Stream": {stream}}
+	}
+	start := time.Now()
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { start = time.Now() }}
-	ctx = httptrace.WithClientTrace(ctx, trace)
-	answer, err := c.call(ctx, call{url: node + c.topology, stream: stream})
+	answer, err := c.call(httptrace.WithClientTrace(ctx, trace), request)
 	if err != nil {
 		return topology, 0, err
 	}
 	roundTrip := time.Since(start)
-	err = json.Unmarshal(answer, &topology)
+	err = json.Unmarshal(answer.body, &topology)
 	return topology, roundTrip, err
 }
 
@@ -116,49 +108,59 @@ type Receipt struct {
 
 // Report sends a report.
 func (c *Client) Report(ctx context.Context, node string, report []byte) (receipt Receipt, err error) {
-	answer, err := c.call(ctx, call{url: node + c.path + "/reports", body: report})
-	_ = json.Unmarshal(answer, &receipt) // The status alone says whether the report has arrived.
+	answer, err := c.call(ctx, call{via: c.calls, url: node + c.path + "/reports", body: report})
+	_ = json.Unmarshal(answer.body, &receipt) // The status alone says whether the report has arrived.
 	return receipt, err
 }
 
 // A call posts body, or gets url if body is nil.
 type call struct {
+	via    route
 	url    string
+	header http.Header
 	body   []byte
-	stream string // The header Bandera-Stream, if it is not empty.
+	closes bool // Whether the connection ends with the call.
 }
 
-func (c *Client) call(ctx context.Context, call call) ([]byte, error) {
+// An answer is a successful response.
+type answer struct {
+	header http.Header
+	body   []byte
+}
+
+func (c *Client) call(ctx context.Context, call call) (answer, error) {
 	token, err := c.tokens.current(ctx)
 	if err != nil {
-		return nil, err
+		return answer{}, err
 	}
-	answer, err := c.exchange(ctx, c.calls, token, call)
+	answer, err := c.exchange(ctx, token, call)
 	if StatusOf(err) == http.StatusUnauthorized {
 		c.tokens.forget()
 	}
 	return answer, err
 }
 
-func (c *Client) exchange(ctx context.Context, via *http.Transport, token string, call call) ([]byte, error) {
+func (c *Client) exchange(ctx context.Context, token string, call call) (answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	request, err := c.newRequest(ctx, call.url, token, call.body)
 	if err != nil {
-		return nil, err
+		return answer{}, err
 	}
-	if call.stream != "" {
-		request.Header.Set("Bandera-Stream", call.stream)
+	request.Close = call.closes
+	for name, values := range call.header {
+		request.Header[name] = values
 	}
-	response, err := via.RoundTrip(request)
+	response, err := call.via.RoundTrip(request)
 	if err != nil {
-		return nil, err
+		return answer{}, c.explain(err)
 	}
 	defer response.Body.Close()
 	if response.StatusCode/100 != 2 {
-		return nil, newStatusError(response, response.Body, token)
+		return answer{}, newStatusError(response, response.Body, token)
 	}
-	return io.ReadAll(io.LimitReader(response.Body, answerBytesMax))
+	body, err := io.ReadAll(io.LimitReader(response.Body, answerBytesMax))
+	return answer{response.Header, body}, err
 }
 
 func (c *Client) newRequest(ctx context.Context, url, token string, body []byte) (*http.Request, error) {

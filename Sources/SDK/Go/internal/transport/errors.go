@@ -1,10 +1,12 @@
 package transport
 
 import (
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"strconv"
 	"strings"
@@ -27,9 +29,39 @@ func (e *StatusError) Error() string {
 	return strings.TrimSuffix(fmt.Sprintf("%d %s: %s", e.Status, http.StatusText(e.Status), e.Detail), ": ")
 }
 
-// IsTemporary reports whether the same request can succeed later, or at another node.
-func (e *StatusError) IsTemporary() bool {
-	return e.Status == http.StatusRequestTimeout || e.Status == http.StatusTooManyRequests || e.Status >= 500
+// IsTemporary reports whether a failed request can succeed later, or at another node.
+func IsTemporary(err error) bool {
+	switch status := StatusOf(err); status {
+	case 0, http.StatusRequestTimeout, http.StatusMisdirectedRequest, http.StatusTooManyRequests:
+		return true
+	default:
+		return status >= 500
+	}
+}
+
+// IsTokenRefused reports whether a node has rejected the token.
+func IsTokenRefused(err error) bool {
+	status := StatusOf(err)
+	return status == http.StatusUnauthorized || status == http.StatusForbidden
+}
+
+// IsUntrusted reports whether the client has rejected a certificate.
+func IsUntrusted(err error) bool {
+	return errors.As(err, new(x509.UnknownAuthorityError)) || errors.As(err, new(x509.HostnameError)) ||
+		errors.As(err, new(x509.CertificateInvalidError))
+}
+
+// explain names the setting behind a request without a response.
+func (c *Client) explain(err error) error {
+	var operation *net.OpError
+	switch {
+	case errors.As(err, &operation) && operation.Op == "proxyconnect":
+		return fmt.Errorf("cannot connect to the proxy; check HTTPS_PROXY and NO_PROXY: %w", operation.Err)
+	case IsUntrusted(err):
+		return fmt.Errorf("%w; check the server's certificate and %s", err, c.trustSetting)
+	default:
+		return err
+	}
 }
 
 // StatusOf returns the status of a StatusError, and 0 for other errors.

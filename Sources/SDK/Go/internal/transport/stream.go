@@ -8,27 +8,20 @@ import (
 	"io"
 	"net/http"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"bandera.example/sdk/internal/stream"
 )
 
-const (
-	silenceMax       = 5 * time.Second
-	misdirectionsMax = 16
-)
-
-var errSilent = fmt.Errorf("the node was silent for %v", silenceMax)
-
 // A Stream is the open response with a node's events.
 type Stream struct {
-	*stream.Reader
-
 	client *Client
 	node   string
 	token  string
 	body   *watchdog
+
+	reader  *stream.Reader
+	eventAt time.Time // When the last event was read, or zero.
 }
 
 // Open requests the events after lastID, or a snapshot if that is empty. It reads the token again.
@@ -41,7 +34,10 @@ func (c *Client) Open(ctx context.Context, node, lastID string) (*Stream, error)
 	s := &Stream{client: c, node: node, token: token, body: body}
 	if err := s.open(ctx, lastID); err != nil {
 		s.Close()
-		return nil, body.explain(err)
+		if body.isSilent() {
+			err = ErrSilent
+		}
+		return nil, err
 	}
 	return s, nil
 }
@@ -51,6 +47,8 @@ func (s *Stream) open(ctx context.Context, lastID string) error {
 	if err != nil {
 		return err
 	}
+	request.Close = true
+	s.client.subscriber.addTo(request.Header)
 	request.Header.Set("Accept", "text/event-stream")
 	request.Header.Set("Accept-Encoding", "gzip")
 	request.Header.Set("Bandera-Edits", "1")
@@ -59,9 +57,11 @@ func (s *Stream) open(ctx context.Context, lastID string) error {
 	}
 	response, err := s.client.streams.RoundTrip(request)
 	if err != nil {
-		return err
+		return s.client.explain(err)
 	}
-	s.body.source = response.Body
+	if s.body.source = response.Body; !s.body.hear() {
+		return ErrSilent
+	}
 	var body io.Reader = s.body
 	if response.Header.Get("Content-Encoding") == "gzip" {
 		if body, err = gzip.NewReader(body); err != nil {
@@ -74,68 +74,42 @@ func (s *Stream) open(ctx context.Context, lastID string) error {
 	if !strings.HasPrefix(response.Header.Get("Content-Type"), "text/event-stream") {
 		return fmt.Errorf("%w: the response is not an event stream", stream.ErrMalformed)
 	}
-	s.Reader = stream.NewReader(body, stream.EventBytesMax)
+	s.reader = stream.NewReader(body, stream.EventBytesMax)
+	s.reader.OnComment = func() error {
+		// The bytes of a large event show that the node is alive, but a comment can come from a proxy.
+		if !s.eventAt.IsZero() && Age(s.eventAt) > SilenceMax {
+			return ErrSilent
+		}
+		return nil
+	}
 	return nil
+}
+
+// Next returns the next event, and when its last bytes were read from the connection.
+func (s *Stream) Next() (stream.Event, time.Time, error) {
+	event, err := s.reader.Next()
+	s.eventAt = *s.body.heardAt.Load()
+	return event, s.eventAt, err
 }
 
 // Close ends the stream.
 func (s *Stream) Close() { s.body.close() }
 
-// Acknowledge tells the node of the stream with an ID that evaluations include a revision, and the
-// older ones from a moment on.
-func (s *Stream) Acknowledge(ctx context.Context, id string, revision uint64, since time.Time) error {
-	via, url := s.client.acknowledgements, s.node+s.client.path+"/acknowledgements"
-	for attempt := 0; ; attempt++ {
-		body, err := json.Marshal(map[string]any{
-			"stream": id, "revision": revision, "delay_ms": time.Since(since).Milliseconds(),
-		})
-		if err == nil {
-			_, err = s.client.exchange(ctx, via, s.token, call{url: url, body: body})
-		}
-		if StatusOf(err) != http.StatusMisdirectedRequest || attempt == misdirectionsMax {
-			return err
-		}
-		via.CloseIdleConnections()
+// IsSilent reports whether the stream has paused for longer than SilenceMax.
+func (s *Stream) IsSilent() bool { return s.body.isSilent() }
+
+// Acknowledge sends an acknowledgement of the stream with an ID. A repetition uses a new connection,
+// which a load balancer can give to another node.
+func (s *Stream) Acknowledge(ctx context.Context, id string, acknowledgement stream.Acknowledgement, isRepetition bool) error {
+	request := call{via: s.client.calls, url: s.node + s.client.path + "/acknowledgements"}
+	request.body, _ = json.Marshal(struct { // Strings and integers cannot fail.
+		Stream string `json:"stream"`
+		stream.Acknowledgement
+	}{id, acknowledgement})
+	if isRepetition {
+		request.via.CloseIdleConnections()
+		_, request.closes = request.via.(*borrowedRoute) // Its next repetition gets a new one.
 	}
-}
-
-// A watchdog cancels a request whose response is silent. The time between two reads does not count,
-// because the client spends it.
-type watchdog struct {
-	source   io.ReadCloser // Nil until the response has started.
-	cancel   context.CancelFunc
-	timer    *time.Timer
-	hasFired atomic.Bool
-}
-
-func newWatchdog(ctx context.Context) (context.Context, *watchdog) {
-	w := new(watchdog)
-	ctx, w.cancel = context.WithCancel(ctx)
-	w.timer = time.AfterFunc(silenceMax, func() {
-		w.hasFired.Store(true)
-		w.cancel()
-	})
-	return ctx, w
-}
-
-func (w *watchdog) Read(buffer []byte) (int, error) {
-	w.timer.Reset(silenceMax)
-	count, err := w.source.Read(buffer)
-	w.timer.Stop()
-	return count, w.explain(err)
-}
-
-func (w *watchdog) explain(err error) error {
-	if err != nil && w.hasFired.Load() {
-		return errSilent
-	}
+	_, err := s.client.exchange(ctx, s.token, request)
 	return err
-}
-
-func (w *watchdog) close() {
-	w.timer.Stop()
-	w.cancel()
-	if w.source != nil {
-		w.source.Close()
-	}
 }

@@ -81,6 +81,7 @@ type Buffer struct {
 	usage        table[Counts]
 	users        table[struct{}] // By the index of a row of usage, and the targeting key.
 	observations table[total]
+	failures     failures
 	losses       losses
 	asks         bool // Whether to send a report even without rows.
 
@@ -183,7 +184,7 @@ func (b *Buffer) reset() {
 	b.usage.reset()
 	b.users.reset()
 	b.observations.reset()
-	b.start, b.losses, b.asks = 0, losses{}, false
+	b.start, b.failures, b.losses, b.asks = 0, nil, losses{}, false
 }
 
 // losses are the events that were dropped.

@@ -15,27 +15,33 @@ type Report struct {
 	Body []byte
 	// Events is the number of events in it.
 	Events uint64
+	// IsRepetition is whether a node has accepted it before, and only its commit is in doubt.
+	IsRepetition bool
 
 	rows int
 }
 
 // An Outbox is the queue of reports that are not delivered yet. It is safe for concurrent use.
 type Outbox struct {
-	sender  string
-	dropped atomic.Uint64
-	load    load
+	sender      string
+	application string
+	dropped     atomic.Uint64
+	load        load
 
 	// Only the one writer at a time uses these.
 	untold losses
 	number uint64
 
-	mutex   sync.Mutex
-	reports []*Report
-	removed uint64
+	mutex       sync.Mutex
+	reports     []*Report
+	removed     uint64
+	unconfirmed []unconfirmed
 }
 
 // NewOutbox returns an empty outbox. The sender starts the IDs of reports, and must be unique.
-func NewOutbox(sender string) *Outbox { return &Outbox{sender: sender} }
+func NewOutbox(sender, application string) *Outbox {
+	return &Outbox{sender: sender, application: Name(application)}
+}
 
 // First returns the oldest report, or nil.
 func (o *Outbox) First() *Report {

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	reportBytesMax = 1<<20 - 1_024 // Leaves room for the envelope.
+	reportBytesMax = 1<<20 - 2_048 // Leaves room for the envelope.
 	reportRowsMax  = 10_000
 	reportKeysMax  = 50_000
 	// So many keys fit into a report even if every byte needs an escape.
@@ -53,9 +53,9 @@ type lossRow struct {
 
 // A draft is a report that has room for more rows.
 type draft struct {
-	usage, users, observations, raw []byte // Rows, each followed by a comma.
-	rows, keys, bytes               int
-	events, dropped, rawDropped     uint64
+	usage, users, observations, failures, raw []byte // Rows, each followed by a comma.
+	rows, keys, bytes                         int
+	events, dropped, rawDropped               uint64
 }
 
 // A writer turns buffers into reports, and drops the rows that the outbox has no room for.
@@ -64,6 +64,7 @@ type writer struct {
 	start             int64
 	rowRoom, byteRoom int
 	draft             draft
+	failures          failures // Of all buffers.
 	asks              bool
 }
 
@@ -79,6 +80,9 @@ func (w *writer) write(b *Buffer) {
 	}
 	w.outbox.untold.add(b.losses)
 	w.asks = w.asks || b.asks
+	for key, row := range b.failures {
+		w.failures.add(key, row.Count)
+	}
 	variants := w.writeUsage(&b.usage)
 	w.writeObservations(&b.observations)
 	w.writeUsers(&b.users, variants)
@@ -142,8 +146,13 @@ func (w *writer) writeUsers(t *table[struct{}], variants []variant) {
 	}
 }
 
-// close tells the losses if there is room, and finishes the last report.
+// close tells the failures and the losses if there is room, and finishes the last report.
 func (w *writer) close() {
+	for _, row := range w.failures {
+		if w.hasRoom() {
+			w.add(&w.draft.failures, row, 0, 0)
+		}
+	}
 	if untold := w.outbox.untold; w.hasRoom() {
 		for phase, count := range untold.byPhase {
 			if count > math.MaxUint32 {
@@ -192,6 +201,13 @@ func (w *writer) seal() {
 	o.number++
 	body := fmt.Appendf(nil, `{"id":"%s-%d","start":%d,"dropped":%d,"usage":[%s],"users":[%s],"observations":[%s]`,
 		o.sender, o.number, w.start, d.dropped, elements(d.usage), elements(d.users), elements(d.observations))
+	if o.application != "" {
+		name, _ := json.Marshal(o.application) // A string cannot fail.
+		body = fmt.Appendf(body, `,"application":%s`, name)
+	}
+	if d.failures != nil {
+		body = fmt.Appendf(body, `,"failures":[%s]`, elements(d.failures))
+	}
 	if d.raw != nil || d.rawDropped > 0 {
 		body = fmt.Appendf(body, `,"events_dropped":%d,"events":[%s]`, d.rawDropped, elements(d.raw))
 	}

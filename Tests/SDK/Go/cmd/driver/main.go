@@ -34,7 +34,12 @@ type command struct {
 	Revision uint64               `json:"revision"`
 	Timeout  time.Duration        `json:"timeout_ms"`
 	Seconds  float64              `json:"seconds"`
+	KeyFile  string               `json:"key_file"`
+	Unsigned []string             `json:"unsigned"`
+	Fields   map[string]any       `json:"fields"`
+	Settings *command             `json:"settings"`
 
+	Application string        `json:"application"`
 	URLs        []string      `json:"urls"`
 	Environment string        `json:"environment"`
 	Token       string        `json:"token"`
@@ -54,6 +59,7 @@ type driver struct {
 	ruleset   *evaluation.Ruleset
 	evaluator evaluation.Evaluator
 	client    *bandera.Client
+	provider  *openFeature
 	listening sync.WaitGroup
 
 	mutex  sync.Mutex
@@ -93,6 +99,13 @@ func (d *driver) run(line []byte) (result any, err error) {
 		result = answer{"results": results}
 	case "start":
 		err = d.start(&c)
+	case "sign":
+		signature, err := sign(&c)
+		return answer{"signature": signature}, err
+	case "provider":
+		d.provider = newOpenFeature(&c, d.client)
+	case "provider_initialize", "provider_shutdown", "provider_status", "provider_details", "provider_track":
+		return d.provider.call(&c)
 	case "close":
 		d.close()
 	case "events":
@@ -137,10 +150,26 @@ func (d *driver) call(c *command) (any, error) {
 	}
 }
 
-func (d *driver) start(c *command) error {
-	d.close()
-	d.takeEvents()
-	client, err := bandera.New(bandera.Config{
+func sign(c *command) (string, error) {
+	key, err := os.ReadFile(c.KeyFile)
+	if err != nil {
+		return "", err
+	}
+	signer, err := bandera.NewContextSigner(key)
+	if err != nil {
+		return "", err
+	}
+	user := bandera.EvaluationContextOf(c.Context)
+	if c.Unsigned == nil {
+		return signer.Sign(c.Environment, user)
+	}
+	return signer.SignAttributes(c.Environment, user, c.Unsigned...)
+}
+
+func (c *command) config() bandera.Config {
+	return bandera.Config{
+		Application:      c.Application,
+		ExtraCAFile:      bandera.ConfigFromEnvironment().ExtraCAFile,
 		URLs:             c.URLs,
 		Environment:      c.Environment,
 		Region:           c.Region,
@@ -152,7 +181,13 @@ func (d *driver) start(c *command) error {
 		DisableDiscovery: c.Discover != nil && !*c.Discover,
 		StaleAfter:       c.StaleAfter * time.Millisecond,
 		HomeStableFor:    c.HomeStable * time.Millisecond,
-	})
+	}
+}
+
+func (d *driver) start(c *command) error {
+	d.close()
+	d.takeEvents()
+	client, err := bandera.New(c.config())
 	if d.client = client; err != nil {
 		return err
 	}
@@ -163,6 +198,10 @@ func (d *driver) start(c *command) error {
 }
 
 func (d *driver) close() {
+	if d.provider != nil {
+		_ = d.provider.shutDown()
+		d.provider = nil
+	}
 	if d.client != nil {
 		_ = d.client.Close() // Tests often leave counts that no node takes.
 		d.listening.Wait()
