@@ -83,7 +83,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "BanderaCrypto BanderaPlatform BanderaTLS BanderaWire NIOCore NIOPosix"
         ),
         library("Certificates", "BanderaCrypto BanderaTLS CBanderaOpenSSL", safe: false),
-        library("WebClient", "CCurl", safe: false),
+        library("WebClient", "BanderaPlatform CCurl", safe: false),
     ],
     "SDK": [
         library(
@@ -138,7 +138,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Measurement",
             """
             Advice BanderaClientProtocol BanderaUsage BanderaWire Events Experiments FlagStore Flags
-            Ledger Logging PeerProtocol Raft Replica Service Spreadsheets WebClient
+            Ledger Logging PeerProtocol Raft Replica Service Spreadsheets WebClient Subscribers
             """
         ),
         library(
@@ -160,6 +160,12 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Relaying",
             """
             BanderaClientProtocol BanderaCrypto BanderaUsage BanderaWire FlagStore Flags Service
+            """
+        ),
+        library(
+            "Subscribers",
+            """
+            BanderaClientProtocol BanderaWire FlagStore Flags PeerProtocol Raft Replica Service
             """
         ),
         library(
@@ -236,7 +242,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             BanderaTransport BanderaValues BanderaWire CSendRing Changes Doors Drills Events
             FlagStore Flags Gateway Insights Ledger Logging MCP Measurement NIOCore NIOPosix
             Notifications OpenID Operations Panel PeerProtocol Raft RaftStorage Relaying Replica
-            Service ServiceLifecycle TimeZones Views WebAssets WebClient
+            Service ServiceLifecycle Subscribers TimeZones Views WebAssets WebClient
             """
         ),
         library(
@@ -244,7 +250,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport
             BanderaUsage BanderaWire Doors FlagStore Flags Gateway Ledger Logging Measurement
-            NIOCore Node PeerProtocol Raft Relaying Replica Service ServiceLifecycle
+            NIOCore Node PeerProtocol Raft Relaying Replica Service ServiceLifecycle Subscribers
             """
         ),
     ],

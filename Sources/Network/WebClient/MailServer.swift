@@ -1,3 +1,4 @@
+internal import BanderaPlatform
 internal import Glibc
 
 /// `smtp://host:port` for STARTTLS, or `smtps://host:port` for TLS from the start.
@@ -37,12 +38,7 @@ package struct MailServer: Hashable, Sendable {
             name.contains(".") && !name.hasPrefix("localhost") && RemoteURL.isName(name)
                 ? name : nil
         }
-        var bytes = [CChar](repeating: 0, count: 256)
-        guard gethostname(&bytes, bytes.count - 1) == 0 else { return nil }
-        let host = String(
-            decoding: bytes.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)),
-            as: UTF8.self
-        )
+        let host = systemHostName
         if let name = qualified(host) { return name }
         var hints = addrinfo()
         hints.ai_flags = AI_CANONNAME

@@ -10,6 +10,7 @@ internal import PeerProtocol
 internal import Raft
 internal import Relaying
 internal import Service
+internal import Subscribers
 internal import Synchronization
 
 /// The features of a node.
@@ -20,13 +21,19 @@ final class NodeFeatures: Sendable {
     let changes: ChangesFeature
     let measurement: MeasurementFeature
     let notifications: NotificationsFeature
+    let subscribers: SubscribersFeature
     let relays = RelayRegistry()
     let admission = GrowthAdmission()
     let threadWatch: ThreadWatch
     let all: [any Feature]
     let methods: MethodTable
 
-    init(_ start: NodeStart, _ threads: NodeThreads, _ certificates: NodeCertificates) {
+    init(
+        _ start: NodeStart,
+        _ threads: NodeThreads,
+        _ certificates: NodeCertificates,
+        _ network: any PeerNetwork
+    ) {
         let configuration = start.configuration
         let environment = start.environment
         let loopCount = max(1, configuration.clientThreads)
@@ -35,12 +42,21 @@ final class NodeFeatures: Sendable {
         self.accounts = AccountsFeature(
             origin: configuration.web?.origin(of: configuration.local) ?? ""
         )
+        self.subscribers = SubscribersFeature(
+            directory: SubscriberDirectory(
+                node: configuration.node.rawValue,
+                region: configuration.local.region
+            ),
+            peers: Peers { await network.call($0, $1, at: $2) },
+            startedAt: environment.runtime.uptime
+        )
         self.measurement = MeasurementFeature(
             usage: UsageCounter(
                 node: configuration.node.rawValue,
                 region: configuration.local.region,
                 loopCount: loopCount,
                 keeper: threads.events.keeper,
+                reads: self.subscribers.reads,
                 admission: self.admission
             ),
             events: threads.events,
@@ -79,6 +95,7 @@ final class NodeFeatures: Sendable {
             self.measurement,
             self.notifications,
             RelayingFeature(registry: self.relays),
+            self.subscribers,
             OperationsFeature(
                 regionMap: configuration.regionMap,
                 startedAt: environment.runtime.uptime

@@ -46,6 +46,11 @@ package enum NodeLimits {
     static let tokenUseInterval = TimeAmount.seconds(5)
     /// How long another node has for a call, such as one page of its raw events.
     static let peerCallTimeout = TimeAmount.seconds(30)
+    /// How long short calls to another node share a connection; the next one has the current certificates.
+    static let peerConnectionLifetime = TimeAmount.minutes(1)
+    /// The calls of one loop that wait for the server to catch up, and for how long.
+    static let catchUpCallsMax = 1_024
+    static let catchUpTimeout = TimeAmount.seconds(2)
     /// How often it is looked whether an urgent change was acknowledged by all who watch.
     package static let deliveryInterval = TimeAmount.milliseconds(250)
     /// The clients of a node that is behind go elsewhere within this time, not all at once.

@@ -23,7 +23,7 @@ extension MountedDoors {
             doors: [
                 OFREPDoor(host: relay),
                 OTLPDoor(host: relay, joiner: TraceJoiner()),
-                APIDoor(host: relay, streams: SDKStreams(node: id, region: region)),
+                APIDoor(host: relay, streams: relay.streams),
                 RelayMonitoringDoor(relay: relay),
             ],
             node: id,
@@ -38,6 +38,8 @@ extension MountedDoors {
 /// Serves a relay's metrics and health probes, and says that there is nothing else.
 private struct RelayMonitoringDoor: WebDoor {
     let relay: RelayLoop
+
+    var takesTokens: Bool { false }
 
     func serves(_ path: [String]) -> Bool { true }
 

@@ -19,11 +19,13 @@ extension RelayFeed {
         let start = self.relay.eventLoop.now
         self.usedTokens.subtract(request.usedTokens)
         self.upstream.call(request, timeout: RelayTiming.syncTimeout) { result in
+            let mail = (try? result.get().acknowledgements) ?? []
+            for acknowledgement in mail { self.relay.deliverHere(acknowledgement) }
             guard generation == self.generation else { return }
             var isNews = false
             switch result {
-            case .success(let response): isNews = self.adopt(response)
-            case .failure(let status): self.withdraw(if: status)
+            case .success(let response): isNews = self.adopt(response) || !mail.isEmpty
+            case .failure(let status): self.refused(status)
             }
             // An upstream that answers at once must not be asked without a pause.
             let next = isNews ? start : start + RelayTiming.syncPause
@@ -57,7 +59,8 @@ extension RelayFeed {
     }
 
     /// Takes an answer; returns whether it has brought other credentials.
-    private func adopt(_ response: RelaySyncResponse) -> Bool {
+    @discardableResult
+    func adopt(_ response: RelaySyncResponse) -> Bool {
         guard response.access?.environment.id == self.environment else { return false }
         // A node that lags could bring a revoked token back. After a restore, the flags are older too.
         if let grant = self.grant, response.revision < min(grant.revision, self.store.applied) {
@@ -77,23 +80,37 @@ extension RelayFeed {
             self.upstream.reconnect(after: Int64(NodeLimits.behindRetryMilliseconds))
             return false
         }
+        self.hasMetOtherCluster = false
         if self.refusal.take() != nil {
             self.log(.notice, "the cluster accepts the relay again")
             self.upstream.saveFile()
         }
         self.grant = response
+        self.grant?.acknowledgements = []
         self.saveGrant()
         self.relay.rebuildDirectory()
         self.watches.check(on: self.relay)
         return true
     }
 
-    /// Stops serving the environment if the cluster refuses the relay, which then learns of no more revocations.
-    func withdraw(if status: Status) {
-        let isOld = status.code == .unimplemented
-        guard isOld || [.unauthenticated, .permissionDenied, .notFound].contains(status.code) else {
-            return
+    /// Withdraws the environment if a failure means that the relay's own cluster refuses its current token.
+    func refused(_ status: Status) {
+        guard
+            [.unimplemented, .unauthenticated, .permissionDenied, .notFound].contains(status.code)
+        else { return }
+        if let access = self.grant?.access, status.isForeign(to: access) {
+            guard !exchange(&self.hasMetOtherCluster, with: true) else { return }
+            return self.log(
+                .error,
+                "another cluster answers at the endpoints, so the relay serves its last flags: restore the backup, or give the relay a token of that cluster"
+            )
         }
+        self.upstream.unlessTokenHasChanged { self.withdraw(status) }
+    }
+
+    /// Stops serving the environment, because the relay would learn of no more revocations.
+    private func withdraw(_ status: Status) {
+        let isOld = status.code == .unimplemented
         if self.refusal?.message != status.message {
             self.log(
                 .error,

@@ -43,16 +43,28 @@ extension RelayFeed {
         self.finishRound(.failure(.nodeBehind(retryAfter: NodeLimits.behindRetryMilliseconds)))
     }
 
+    /// Asks again on a new connection.
+    func repeatConfirmations() {
+        self.confirmations.next += self.confirmations.asked.take() ?? []
+        self.failConfirmations()
+    }
+
     private func ask() {
         guard self.confirmations.asked == nil, !self.confirmations.next.isEmpty else { return }
         self.confirmations.asked = self.confirmations.next
         self.confirmations.next = []
         let round = self.confirmations.round
-        let request = RelaySyncRequest(environment: self.environment, isLinearizable: true)
+        let request = RelaySyncRequest(
+            environment: self.environment,
+            tag: self.grant?.tag ?? 0,
+            isLinearizable: true
+        )
         self.upstream.call(request, timeout: RelayTiming.callTimeout) { result in
             guard round == self.confirmations.round else { return }
             switch result {
             case .success(let answer):
+                self.adopt(answer)
+                guard round == self.confirmations.round else { return }
                 self.confirmations.answer = answer
                 self.settleConfirmations()
             case .failure(let status): self.finishRound(.failure(status.relayed))

@@ -7,6 +7,7 @@ internal import NIOCore
 internal import Node
 internal import Relaying
 internal import Replica
+internal import Subscribers
 
 /// One environment of a relay: the watch that brings its flags, and the watches that they go out to.
 final class RelayFeed: WatchTap {
@@ -19,6 +20,8 @@ final class RelayFeed: WatchTap {
     var grant: RelaySyncResponse?
     /// Why the cluster no longer gives this relay the environment.
     var refusal: Status?
+    /// Whether the log says that another cluster refuses the relay.
+    var hasMetOtherCluster = false
     /// Whether the flags come through a circle of relays, or through too many.
     var isInCircle = false
     /// Tells the announcements on the current connection from earlier ones.
@@ -26,6 +29,9 @@ final class RelayFeed: WatchTap {
     /// The IDs of the tokens that clients have shown since the last announcement.
     var usedTokens: Set<String> = []
     var confirmations = Confirmations()
+    var sharing = Sharing()
+    /// The acknowledgements that wait for the upstream's receipt.
+    var forwardedCount = 0
     private(set) var topology: TopologyResponse?
     private var freshness = Currency.cached
     private var staleness: StalenessWatch
@@ -53,9 +59,12 @@ final class RelayFeed: WatchTap {
             time: relay.time,
             workers: relay.workers,
             metrics: relay.metrics,
-            levels: relay.registry.levels
+            levels: relay.registry.levels,
+            counts: relay.watchCounts,
+            directory: relay.subscribers
         )
         self.watches.onProgress = { [unowned self] in self.reportFinishedDeliveries() }
+        self.watches.catchUp = { [unowned self] done in self.whenCurrent { _ in done() } }
     }
 
     var store: FlagStore { _read { yield self.watches.store } }
@@ -86,7 +95,8 @@ final class RelayFeed: WatchTap {
         self.unsent = []
         self.received = .zero
         self.generation += 1
-        self.failConfirmations()
+        self.repeatConfirmations()
+        self.relay.subscribers.reshare(self.environment, includingKept: true)
         self.sync(self.generation)
     }
 
@@ -145,7 +155,7 @@ final class RelayFeed: WatchTap {
         if topology.time != 0 { self.relay.time.follow(Timestamp(milliseconds: topology.time)) }
     }
 
-    func watchEnded(_ status: Status) { self.withdraw(if: status) }
+    func watchEnded(_ status: Status) { self.refused(status) }
 
     // MARK: Acknowledgements
 
@@ -153,6 +163,7 @@ final class RelayFeed: WatchTap {
     ///
     /// No revision is acknowledged as a whole while an urgent change is still on its way.
     func reportProgress() {
+        self.noteProgress()
         self.watches.hub.now = self.relay.now
         let progress = self.watches.hub.deliveryProgress
         _ = self.watches.hub.takeDeliveries()
@@ -171,6 +182,7 @@ final class RelayFeed: WatchTap {
 
     /// Reports at once when the last subscriber has an urgent change.
     private func reportFinishedDeliveries() {
+        self.sharing.hasProgress = true
         guard inPlace(&self.watches.hub, { $0.hasDeliveries }), !self.watches.hasHubWork,
             self.watches.hub.deliveryProgress.first?.tally?.isPending != true
         else { return }

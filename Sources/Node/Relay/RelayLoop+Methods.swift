@@ -6,6 +6,7 @@ internal import Measurement
 internal import Node
 internal import Relaying
 internal import Service
+internal import Subscribers
 
 /// Answers the calls of applications with what `Service` finds in the relay's copy of an environment.
 extension RelayLoop {
@@ -48,6 +49,16 @@ extension RelayLoop {
                 call.isStale = feed.isStale && !request.isLinearizable
                 self.sync(request, with: feed, for: call)
             }
+        case .reportRoster(let roster):
+            try caller.checkRelaying()
+            _ = try feed(roster.environment)
+            self.subscribers.keep(roster.checked(now: self.now), isFed: true)
+            call.answer(SubscriberReceipt())
+        case .forwardAcknowledgement(let acknowledgement):
+            try caller.checkRelaying()
+            // In a circle of relays, it would travel for ever.
+            guard try !feed(acknowledgement.environment).isBehind else { throw .relayBehind }
+            self.deliver(acknowledgement, then: call.confirm)
         default: throw .notOnRelay
         }
     }
@@ -85,7 +96,8 @@ extension RelayLoop {
         if let time = request.time, time < self.now { throw .notOnRelay }
         let feed = try self.feed(of: request.environment, usedBy: caller, for: call)
         self.evaluate(request, in: feed, for: call, by: caller) { response, _ in
-            guard call.countsEvaluation, response.evaluation.errorCode != .flagNotFound else {
+            let isUnknown = response.evaluation.errorCode == .flagNotFound
+            guard call.countsEvaluation, !isUnknown || caller.authority.role == .serverSDK else {
                 return
             }
             feed.usage.count(request, response.evaluation, of: caller, now: self.now)
@@ -138,7 +150,8 @@ extension RelayLoop {
                     throw .notServed(feed.environment, by: feed)
                 }
                 try self.authorize(.syncRelay(request), by: try self.caller(of: call))
-                if response.tag == request.tag || request.isLinearizable { response.access = nil }
+                if !request.wantsAccess(of: response.tag) { response.access = nil }
+                response.acknowledgements = self.registry.mailbox.take(for: request)
                 call.answer(response)
             } catch {
                 call.refuse(error)

@@ -1,11 +1,11 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
-internal import BanderaCrypto
 internal import BanderaTLS
 internal import BanderaWire
 internal import Doors
 internal import FlagStore
 internal import Flags
+internal import Gateway
 internal import Logging
 internal import Measurement
 internal import NIOCore
@@ -14,6 +14,7 @@ internal import PeerProtocol
 internal import Raft
 internal import Relaying
 internal import Service
+internal import Subscribers
 
 /// Hosts the doors of a relay.
 ///
@@ -27,7 +28,25 @@ final class RelayLoop: Dispatcher {
     let usageCounts = RelayUsage.Counts()
     let ring = SendRing()
     let registry = RelayRegistry()
+    let subscribers: SubscriberDirectory
+    let streams: SDKStreams
+    let watchCounts = WatchCounts()
     let syncs: HeldSyncs
+    /// One question asks about every environment, so the pause grows with their number.
+    private lazy var catchUps = CatchUpQueue(
+        on: self.eventLoop,
+        pause: .milliseconds(Int64(self.feeds.count))
+    ) { [weak self] done in
+        let feeds = self?.feeds.values.filter { $0.isServing && !$0.isBehind } ?? []
+        var missing = feeds.count
+        if missing == 0 { done() }
+        for feed in feeds {
+            feed.whenCurrent { _ in
+                missing -= 1
+                if missing == 0 { done() }
+            }
+        }
+    }
     let methods = MethodTable([FlagsFeature()])
     let runtime: any Runtime
     let executor: LoopExecutor
@@ -48,6 +67,11 @@ final class RelayLoop: Dispatcher {
         self.eventLoop = eventLoop
         self.syncs = HeldSyncs(on: eventLoop)
         self.configuration = configuration
+        self.subscribers = SubscriberDirectory(
+            relay: configuration.name,
+            region: configuration.region
+        )
+        self.streams = SDKStreams(node: configuration.id, region: configuration.region)
         self.time = parts.time
         self.logger = parts.logger
         self.runtime = parts.runtime
@@ -74,6 +98,8 @@ final class RelayLoop: Dispatcher {
         for source in configuration.sources {
             var settings = configuration.upstream(of: source, logger: parts.logger)
             settings.connector = parts.connector
+            settings.application = "relay \(configuration.name)"
+            settings.subscriberID = self.subscribers.id
             let upstream = try Upstream(settings, on: eventLoop)
             self.feeds[source.environment] = RelayFeed(source.environment, from: upstream, on: self)
         }
@@ -96,11 +122,16 @@ final class RelayLoop: Dispatcher {
             $0.usage.flush()
         }
         self.forEachFeed(every: NodeLimits.stalenessInterval) { $0.checkStaleness() }
+        self.forEachFeed(every: NodeLimits.certificateInterval) { $0.upstream.followToken() }
         let upkeep = self.eventLoop.repeating(every: NodeLimits.heldSyncInterval) {
-            self.syncs.releaseDue()
+            self.syncs.releaseDue(with: self.registry.mailbox)
+            for environment in self.subscribers.unshared { self.feeds[environment]?.shareRosters() }
             self.registry.expire(now: self.now)
         }
-        self.tasks.append(upkeep)
+        let expiry = self.eventLoop.repeating(every: TimeAmount(SubscriberLimits.upkeepInterval)) {
+            self.subscribers.expire(now: self.now)
+        }
+        self.tasks += [upkeep, expiry]
     }
 
     private func forEachFeed(every interval: TimeAmount, _ act: @escaping (RelayFeed) -> Void) {
@@ -176,8 +207,9 @@ final class RelayLoop: Dispatcher {
         do throws(Status) {
             return try self.caller(with: credentials)
         } catch {
-            guard error.code == .unauthenticated else { throw error }
-            let sha256 = credentials.tokenHash ?? SHA256.hex(credentials.token)
+            guard error.code == .unauthenticated, let sha256 = credentials.sha256 else {
+                throw error
+            }
             if !self.shown.contains(sha256),
                 let token = self.sealed[SealedToken.digest(of: sha256)]?.open(with: sha256)
             {
@@ -186,7 +218,6 @@ final class RelayLoop: Dispatcher {
                 return try self.caller(with: credentials)
             }
             // The token may be valid, and newer than what this relay knows.
-            guard credentials.tokenHash != nil || !credentials.token.isEmpty else { throw error }
             if let lacking = self.feeds.values.first(where: { !$0.isServing }) {
                 throw self.store.environments().isEmpty
                     ? .notServed(lacking.environment, by: lacking) : .relayLacksToken
@@ -205,6 +236,18 @@ final class RelayLoop: Dispatcher {
         )
         guard !caller.authority.role.isHuman else { throw .tokenNotRelayed }
         return caller
+    }
+
+    func lacksToken(of call: any ServiceCall) -> Bool {
+        let credentials = call.credentials
+        guard self.profile.access.lacksToken(of: credentials, in: self.store),
+            let sha256 = credentials.sha256
+        else { return false }
+        return self.sealed[SealedToken.digest(of: sha256)] == nil
+    }
+
+    func catchUp(for call: any ServiceCall, then proceed: @escaping () -> Void) {
+        self.catchUps.add(call, proceed)
     }
 
     func authorize(_ asked: MethodCall, by caller: Caller) throws(Status) {
@@ -247,8 +290,12 @@ final class RelayLoop: Dispatcher {
         if feed.isBehind, request.hasBasis || request.from > .zero { throw .relayBehind }
         let needed = request.isStrict ? request.from : .zero
         feed.whenReadable(Freshness(atLeast: needed), for: client.call) { () throws(Status) in
-            try client.prepare()
-            let watch = try feed.watches.open(client, request, isPerson: false)
+            let watch = try feed.watches.open(
+                client,
+                request,
+                by: try self.caller(of: client.call),
+                quota: feed.grant?.access?.watchesMax ?? 0
+            )
             if feed.watches.isAhead(watch) { self.confirmBasis(of: watch, in: feed) }
         }
     }

@@ -14,6 +14,9 @@ enum RelayTiming {
     static let usedTokensMax = 1_024
     /// Reports of one environment that wait for the upstream's receipt.
     static let reportsInFlightMax = 512
+    /// The same for rosters and acknowledgements; all share the 1,024 calls of a connection.
+    static let rostersInFlightMax = 64
+    static let acknowledgementsInFlightMax = 384
     /// Different evaluations of one environment that wait for the upstream, and those in one call.
     static let evaluationsPendingMax = 100_000
     static let evaluationsPerCallMax = 1_000

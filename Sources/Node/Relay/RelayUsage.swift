@@ -21,6 +21,12 @@ final class RelayUsage {
         let context: EvaluationContext
         let flag: String
         let variation: String
+        let error: String
+
+        init(_ served: ServedEvaluation) {
+            (self.context, self.flag) = (served.context, served.flag)
+            (self.variation, self.error) = (served.variation, served.error)
+        }
     }
 
     private static let bytesMax = WireLimits.client.frameBytesMax - 256
@@ -85,15 +91,19 @@ final class RelayUsage {
         of caller: Caller,
         now: Timestamp
     ) {
-        let key = Key(
+        let served = ServedEvaluation(
             context: request.context,
             flag: request.key.rawValue,
-            variation: evaluation.variation ?? ""
+            variation: evaluation.variation ?? "",
+            time: now,
+            count: 1,
+            error: evaluation.errorCode?.rawValue ?? ""
         )
-        self.add(key, time: now, count: 1, of: caller)
+        self.add(served, of: caller)
     }
 
-    private func add(_ key: Key, time: Timestamp, count: UInt32, of caller: Caller) {
+    private func add(_ served: ServedEvaluation, of caller: Caller) {
+        let (key, time, count) = (Key(served), served.time, served.count)
         guard
             self.pendingCount < RelayTiming.evaluationsPendingMax
                 || self.pending[caller]?[key] != nil
@@ -122,12 +132,7 @@ final class RelayUsage {
             case .failure(let status)
             where [.overloaded, .noUpstream].contains(status.detail?.reason):
                 for served in usage.evaluations {
-                    let key = Key(
-                        context: served.context,
-                        flag: served.flag,
-                        variation: served.variation
-                    )
-                    self.add(key, time: served.time, count: served.count, of: caller)
+                    self.add(served, of: caller)
                 }
             // They may have been counted, and must not count twice.
             case .failure: self.metrics.lost += total
@@ -144,7 +149,8 @@ final class RelayUsage {
                 flag: key.flag,
                 variation: key.variation,
                 time: value.time,
-                count: value.count
+                count: value.count,
+                error: key.error
             )
         }
         while usage.evaluations.count > 1, usage.encode().count > Self.bytesMax {
@@ -153,8 +159,7 @@ final class RelayUsage {
         self.pendingCount -= usage.evaluations.count
         guard usage.evaluations.count < waiting.count else { return usage }
         for served in usage.evaluations {
-            waiting[Key(context: served.context, flag: served.flag, variation: served.variation)] =
-                nil
+            waiting[Key(served)] = nil
         }
         self.pending[caller] = waiting
         return usage

@@ -24,6 +24,9 @@ extension UsageReport: WireMessage {
                 message.n_events = self.events.count
                 message.events = arena.messages(self.events)
                 message.events_dropped = self.eventsDropped
+                message.application = arena.bytes(self.application)
+                message.n_failures = self.failures.count
+                message.failures = arena.messages(self.failures)
             }
         )
     }
@@ -75,6 +78,13 @@ extension UsageReport: WireMessage {
                 "events"
             )
             report.eventsDropped = raw.events_dropped
+            report.application = try raw.application.text("application")
+            report.failures = try readMessages(
+                raw.n_failures,
+                raw.failures,
+                max: ListMax.failedEvaluations,
+                "failures"
+            )
             if raw.table != nil {
                 try report.read(try UsageTableReader(raw.table, cellWidth: Self.cellWidth))
             }

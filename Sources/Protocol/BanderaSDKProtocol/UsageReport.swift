@@ -40,6 +40,10 @@ package struct UsageReport: Hashable, Sendable {
     package var events: [RawEvent] = []
     /// The raw events that the SDK had no room for.
     package var eventsDropped: UInt64 = 0
+    /// The application; empty if it has no name.
+    package var application = ""
+    /// The evaluations that returned the caller's default.
+    package var failures: [FailedEvaluations] = []
     /// The whole report as an SDK has sent it over HTTP, until the node parses it; not on the wire.
     package var json: [UInt8]?
     /// The events in the rows of that text that the node could not use; not on the wire.

@@ -27,6 +27,7 @@ public final class BanderaClient: Sendable {
     let published = PublishedRuleset()
     /// `nil` when nothing is counted.
     let recorder: UsageRecorder?
+    let failures: FailureRecorder
     /// The hooks that run around every evaluation, in the configured order.
     public let hooks: [any EvaluationHook]
     /// Default context values, used where an evaluation's own context does not set them.
@@ -51,6 +52,7 @@ public final class BanderaClient: Sendable {
         let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
         self.waiters = WaitList(eventLoop: eventLoop)
         self.recorder = configuration.usage == .off ? nil : UsageRecorder()
+        self.failures = FailureRecorder(logger: configuration.logger)
         self.hooks = configuration.hooks
         self.contextDefaults = configuration.contextDefaults
         self.isBare = configuration.hooks.isEmpty && configuration.contextDefaults == nil
@@ -61,7 +63,8 @@ public final class BanderaClient: Sendable {
             published: self.published,
             reporter: reporter,
             waiters: self.waiters,
-            recorder: self.recorder
+            recorder: self.recorder,
+            failures: self.failures
         )
         self.driver = ClientDriver.start(
             configuration: configuration,
@@ -97,12 +100,12 @@ public final class BanderaClient: Sendable {
     public var isReady: Bool { self.published.publication.source != nil }
 
     /// The freshness of the ruleset: live, cached or stale.
-    public var freshness: Freshness { self.published.publication.freshness }
+    public var freshness: Freshness { self.published.freshness(of: self.published.publication) }
 
     /// The freshness of the ruleset, or `nil` if the client has no ruleset.
     public var currentFreshness: Freshness? {
         let publication = self.published.publication
-        return publication.source == nil ? nil : publication.freshness
+        return publication.source == nil ? nil : self.published.freshness(of: publication)
     }
 
     /// Waits for a ruleset from the cluster, and falls back to the last-known-good file after
@@ -118,6 +121,7 @@ public final class BanderaClient: Sendable {
     public func waitUntilReady(
         timeout: Duration = .seconds(10)
     ) async throws(BanderaError) -> Freshness {
+        if self.freshness == .stale { await self.prepareWait(for: .zero) }
         do throws(BanderaError) {
             try await self.waiters.wait(for: .live, timeout: timeout)
         } catch {
@@ -136,7 +140,13 @@ public final class BanderaClient: Sendable {
         _ revision: Revision,
         timeout: Duration = .seconds(10)
     ) async throws(BanderaError) {
+        if self.revision < revision { await self.prepareWait(for: revision) }
         try await self.waiters.wait(for: .revision(revision), timeout: timeout)
+    }
+
+    private func prepareWait(for revision: Revision) async {
+        let driver = self.driver
+        try? await driver.eventLoop.submit { driver.value.prepareWait(for: revision) }.get()
     }
 
     /// Switches the client to another context and returns when that context's values are in use.
@@ -195,7 +205,7 @@ public final class BanderaClient: Sendable {
         }
     }
 
-    /// Sends the pending usage counts and returns when a node has accepted them.
+    /// Sends the pending usage counts and returns when the cluster has committed them.
     ///
     /// The client also reports automatically, every few seconds and at shutdown.
     ///

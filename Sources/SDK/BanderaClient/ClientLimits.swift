@@ -17,6 +17,16 @@ package enum ClientLimits {
     package static let remeasureMilliseconds: Int64 = 300_000
     /// How often a connected client asks who the nodes are.
     package static let topologyIntervalMilliseconds: Int64 = 30_000
+    /// How often the client notes that it runs, and the shortest pause that counts as a freeze.
+    static let pulseMilliseconds: Int64 = 1_000
+    static let freezeMillisecondsMin: Int64 = 5_000
+    /// The name of the application, and the key of a failed evaluation.
+    static let nameBytesMax = 128
+    /// The different failed evaluations of one report, and those that are logged.
+    static let failuresMax = 200
+    /// A flush repeats the reports that a node may still hold only in memory: so many, of this age.
+    static let uncommittedReportsMax = 32
+    static let uncommittedMilliseconds: Int64 = 15_000
     /// How long each dial of a command is ahead of the next one, so that a tie keeps the order.
     package static let headStartMilliseconds: Int64 = 10
     /// Nodes that a command dials at one time.

@@ -87,8 +87,17 @@ final class WaitList: Sendable {
     func reached(_ revision: Revision, isLive: Bool, context: UInt64?) {
         self.settle { state in
             state.revision = revision
-            state.isLive = state.isLive || isLive
+            state.isLive = isLive
             state.context = context ?? state.context
+        }
+    }
+
+    /// The lowest revision that somebody waits for; zero if nobody does.
+    var wantedRevision: Revision {
+        self.state.withLock { state in
+            state.waiters.values.compactMap {
+                if case .revision(let revision) = $0.goal { revision } else { nil }
+            }.min() ?? .zero
         }
     }
 

@@ -13,11 +13,15 @@ package struct RelayGrants: Sendable {
     private let environment: Environment
     private let tokens: [AccessToken]
     private let revocations: [CertificateRevocation]
+    private let watchesMax: UInt32
+    private let cluster: String
 
     /// `nil` if there is no such environment.
     package init?(for id: EnvironmentID, in store: FlagStore, _ policy: AccessPolicy) {
         guard let environment = store.environment(id) else { return nil }
         self.environment = environment
+        self.watchesMax = store.quotas(of: id.organization)?.watches ?? 0
+        self.cluster = store.clusterMark
         let configured = policy.tokens.sorted { $0.key < $1.key }.map { sha256, caller in
             AccessToken(
                 id: "configured-\(SHA256.hex(Array(sha256.utf8)).prefix(12))",
@@ -40,6 +44,7 @@ package struct RelayGrants: Sendable {
     /// Changes when `access` does; never 0.
     package var tag: UInt64 {
         var tag = HyperLogLog.hash(self.environment.document.json)
+        tag = HyperLogLog.hash(self.cluster, seed: tag &+ UInt64(self.watchesMax))
         for token in self.tokens {
             tag = HyperLogLog.hash(token.sha256, seed: tag &+ token.revision.rawValue)
         }
@@ -57,7 +62,9 @@ package struct RelayGrants: Sendable {
                 var told = RevokedCertificates(revocation)
                 told.revokedBy = ""
                 return told
-            }
+            },
+            watchesMax: self.watchesMax,
+            cluster: self.cluster
         )
     }
 }

@@ -12,17 +12,25 @@ extension RelaysRequest: ServedRequest {
         let environment = context.caller.environment(self.environment)
         return try await context.compute(for: scope ?? "") {
             let organizations = scope.map { [$0] } ?? store.organizations.map(\.id)
-            let relays = organizations.flatMap {
+            let recorded = organizations.flatMap {
                 store.recordedRelays(of: $0, environment: environment)
             }
-            .filter { !$0.isExpired(at: now) }
             .sorted {
                 ($0.isCertified ? 0 : 1, $0.region, $0.name, $0.environment)
                     < ($1.isCertified ? 0 : 1, $1.region, $1.name, $1.environment)
             }
+            let relays = recorded.filter { !$0.isExpired(at: now) }
+            // Revoking its certificate retires a relay.
+            let lost = recorded.filter { relay in
+                relay.isLost(at: now) && store.hasEnvironment(relay.environment)
+                    && !store.cluster.revocations.contains {
+                        $0.certificates == .holder("relay/\(relay.name)")
+                    }
+            }
             return RelaysResponse(
                 relays: Array(relays.prefix(RelayLimits.listedMax)),
-                omitted: UInt32(clamping: relays.count - RelayLimits.listedMax)
+                omitted: UInt32(clamping: relays.count - RelayLimits.listedMax),
+                lost: Array(lost.prefix(RelayLimits.listedMax))
             )
         }
     }

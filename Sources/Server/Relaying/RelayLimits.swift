@@ -8,6 +8,8 @@ package enum RelayLimits {
     static let silenceMilliseconds: Int64 = 15_000
     /// The age at which a relay is recorded again; it expires at twice that.
     static let refreshMilliseconds: Int64 = 60_000
+    /// How long health misses a relay that fell silent.
+    static let lostMilliseconds: Int64 = 86_400_000
     /// Relays of one organization that a node lists; further ones are served all the same.
     static let perOrganizationMax = 10_000
     static let editsMax = 500

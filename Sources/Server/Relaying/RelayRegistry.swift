@@ -20,6 +20,7 @@ package final class RelayRegistry: Sendable {
     private let entries = Mutex<[String: [String: Entry]]>([:])
     /// The older clients of this process, with those of its relays.
     package let levels = ClientLevels()
+    package let mailbox = RelayMailbox()
 
     package init() {}
 
@@ -41,6 +42,7 @@ package final class RelayRegistry: Sendable {
             for (index, var status) in request.relays.enumerated() where status.isWellFormed {
                 status.environment = environment
                 status.isCertified = status.isCertified && isCertified
+                status.isSilent = false
                 if index == 0 { status.upstream = own }
                 let old = entries[status.key]
                 guard old != nil || entries.count < RelayLimits.perOrganizationMax else { continue }
@@ -59,6 +61,20 @@ package final class RelayRegistry: Sendable {
                 entries[status.key] = entry
             }
         }
+    }
+
+    /// Keeps an acknowledgement for the relay that has its stream; `false` unless this server feeds one that fetches it.
+    package func post(_ acknowledgement: StreamAcknowledgement, now: Timestamp) -> Bool {
+        let environment = acknowledgement.environment
+        let relay = self.entries.withLock { entries in
+            [true, false].compactMap {
+                entries[environment.organization]?[
+                    RelayStatus.key(acknowledgement.server, in: environment, isCertified: $0)
+                ]
+            }.first?.status
+        }
+        guard let relay, !relay.version.hasPrefix("0.3.") else { return false }
+        return self.mailbox.post(acknowledgement, now: now)
     }
 
     /// The relays that serve an environment.
@@ -83,7 +99,8 @@ package final class RelayRegistry: Sendable {
     /// Forgets and returns the relays that have left or fallen silent.
     @discardableResult
     package func expire(now: Timestamp) -> [RelayStatus] {
-        self.entries.withLock { all in
+        self.mailbox.expire(now: now)
+        return self.entries.withLock { all in
             let silent = all.values.flatMap(\.values).filter {
                 now.milliseconds(since: $0.heardAt) > RelayLimits.silenceMilliseconds
             }
@@ -95,7 +112,11 @@ package final class RelayRegistry: Sendable {
                 }
                 self.levels.replace(entry.olderClients, by: [], in: environment)
             }
-            return silent.map(\.status)
+            return silent.map { entry in
+                var status = entry.status
+                (status.isSilent, status.seenAt) = (entry.heardAt.milliseconds != 0, entry.heardAt)
+                return status
+            }
         }
     }
 
@@ -104,7 +125,9 @@ package final class RelayRegistry: Sendable {
         var edits: [String: [ResourceEdit]] = [:]
         // Another node may have recorded the relay since.
         for gone in self.expire(now: now) where store.recorded(gone)?.node == node {
-            edits[gone.environment.organization, default: []].append(gone.edit(isRemoval: true))
+            edits[gone.environment.organization, default: []].append(
+                gone.edit(isRemoval: !gone.isLost(at: now))
+            )
         }
         for var status in self.entries.withLock({ $0.values.flatMap(\.values) })
             .filter({ now.milliseconds(since: $0.heardAt) <= RelayLimits.holdMilliseconds * 3 / 2 })
@@ -122,7 +145,9 @@ package final class RelayRegistry: Sendable {
         guard store.cluster.format >= FormatLevel.events else { return [] }
         return edits.map { organization, edits in
             // Relays that ended together with their node have nobody else to remove them.
-            let expired = store.recordedRelays(of: organization).filter { $0.isExpired(at: now) }
+            let expired = store.recordedRelays(of: organization).filter {
+                $0.isExpired(at: now) && !$0.isLost(at: now)
+            }
             let all = expired.map { $0.edit(isRemoval: true) } + edits
             let change = ResourceChange(
                 organization: organization,
@@ -137,7 +162,17 @@ extension RelayStatus {
     /// Sidecars can be many, and the topology never reads them.
     static func kind(isCertified: Bool) -> String { isCertified ? "relay" : "sidecar" }
 
-    fileprivate var key: String { "\(self.resourceName)/\(self.isCertified)" }
+    fileprivate var key: String {
+        Self.key(self.id, in: self.environment, isCertified: self.isCertified)
+    }
+
+    fileprivate static func key(
+        _ id: UInt64,
+        in environment: EnvironmentID,
+        isCertified: Bool
+    ) -> String {
+        "\(environment.environment)/\(id)/\(isCertified)"
+    }
 
     private var resourceName: String { "\(self.environment.environment)/\(self.id)" }
 
@@ -169,7 +204,13 @@ extension RelayStatus {
     }
 
     func isExpired(at now: Timestamp) -> Bool {
-        now.milliseconds(since: self.seenAt) > 2 * RelayLimits.refreshMilliseconds
+        self.isSilent || now.milliseconds(since: self.seenAt) > 2 * RelayLimits.refreshMilliseconds
+    }
+
+    /// Whether health misses it; sidecars come and go with their applications.
+    func isLost(at now: Timestamp) -> Bool {
+        self.isCertified && self.isExpired(at: now)
+            && now.milliseconds(since: self.seenAt) < RelayLimits.lostMilliseconds
     }
 
     fileprivate init?(_ resource: Resource) {

@@ -29,6 +29,10 @@ package protocol DoorHost: AnyObject {
     /// The error for an environment that `store` lacks.
     func refusal(ofUnknown environment: EnvironmentID) -> Status
 
+    /// Whether a call has a bearer token that the host lacks, and that another server may just have created.
+    func lacksToken(of call: any ServiceCall) -> Bool
+    /// Runs `proceed` when the host has all tokens that exist now, or cannot get them; never for an abandoned call.
+    func catchUp(for call: any ServiceCall, then proceed: @escaping () -> Void)
     /// Authenticates a call.
     func caller(of call: any ServiceCall) throws(Status) -> Caller
     /// Checks the permission for a method without calling it.
@@ -59,6 +63,8 @@ package protocol DoorHost: AnyObject {
     func resumeWatch(of call: any ServiceCall)
     /// Records the progress of a client; `false` if the call has no open watch.
     func acknowledge(_ progress: WatchAcknowledgement, of call: any ServiceCall) -> Bool
+    /// Takes an acknowledgement to its stream, on whichever server; `finish` gets the failure, if any.
+    func deliver(_ acknowledgement: StreamAcknowledgement, then finish: @escaping (Status?) -> Void)
 }
 
 extension DoorHost {

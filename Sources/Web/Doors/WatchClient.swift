@@ -1,3 +1,4 @@
+package import BanderaClientProtocol
 package import BanderaWire
 package import Service
 
@@ -7,8 +8,8 @@ package protocol WatchClient: AnyObject {
     /// Whether the client reports its progress; otherwise a frame counts as processed when it is taken.
     var acknowledges: Bool { get }
 
-    /// The name and version of the client's SDK; empty if it does not say.
-    var sdk: String { get }
+    /// The client by its headers and its connection, if its request does not name it.
+    var identity: SubscriberIdentity { get }
     /// Throws if the client cannot receive frames.
     func prepare() throws(Status)
     /// The host has added the watch.
@@ -22,7 +23,6 @@ package protocol WatchClient: AnyObject {
 }
 
 extension WatchClient {
-    package var sdk: String { "" }
     package func prepare() throws(Status) {}
     package func watchOpened() {}
     package func watchEnded() {}

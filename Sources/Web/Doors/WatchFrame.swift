@@ -56,6 +56,9 @@ package final class WatchFrame {
     /// The revision that a client has after this frame.
     package var revision: Revision { self.message.event.revision ?? .zero }
 
+    /// Whether it has the values of one context.
+    package var hasValues: Bool { if case .values = self.message.event { true } else { false } }
+
     /// The number of forms that were made, apart from plain ones of the binary protocol.
     package var encodingCount: Int {
         self.encoded.count + self.compressionCount + (self.edited?.encodingCount ?? 0)

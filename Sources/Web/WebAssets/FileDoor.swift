@@ -5,6 +5,8 @@ package import Gateway
 package struct FileDoor: WebDoor {
     package init() {}
 
+    package var takesTokens: Bool { false }
+
     package func serves(_ path: [String]) -> Bool {
         BrowserFiles.folders.contains { path.first?.hasPrefix($0) == true }
     }

@@ -13,7 +13,9 @@ struct DispatcherTests {
     @Test func everyMethodIsInTheTableOrAnsweredOnTheLoop() throws {
         let cluster = try VirtualCluster()
         let methods = try cluster.node().services.features.methods
-        let onTheLoop: Set<ClientMethod> = [.watch, .transfer, .administer, .syncRelay, .diagnose]
+        let onTheLoop: Set<ClientMethod> = [
+            .watch, .transfer, .administer, .syncRelay, .forwardAcknowledgement, .diagnose,
+        ]
         #expect(Set(ClientMethod.allCases.filter { methods[$0] == nil }) == onTheLoop)
     }
 

@@ -65,7 +65,7 @@ package struct WebAddress: Hashable, Sendable {
     }
 
     /// The text that percent signs stand for; `nil` if they stand for none in UTF-8.
-    private static func decode(_ text: Substring, plusIsSpace: Bool) -> String? {
+    package static func decode(_ text: Substring, plusIsSpace: Bool) -> String? {
         let bytes = text.utf8
         guard bytes.contains(where: { $0 == 0x25 || $0 == 0x2B || $0 >= 0x80 || $0 <= 0x20 }) else {
             return String(text)

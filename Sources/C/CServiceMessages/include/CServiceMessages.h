@@ -18,6 +18,7 @@
 #include "bandera/client/v1/relays.pb-c.h"
 #include "bandera/client/v1/releaseplans.pb-c.h"
 #include "bandera/client/v1/releases.pb-c.h"
+#include "bandera/client/v1/subscribers.pb-c.h"
 #include "bandera/client/v1/tenancy.pb-c.h"
 #include "bandera/client/v1/usage.pb-c.h"
 #include "bandera/flags/v1/changesets.pb-c.h"

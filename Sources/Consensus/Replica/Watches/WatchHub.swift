@@ -145,9 +145,14 @@ package struct WatchHub<Frame> {
         self.deliveries.acknowledged(slot, revision: believable, tally: tally, now: self.now)
     }
 
+    /// The revision up to which the watcher is known to have everything.
+    package func acknowledged(_ slot: WatcherSlot) -> Revision {
+        self.watcher(slot)?.acknowledged ?? .zero
+    }
+
     /// Whether the watcher has flags to go on with: it came with a basis, or has processed a snapshot.
     package func hasBasis(_ slot: WatcherSlot) -> Bool {
-        (self.watcher(slot)?.acknowledged ?? .zero) > .zero
+        self.acknowledged(slot) > .zero
     }
 
     func watcher(_ slot: WatcherSlot) -> Watcher? {

@@ -44,16 +44,3 @@ extension Signals.Reading {
         }
     }
 }
-
-extension String {
-    /// The text without control characters, shortened to `bytesMax` bytes of UTF-8.
-    package func line(bytesMax: Int) -> String {
-        let end = self.utf8.count > bytesMax ? "…" : ""
-        var line = ""
-        for scalar in self.unicodeScalars {
-            guard line.utf8.count + scalar.utf8.count + end.utf8.count <= bytesMax else { break }
-            line.unicodeScalars.append(scalar.properties.generalCategory == .control ? " " : scalar)
-        }
-        return line + end
-    }
-}

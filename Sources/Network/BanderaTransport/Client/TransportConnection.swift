@@ -10,6 +10,8 @@ package final class TransportConnection: Sendable {
     package let eventLoop: any EventLoop
     /// What the server said about itself.
     package let peerSettings: Settings
+    /// The bearer token that this side has shown.
+    package let token: [UInt8]
     /// The server's certificate.
     package let certificate: PeerCertificate?
     /// Who the server is by its certificate.
@@ -28,6 +30,7 @@ package final class TransportConnection: Sendable {
     init(_ connection: ClientConnection, peerSettings: Settings) {
         self.eventLoop = connection.loop.eventLoop
         self.peerSettings = peerSettings
+        self.token = connection.profile.settings.sessionToken
         self.certificate = connection.handler?.certificate
         self.closeFuture = connection.closed.futureResult
         self.goawayFuture = connection.goaway.futureResult

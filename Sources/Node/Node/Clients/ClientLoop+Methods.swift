@@ -1,11 +1,14 @@
 internal import BanderaClientProtocol
+internal import BanderaTransport
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Measurement
 internal import Raft
+internal import Relaying
 internal import Replica
 internal import Service
+internal import Subscribers
 
 extension ClientLoop {
     func serve(
@@ -37,8 +40,16 @@ extension ClientLoop {
         where self.isElsewhere(request) && !request.isHidden(from: caller, in: self.store):
             self.route(request, call)
         case .evaluate(let request):
-            self.evaluate(request, in: self, for: call, by: caller) { _, isQuick in
+            self.evaluate(request, in: self, for: call, by: caller) { response, isQuick in
                 if call.countsEvaluation {
+                    self.services.features.subscribers.reads.add(
+                        1,
+                        of: request.key.rawValue,
+                        error: response.evaluation.errorCode,
+                        in: request.environment,
+                        by: caller,
+                        now: self.now
+                    )
                     self.count(request, of: call, by: caller, isQuick: isQuick)
                 }
             }
@@ -51,6 +62,12 @@ extension ClientLoop {
                 try caller.checkRelaying()
                 self.sync(request, for: call)
             }
+        case .forwardAcknowledgement(let acknowledgement):
+            if case .node = ActorID(caller.actor) {
+                return call.confirm(unless: self.deliverHere(acknowledgement))
+            }
+            try caller.checkRelaying()
+            self.deliver(acknowledgement, then: call.confirm)
         default: self.answer(asked, from: self, for: call, by: caller)
         }
     }
@@ -104,12 +121,23 @@ extension ClientLoop {
             self.usedTokens.add(caller)
             return caller
         } catch {
-            // A node that waits to be added knows no tokens; another node may know this one.
-            if error.code == .unauthenticated, shared.store.applied == .zero {
+            // A node that is behind, or waits to be added, may lack a token that another node knows.
+            if error.code == .unauthenticated,
+                shared.store.applied == .zero || self.lacksToken(of: call)
+            {
                 try self.checkCurrent()
             }
-            throw error
+            // Only relays read the mark, and they use the binary protocol.
+            throw call is ServerCall ? error.marked(by: shared.store) : error
         }
+    }
+
+    func lacksToken(of call: any ServiceCall) -> Bool {
+        self.profile.access.lacksToken(of: call.credentials, in: self.shared.store)
+    }
+
+    func catchUp(for call: any ServiceCall, then proceed: @escaping () -> Void) {
+        if self.isBehind { proceed() } else { self.catchUps.add(call, proceed) }
     }
 
     func authorize(_ asked: MethodCall, by caller: Caller) throws(Status) {

@@ -13,7 +13,7 @@ extension ClientLoop {
         call.isStale = false
         let environment = request.environment
         guard let grants = self.grants(for: environment) else {
-            return call.refuse(.noEnvironment(environment))
+            return call.refuse(.noEnvironment(environment).marked(by: self.store))
         }
         self.services.features.relays.heard(
             request,
@@ -30,9 +30,8 @@ extension ClientLoop {
                     throw .noEnvironment(environment)
                 }
                 var response = self.watches.syncResponse(tag: grants.tag, in: environment)
-                if response.tag != request.tag, !request.isLinearizable {
-                    response.access = grants.access
-                }
+                if request.wantsAccess(of: response.tag) { response.access = grants.access }
+                response.acknowledgements = self.services.features.relays.mailbox.take(for: request)
                 call.answer(response)
             } catch {
                 call.refuse(error)

@@ -3,10 +3,13 @@ internal import BanderaWire
 internal import Doors
 internal import FlagStore
 internal import Flags
+internal import Gateway
 internal import Logging
 internal import Measurement
+internal import Relaying
 internal import Replica
 internal import Service
+internal import Subscribers
 
 extension ClientLoop {
     /// Opens a watch, once this node has what the caller insists on.
@@ -30,22 +33,18 @@ extension ClientLoop {
                     message: "this node has not applied revision \(known) yet; ask another"
                 )
             }
-            throw .noEnvironment(request.environment)
+            throw .noEnvironment(request.environment).marked(by: self.store)
         }
-        try client.prepare()
-        let isPerson = try self.caller(of: client.call).authority.role.isHuman
-        let counted = try self.countWatch(request.environment.organization)
-        do throws(Status) {
-            let watch = try self.watches.open(client, request, isPerson: isPerson, counted: counted)
-            self.updateWatching()
-            if self.watches.isAhead(watch) {
-                self.askReadIndex {
-                    if case .success(let revision) = $0 { self.confirmed(revision, basisOf: watch) }
-                }
-            }
-        } catch {
-            if let counted { self.services.watches.giveBack(counted) }
-            throw error
+        let watch = try self.watches.open(
+            client,
+            request,
+            by: try self.caller(of: client.call),
+            quota: self.store.quotas(of: request.environment.organization)?.watches ?? 0
+        )
+        self.updateWatching()
+        guard self.watches.isAhead(watch) else { return }
+        self.askReadIndex {
+            if case .success(let revision) = $0 { self.confirmed(revision, basisOf: watch) }
         }
     }
 
@@ -58,30 +57,31 @@ extension ClientLoop {
         )
     }
 
-    /// Counts a watch of an organization that may have only so many on a node.
-    ///
-    /// - Returns: the organization; `nil` when it has no quota.
-    private func countWatch(_ organization: String) throws(Status) -> String? {
-        let quota = self.store.quotas(of: organization)?.watches ?? 0
-        guard quota > 0 else { return nil }
-        guard self.services.watches.take(organization, max: Int(quota)) else {
-            throw Status(
-                code: .resourceExhausted,
-                message: "\(organization) has \(quota) watches on this node, as many as its quota "
-                    + "allows; end some, connect to another node, or ask for a higher quota",
-                detail: ErrorDetail(reason: .quotaExceeded)
-            )
-        }
-        return organization
-    }
-
     func acknowledge(_ progress: WatchAcknowledgement, of call: any ServiceCall) -> Bool {
         self.watches.acknowledge(progress, of: call)
     }
 
-    func ended(_ watch: WatchServer.Watch) {
-        if let organization = watch.counted { self.services.watches.giveBack(organization) }
-        self.updateWatching()
+    func deliver(_ acknowledgement: StreamAcknowledgement, then finish: @escaping (Status?) -> Void)
+    {
+        let failure = self.deliverHere(acknowledgement)
+        guard acknowledgement.server != self.profile.id else { return finish(failure) }
+        // A relay that this node has fed may have moved to another.
+        let (peers, host) = (self.services.features.subscribers.peers, NodeHost(self))
+        self.spawn(for: nil) {
+            try await peers.forward(acknowledgement, on: host)
+        } then: { result in
+            guard failure != nil, case .failure(let status) = result else { return finish(nil) }
+            finish(status)
+        }
+    }
+
+    /// Takes an acknowledgement to a stream of this node, or of a relay that it feeds.
+    func deliverHere(_ acknowledgement: StreamAcknowledgement) -> Status? {
+        guard acknowledgement.server != self.profile.id else {
+            return self.services.streams.deliver(acknowledgement)
+        }
+        return self.services.features.relays.post(acknowledgement, now: self.now)
+            ? nil : .streamOutOfReach
     }
 
     /// Tells of the urgent changes whose delivery is known.

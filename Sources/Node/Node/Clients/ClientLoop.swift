@@ -4,8 +4,10 @@ internal import Flags
 internal import Logging
 internal import NIOCore
 internal import Raft
+internal import Relaying
 internal import Replica
 internal import Service
+internal import Subscribers
 
 /// Hosts the doors of one event loop: it owns their watches, answers reads from the state last
 /// published to it, and hands writes to the consensus loop in batches.
@@ -23,6 +25,10 @@ final class ClientLoop: Dispatcher, ServedState {
     private var pendingCalls: [CallID: PendingCall] = [:]
     let watches: WatchServer
     let syncs: HeldSyncs
+    private(set) lazy var catchUps = CatchUpQueue(on: self.eventLoop, pause: .zero) {
+        [weak self] done in
+        self?.askReadIndex { _ in done() }
+    }
     let metrics: ClientMetrics
     var usedTokens = UsedTokens()
     private var tasks: [RepeatedTask] = []
@@ -52,9 +58,12 @@ final class ClientLoop: Dispatcher, ServedState {
             time: services.time,
             workers: services.workers,
             metrics: self.metrics,
-            levels: services.profile.clientLevels
+            levels: services.profile.clientLevels,
+            counts: services.watches,
+            directory: services.features.subscribers.directory
         )
-        self.watches.onEnd = { [weak self] in self?.ended($0) }
+        self.watches.onEnd = { [weak self] in self?.updateWatching() }
+        self.watches.catchUp = { [weak self] in self?.catchUps.add($0) }
     }
 
     var profile: NodeProfile { self.services.profile }
@@ -90,7 +99,9 @@ final class ClientLoop: Dispatcher, ServedState {
         self.repeats(every: NodeLimits.stalenessInterval, first: .zero) { $0.checkStaleness() }
         // Usage, clocks and the health of nodes change without a write.
         self.repeats(every: NodeLimits.subscriberInterval) { $0.notifySubscribers(of: nil) }
-        self.repeats(every: NodeLimits.heldSyncInterval) { $0.syncs.releaseDue() }
+        self.repeats(every: NodeLimits.heldSyncInterval) {
+            $0.syncs.releaseDue(with: $0.services.features.relays.mailbox)
+        }
         // Loops that looked at the same moment would all write the same uses.
         let jitter = Int64.random(in: 0..<NodeLimits.tokenUseInterval.nanoseconds)
         self.repeats(every: NodeLimits.tokenUseInterval, first: .nanoseconds(jitter)) {

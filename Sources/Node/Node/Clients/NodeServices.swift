@@ -1,4 +1,5 @@
 internal import Flags
+internal import Gateway
 internal import Logging
 internal import Measurement
 internal import PeerProtocol
@@ -18,6 +19,7 @@ struct NodeServices: Sendable {
     let workers: Workers
     let metrics: NodeMetrics
     let requestLog: RequestLog
+    let streams: SDKStreams
     let transfers = Transfers()
     let watches = WatchCounts()
     /// Hands requests to the consensus loop.

@@ -38,6 +38,13 @@ package protocol PeerChannel: AnyObject {
 struct TLSPeerNetwork: PeerNetwork {
     let start: NodeStart
     let certificates: NodeCertificates
+    private let connections: MemberConnections
+
+    init(start: NodeStart, certificates: NodeCertificates) {
+        self.start = start
+        self.certificates = certificates
+        self.connections = MemberConnections(MemberCaller(start.configuration))
+    }
 
     func link(to member: Member, from consensus: ConsensusLoop) -> (any PeerChannel)? {
         let start = self.start
@@ -69,7 +76,11 @@ struct TLSPeerNetwork: PeerNetwork {
         _ body: [UInt8],
         at member: Member
     ) async -> (end: End, node: UInt64) {
-        await MemberCaller(self.start.configuration).call(
+        // Pages of raw events are large, and would delay the acknowledgements behind them.
+        guard method == .localEvents else {
+            return await self.connections.call(method, body, at: member.clientAddress)
+        }
+        return await MemberCaller(self.start.configuration).call(
             method.rawValue,
             body,
             at: member.clientAddress,

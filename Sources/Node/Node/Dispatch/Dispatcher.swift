@@ -240,7 +240,7 @@ extension Dispatcher {
     }
 
     /// Runs `work` as a task that is cancelled with the call, and passes its result to `finish` on this loop.
-    func spawn<Found: Sendable>(
+    package func spawn<Found: Sendable>(
         for call: (any ServiceCall)?,
         _ work: @escaping @Sendable () async throws -> Found,
         then finish: @escaping (Result<Found, Status>) -> Void

@@ -1,9 +1,10 @@
 package import BanderaClientProtocol
 internal import BanderaTLS
+package import BanderaWire
 internal import FlagStore
 package import Flags
 package import NIOCore
-internal import Relaying
+package import Relaying
 internal import Replica
 package import Service
 
@@ -12,6 +13,8 @@ package final class HeldSyncs {
     private struct Held {
         let ticket = WaitingTicket()
         let deadline: NIODeadline
+        /// The IDs of the relays that it announces.
+        let relays: [UInt64]
         let answer: () -> Void
     }
 
@@ -43,6 +46,7 @@ package final class HeldSyncs {
         else { return answer() }
         let held = Held(
             deadline: self.eventLoop.now + .milliseconds(RelayLimits.holdMilliseconds),
+            relays: request.relays.map(\.id),
             answer: answer
         )
         call.userState = held.ticket
@@ -57,14 +61,19 @@ package final class HeldSyncs {
         }
     }
 
-    package func releaseDue() {
+    /// Answers the announcements whose time is up, or for whose relays something waits.
+    package func releaseDue(with mailbox: RelayMailbox) {
         guard !self.isEmpty else { return }
-        let now = self.eventLoop.now
+        let (now, addressees) = (self.eventLoop.now, mailbox.addressees)
         for (key, all) in self.held {
-            let due = all.prefix { $0.deadline <= now }
+            let wanted = addressees[key.environment] ?? []
+            let isDue = { (held: Held) in
+                held.deadline <= now || !wanted.isDisjoint(with: held.relays)
+            }
+            let due = all.filter(isDue)
             guard !due.isEmpty else { continue }
-            self.held[key] = due.count == all.count ? nil : Array(all.dropFirst(due.count))
-            self.answer(Array(due))
+            self.held[key] = due.count == all.count ? nil : all.filter { !isDue($0) }
+            self.answer(due)
         }
     }
 
@@ -74,7 +83,19 @@ package final class HeldSyncs {
     }
 }
 
+extension RelaySyncRequest {
+    /// Whether the answer includes the credentials with this tag; earlier releases name no tag in a linearizable read.
+    package func wantsAccess(of tag: UInt64) -> Bool {
+        tag != self.tag && (self.tag != 0 || !self.isLinearizable)
+    }
+}
+
 extension ServiceCall {
+    /// Ends the call with a receipt, or with a failure.
+    package func confirm(unless failure: Status?) {
+        if let failure { self.refuse(failure) } else { self.answer(SubscriberReceipt()) }
+    }
+
     /// Whether the caller has shown a relay certificate.
     package var isCertifiedRelay: Bool { self.certificate?.identity.isRelay == true }
 }

@@ -40,6 +40,11 @@ package final class BinaryDoor: TransportService {
         {
             return founders.answer(call)
         }
+        guard self.host.lacksToken(of: call) else { return self.dispatch(call, request) }
+        self.host.catchUp(for: call) { self.dispatch(call, request) }
+    }
+
+    private func dispatch(_ call: ServerCall, _ request: Request) {
         self.host.dispatch(call, method: request.method) { _ throws(Status) in
             (try MethodCall(reading: request.body, of: request.method), request.body)
         } watch: { watch throws(Status) in

@@ -1,12 +1,9 @@
 internal import FoundationEssentials
 internal import Gateway
 internal import Panel
-internal import PeerProtocol
-internal import Raft
 
 /// The state that the doors of all client loops share.
 final class DoorServices: Sendable {
-    let streams: SDKStreams
     let traces = TraceJoiner()
     let signIn: SignInSettings
     let drills: DrillFaults?
@@ -15,10 +12,6 @@ final class DoorServices: Sendable {
     let pageUpdates = TenantTurns(atOnce: NodeLimits.pageReadsPerOrganizationMax)
 
     init(_ configuration: NodeConfiguration, drills: DrillFaults?) {
-        self.streams = SDKStreams(
-            node: configuration.node.rawValue,
-            region: configuration.local.region
-        )
         self.signIn = SignInSettings(
             address: configuration.web?.address ?? "",
             origin: configuration.web?.site(of: configuration.local) ?? "",

@@ -12,6 +12,8 @@ package enum MonitoringPath: String {
 struct MonitoringDoor: WebDoor {
     let loop: ClientLoop
 
+    var takesTokens: Bool { false }
+
     func serves(_ path: [String]) -> Bool {
         path.count == 1 && MonitoringPath(rawValue: path[0]) != nil
     }

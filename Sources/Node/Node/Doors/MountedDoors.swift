@@ -29,7 +29,7 @@ package struct MountedDoors {
         self.web = WebRouter(
             host: loop,
             doors: [
-                APIDoor(host: loop, streams: shared.streams),
+                APIDoor(host: loop, streams: node.streams),
                 OFREPDoor(host: loop),
                 OTLPDoor(host: loop, joiner: shared.traces),
                 MCPDoor(host: loop, tasks: tasks, version: ProductVersion.text),

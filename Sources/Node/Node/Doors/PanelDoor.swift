@@ -11,6 +11,8 @@ struct PanelDoor: WebDoor {
     let tasks: RequestTasks
     let shared: DoorServices
 
+    var takesTokens: Bool { false }
+
     func serves(_ path: [String]) -> Bool { path.starts(with: PanelAddress.root) }
 
     func answer(_ call: WebCall) {

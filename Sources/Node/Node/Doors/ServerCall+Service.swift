@@ -1,3 +1,4 @@
+package import BanderaClientProtocol
 package import BanderaTLS
 package import BanderaTransport
 package import BanderaWire
@@ -50,6 +51,12 @@ extension ServerCall: ServiceCall {
 extension ServerCall: WatchClient {
     package var call: any ServiceCall { self }
     package var acknowledges: Bool { true }
+    package var identity: SubscriberIdentity {
+        SubscriberIdentity(
+            host: self.connection.remoteAddress?.ipAddress ?? "",
+            region: self.connection.settings.region
+        )
+    }
 
     package func watchOpened() {
         let list = self.connection.userState as? WatchList ?? WatchList()

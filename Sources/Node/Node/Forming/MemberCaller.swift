@@ -110,7 +110,7 @@ package struct MemberCaller: Sendable {
         return .running(status)
     }
 
-    private func connect(to address: String, as node: UInt64) async throws -> TransportConnection {
+    func connect(to address: String, as node: UInt64) async throws -> TransportConnection {
         guard let endpoint = SocketEndpoint(address) else {
             throw NodeError(.configuration, "\"\(address)\" is not an address")
         }

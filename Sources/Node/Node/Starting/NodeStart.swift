@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
+internal import Gateway
 internal import Ledger
 internal import Logging
 internal import Measurement
@@ -12,6 +13,7 @@ internal import RaftStorage
 internal import Relaying
 internal import Replica
 internal import Service
+internal import Subscribers
 
 /// The steps from a configuration to a running node.
 struct NodeStart {
@@ -66,7 +68,7 @@ struct NodeStart {
         let network =
             self.environment.peers ?? TLSPeerNetwork(start: self, certificates: certificates)
         let threads = self.makeThreads(recovery, consensus, consensusGroup, network)
-        let features = NodeFeatures(self, threads, certificates)
+        let features = NodeFeatures(self, threads, certificates, network)
         let services = NodeServices(
             configuration: self.configuration,
             profile: NodeProfile(
@@ -74,6 +76,7 @@ struct NodeStart {
                 local: self.configuration.local,
                 access: access,
                 clientLevels: features.relays.levels,
+                subscriberWarnings: features.subscribers.warnings,
                 admission: features.admission,
                 allowsDrills: self.drills != nil,
                 timeZone: SystemTimeZones.named,
@@ -90,6 +93,10 @@ struct NodeStart {
             requestLog: RequestLog(
                 logger: self.logger,
                 slowMilliseconds: Int64(self.environment.slowMilliseconds)
+            ),
+            streams: SDKStreams(
+                node: self.configuration.node.rawValue,
+                region: self.configuration.local.region
             ),
             ask: { requests in
                 // On a shared loop the requests join the turn that is being taken.

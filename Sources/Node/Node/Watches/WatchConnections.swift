@@ -3,6 +3,7 @@ internal import Doors
 internal import Flags
 internal import Replica
 internal import Service
+internal import Subscribers
 
 /// The calls behind the watches of one client loop: where `WatchHub` sends its events.
 package struct WatchConnections: WatchSink {
@@ -15,6 +16,9 @@ package struct WatchConnections: WatchSink {
         let counted: String?
         /// Whether a person watches, who may know who changed things.
         let isPerson: Bool
+        let subscription: Subscription
+        /// Whether it waits for the server to catch up, and then gets a bookmark.
+        var wantsBookmark = false
         /// `nil` if push latency is not measured for this watch.
         var pushes: CommitTimes.Cursor?
         /// `nil` unless the client evaluates rules, and lacks the newest level.
@@ -27,8 +31,10 @@ package struct WatchConnections: WatchSink {
             client: any WatchClient,
             counted: String?,
             request: WatchRequest,
-            isPerson: Bool
+            isPerson: Bool,
+            subscription: Subscription
         ) {
+            self.subscription = subscription
             self.isPerson = isPerson
             self.slot = slot
             self.client = client
@@ -54,14 +60,16 @@ package struct WatchConnections: WatchSink {
         at slot: WatcherSlot,
         counted: String?,
         _ request: WatchRequest,
-        isPerson: Bool
+        isPerson: Bool,
+        subscription: Subscription
     ) -> Watch {
         let watch = Watch(
             slot: slot,
             client: client,
             counted: counted,
             request: request,
-            isPerson: isPerson
+            isPerson: isPerson,
+            subscription: subscription
         )
         while self.watches.count <= slot.rawValue { self.watches.append(nil) }
         self.watches[slot.rawValue] = watch
@@ -83,6 +91,7 @@ package struct WatchConnections: WatchSink {
         guard let watch = self.watches[slot.rawValue], let client = watch.client else {
             return false
         }
+        if frame.hasValues { watch.subscription.sent(valuesOf: frame.revision) }
         guard client.take(frame.form(for: watch.request), isForPeople: watch.isPerson) else {
             return false
         }

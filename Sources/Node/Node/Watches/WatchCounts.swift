@@ -1,8 +1,10 @@
 internal import Synchronization
 
-/// How many watches each organization with a quota has on this node, on all client loops together.
-final class WatchCounts: Sendable {
+/// How many watches each organization with a quota has on this node or relay, on all client loops together.
+package final class WatchCounts: Sendable {
     private let counts = Mutex<[String: Int]>([:])
+
+    package init() {}
 
     /// Counts one more, unless that were more than `max`.
     func take(_ organization: String, max: Int) -> Bool {

@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import BanderaTransport
 internal import NIOCore
 internal import Replica
@@ -40,6 +41,9 @@ extension WatchServer {
         // What clients without acknowledgements took counts as processed.
         for (slot, revision) in self.sink.takeDelivered() {
             self.hub.acknowledge(slot, revision: revision)
+            if let watch = self.sink.watch(at: slot) {
+                self.record(WatchAcknowledgement(revision: revision), of: watch)
+            }
         }
         self.startValueJobs()
         self.onProgress()

@@ -7,6 +7,7 @@ package import Flags
 package import NIOCore
 package import Replica
 package import Service
+package import Subscribers
 
 /// The watches of one store on one event loop, of a node or a relay: it performs what `WatchHub` decides.
 package final class WatchServer {
@@ -24,11 +25,15 @@ package final class WatchServer {
     /// Whether the hub gets a turn by itself.
     var isTurnScheduled = false
     /// Told of each watch that has ended.
-    var onEnd: (Watch) -> Void = { _ in }
+    var onEnd: () -> Void = {}
+    /// Runs a function once the store has all acknowledged writes, or cannot get them.
+    package var catchUp: (@escaping () -> Void) -> Void = { $0() }
     /// Told when watches have taken or acknowledged something.
     package var onProgress: () -> Void = {}
     private let metrics: ClientMetrics
     private let levels: ClientLevels
+    private let counts: WatchCounts
+    private let directory: SubscriberDirectory
     private var commitTimes = CommitTimes()
 
     package init(
@@ -38,7 +43,9 @@ package final class WatchServer {
         time: NodeTime,
         workers: Workers,
         metrics: ClientMetrics,
-        levels: ClientLevels
+        levels: ClientLevels,
+        counts: WatchCounts,
+        directory: SubscriberDirectory
     ) {
         self.hub = WatchHub(store: store, recentBytesMax: ContainerLimits.current.cacheBytes)
         self.shared = SharedStore(store.guardingEarly)
@@ -48,6 +55,8 @@ package final class WatchServer {
         self.workers = workers
         self.metrics = metrics
         self.levels = levels
+        self.counts = counts
+        self.directory = directory
     }
 
     package var store: FlagStore {
@@ -88,13 +97,24 @@ package final class WatchServer {
 
     /// Adds a watch and sends it what it lacks.
     ///
-    /// - Parameter counted: the organization whose quota counts it, if it has one.
+    /// - Parameter quota: the watches that the organization may have on this server; 0 for any number.
     package func open(
         _ client: any WatchClient,
         _ request: WatchRequest,
-        isPerson: Bool,
-        counted: String? = nil
+        by caller: Caller,
+        quota: UInt32
     ) throws(Status) -> Watch {
+        try client.prepare()
+        let isPerson = caller.authority.role.isHuman
+        let counted = quota > 0 ? request.environment.organization : nil
+        if let counted, !self.counts.take(counted, max: Int(quota)) {
+            throw Status(
+                code: .resourceExhausted,
+                message: "\(counted) has \(quota) watches on this node, as many as its quota "
+                    + "allows; end some, connect to another node, or ask for a higher quota",
+                detail: ErrorDetail(reason: .quotaExceeded)
+            )
+        }
         let basis = request.hasBasis && !self.isForeign(request) ? request.from : nil
         let slot = self.hub.subscribe(
             to: request.environment,
@@ -103,12 +123,34 @@ package final class WatchServer {
             context: request.context
         )
         guard let slot else {
+            if let counted { self.counts.giveBack(counted) }
             throw Status(
                 code: .resourceExhausted,
                 message: "this node serves as many watches as it may; connect to another"
             )
         }
-        let watch = self.sink.add(client, at: slot, counted: counted, request, isPerson: isPerson)
+        var identity = request.subscriber ?? client.identity
+        // An ID promises signs of life.
+        if !client.acknowledges { identity.id = "" }
+        // A later revision than this server's may be of another history.
+        let subscription = Subscription(
+            request,
+            identity: identity,
+            by: caller,
+            basis: min(basis ?? .zero, self.store.applied),
+            now: self.time.now
+        )
+        self.directory.add(subscription)
+        var request = request
+        request.subscriber = nil
+        let watch = self.sink.add(
+            client,
+            at: slot,
+            counted: counted,
+            request,
+            isPerson: isPerson,
+            subscription: subscription
+        )
         client.call.userState = watch
         self.metrics.count { $0.watchesOpened += 1 }
         // A watch of values does not receive every change, so it acknowledges some much later.
@@ -121,7 +163,7 @@ package final class WatchServer {
             watch.olderGroup = ClientLevels.Group(
                 environment: request.environment,
                 level: request.level,
-                sdk: client.sdk
+                sdk: client.identity.sdk
             )
         }
         if let group = watch.olderGroup { self.levels.add(group) }
@@ -132,16 +174,39 @@ package final class WatchServer {
     package func acknowledge(_ progress: WatchAcknowledgement, of call: any ServiceCall) -> Bool {
         // One that comes from another loop can find the watch ended, and its slot taken by another.
         guard let watch = call.userState as? Watch, watch.client != nil else { return false }
-        if inPlace(&self.hub, { $0.hasDeliveries }) { self.hub.now = self.time.now }
+        self.hub.now = self.time.now
         // Only a token that may relay can stand for others.
-        let tally = watch.request.context == nil && !watch.isPerson ? progress.tally : nil
-        self.hub.acknowledge(watch.slot, revision: progress.revision, tally: tally)
+        var progress = progress
+        if watch.request.context != nil || watch.isPerson { progress.tally = nil }
+        self.hub.acknowledge(watch.slot, revision: progress.revision, tally: progress.tally)
+        self.record(progress, of: watch)
+        if progress.wanted > progress.revision { self.bookmark(watch, at: progress.wanted) }
         if let committed = watch.pushes?.advance(to: progress.revision) {
             let delay = UInt64(progress.delayMilliseconds) * 1_000_000
             self.metrics.pushes.record(since: committed + delay)
         }
         self.onProgress()
         return true
+    }
+
+    /// Copies a watch's progress from the hub to the list of subscribers.
+    func record(_ progress: WatchAcknowledgement, of watch: Watch) {
+        let (revision, now) = inPlace(&self.hub) {
+            (min($0.acknowledged(watch.slot), $0.store.applied), $0.now)
+        }
+        watch.subscription.acknowledge(progress, upTo: revision, now: now)
+    }
+
+    /// Sends a bookmark to a client that waits for a revision, which may have changed nothing that it watches.
+    private func bookmark(_ watch: Watch, at revision: Revision) {
+        guard !exchange(&watch.wantsBookmark, with: true) else { return }
+        let send = {
+            watch.wantsBookmark = false
+            guard watch.client != nil, revision <= self.store.applied else { return }
+            self.hub.greet(watch.slot)
+            self.scheduleTurn()
+        }
+        if revision <= self.store.applied { send() } else { self.catchUp(send) }
     }
 
     package func resume(_ call: any ServiceCall) {
@@ -160,7 +225,14 @@ package final class WatchServer {
         }
         self.sink.remove(watch)
         if let group = watch.olderGroup { self.levels.remove(group) }
-        self.onEnd(watch)
+        if let organization = watch.counted { self.counts.giveBack(organization) }
+        // A client that is sent away still runs, and may find no other server.
+        self.directory.remove(
+            watch.subscription,
+            as: status?.code == .unavailable ? .lost : .disconnected,
+            now: self.time.now
+        )
+        self.onEnd()
         if let status { client.call.refuse(status) }
     }
 
@@ -231,13 +303,16 @@ package final class WatchServer {
     @discardableResult
     package func confirmed(_ revision: Revision, basisOf watch: Watch) -> Bool {
         guard watch.client != nil else { return false }
+        self.hub.now = self.time.now
         guard watch.request.from > revision || self.isForeign(watch.request) else {
+            self.record(WatchAcknowledgement(revision: revision), of: watch)
             // Its greeting lacked the epoch, which a client that continues from its file waits for.
             self.hub.greet(watch.slot)
             self.scheduleTurn()
             return false
         }
         self.hub.restart(watch.slot)
+        self.record(WatchAcknowledgement(revision: .zero), of: watch)
         self.scheduleTurn()
         return true
     }

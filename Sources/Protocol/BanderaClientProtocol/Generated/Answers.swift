@@ -791,11 +791,106 @@ extension AccountSummary: JSONAnswer {
     }
 }
 
+extension SubscribersResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("complete", self.isComplete)
+        json.member("subscribers", self.subscribers)
+        json.member("omitted", self.omitted)
+        json.member("unconfirmed", self.unconfirmed)
+        json.endObject()
+    }
+}
+
+extension SubscriberStatus: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        if self.id != "" { json.member("id", self.id) }
+        json.member("application", self.application)
+        if self.host != "" { json.member("host", self.host) }
+        if self.sdk != "" { json.member("sdk", self.sdk) }
+        if self.token != "" { json.member("token", self.token) }
+        if self.region != "" { json.member("region", self.region) }
+        if self.server != "" { json.member("server", self.server) }
+        if self.isRelay { json.member("relay", self.isRelay) }
+        json.member("state", self.state.rawValue)
+        if self.revision != .zero { json.member("revision", self.revision.rawValue) }
+        json.member("heard_at", self.heardAt)
+        json.member("count", self.count)
+        json.endObject()
+    }
+}
+
+extension UnconfirmedNode: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("node", self.node)
+        json.member("region", self.region)
+        json.member("down", self.isDown)
+        json.endObject()
+    }
+}
+
+extension FlagReadsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("reads", self.reads)
+        json.endObject()
+    }
+}
+
+extension FlagRead: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("flag", self.flag)
+        json.member("application", self.application)
+        json.member("error", self.error)
+        json.member("count", self.count)
+        json.member("read_at", self.readAt)
+        json.endObject()
+    }
+}
+
+extension SubscriberReceipt: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.endObject()
+    }
+}
+
+extension RosterExchangeResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        if self.rosters != [] { json.member("rosters", self.rosters) }
+        if self.reads != [] { json.member("reads", self.reads) }
+        json.endObject()
+    }
+}
+
+extension SubscriberRoster: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("environment", self.environment.description)
+        json.member("id", self.id)
+        json.member("sequence", self.sequence)
+        json.member("membership", self.membership)
+        json.member("node", self.node)
+        json.member("server", self.server)
+        json.member("revision", self.revision.rawValue)
+        json.member("made_at", self.madeAt)
+        if self.subscribers != [] { json.member("subscribers", self.subscribers) }
+        if self.isGrouped { json.member("grouped", self.isGrouped) }
+        json.endObject()
+    }
+}
+
 extension RelaysResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
         json.member("relays", self.relays)
         json.member("omitted", self.omitted)
+        if self.lost != [] { json.member("lost", self.lost) }
         json.endObject()
     }
 }
@@ -829,6 +924,7 @@ extension RelaySyncResponse: JSONAnswer {
         json.member("revision", self.revision.rawValue)
         json.member("epoch", self.epoch)
         json.member("changed", self.changed.rawValue)
+        if self.acknowledgements != [] { json.member("acknowledgements", self.acknowledgements) }
         json.endObject()
     }
 }
@@ -839,6 +935,8 @@ extension RelayAccess: JSONAnswer {
         json.member("environment", self.environment.document)
         if self.tokens != [] { json.member("tokens", self.tokens) }
         if self.revocations != [] { json.member("revocations", self.revocations) }
+        if self.watchesMax != 0 { json.member("watches_max", self.watchesMax) }
+        if self.cluster != "" { json.member("cluster", self.cluster) }
         json.endObject()
     }
 }
@@ -848,6 +946,40 @@ extension SealedToken: JSONAnswer {
         json.beginObject()
         json.member("digest", self.digest)
         json.member("sealed", self.sealed)
+        json.endObject()
+    }
+}
+
+extension StreamAcknowledgement: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("environment", self.environment.description)
+        json.member("server", self.server)
+        json.member("stream", self.stream)
+        json.member("owner", self.owner)
+        json.member("progress", self.progress)
+        json.endObject()
+    }
+}
+
+extension WatchAcknowledgement: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        if self.delayMilliseconds != 0 { json.member("delay_ms", self.delayMilliseconds) }
+        json.member("tally", self.tally)
+        if self.wanted != .zero { json.member("wanted", self.wanted.rawValue) }
+        if self.isLeaving { json.member("leaving", self.isLeaving) }
+        json.endObject()
+    }
+}
+
+extension RelayTally: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("subscribers", self.subscribers)
+        json.member("acknowledged", self.acknowledged)
+        if self.isPending { json.member("pending", self.isPending) }
         json.endObject()
     }
 }

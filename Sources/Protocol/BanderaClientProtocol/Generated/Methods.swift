@@ -86,6 +86,11 @@ extension ClientMethod {
         case .invite: InviteRequest.self
         case .withdrawInvitation: WithdrawInvitationRequest.self
         case .accounts: AccountsRequest.self
+        case .subscribers: SubscribersRequest.self
+        case .flagReads: FlagReadsRequest.self
+        case .reportRoster: SubscriberRoster.self
+        case .forwardAcknowledgement: StreamAcknowledgement.self
+        case .exchangeRosters: RosterExchange.self
         case .relays: RelaysRequest.self
         case .syncRelay: RelaySyncRequest.self
         case .forwardUsage: RelayedUsage.self
@@ -337,6 +342,24 @@ package enum MethodCall: Hashable, Sendable {
     case withdrawInvitation(WithdrawInvitationRequest)
     /// List the invitation and the kinds of credentials of each member.
     case accounts(AccountsRequest)
+    /// List the subscribers of all nodes and relays, with those that were lost in the last 10
+    /// minutes.
+    case subscribers(SubscribersRequest)
+    /// List the failed evaluations of the last day by cause, or the applications that have read
+    /// a flag.
+    case flagReads(FlagReadsRequest)
+    /// Pass on the subscribers of a relay.
+    ///
+    /// Only for nodes and relays.
+    case reportRoster(SubscriberRoster)
+    /// Pass on an acknowledgement to the server that has its stream.
+    ///
+    /// Only for nodes and relays.
+    case forwardAcknowledgement(StreamAcknowledgement)
+    /// Send and request the subscribers that a node has in memory.
+    ///
+    /// Only for nodes.
+    case exchangeRosters(RosterExchange)
     /// List the running relays, with their regions and subscribers.
     case relays(RelaysRequest)
     /// Announce a relay, and get the credentials that it must accept.
@@ -448,6 +471,12 @@ package enum MethodCall: Hashable, Sendable {
         case .withdrawInvitation:
             self = .withdrawInvitation(try WithdrawInvitationRequest.decode(body))
         case .accounts: self = .accounts(try AccountsRequest.decode(body))
+        case .subscribers: self = .subscribers(try SubscribersRequest.decode(body))
+        case .flagReads: self = .flagReads(try FlagReadsRequest.decode(body))
+        case .reportRoster: self = .reportRoster(try SubscriberRoster.decode(body))
+        case .forwardAcknowledgement:
+            self = .forwardAcknowledgement(try StreamAcknowledgement.decode(body))
+        case .exchangeRosters: self = .exchangeRosters(try RosterExchange.decode(body))
         case .relays: self = .relays(try RelaysRequest.decode(body))
         case .syncRelay: self = .syncRelay(try RelaySyncRequest.decode(body))
         case .forwardUsage: self = .forwardUsage(try RelayedUsage.decode(body))
@@ -542,6 +571,11 @@ package enum MethodCall: Hashable, Sendable {
         case .invite(let request): request
         case .withdrawInvitation(let request): request
         case .accounts(let request): request
+        case .subscribers(let request): request
+        case .flagReads(let request): request
+        case .reportRoster(let request): request
+        case .forwardAcknowledgement(let request): request
+        case .exchangeRosters(let request): request
         case .relays(let request): request
         case .syncRelay(let request): request
         case .forwardUsage(let request): request
@@ -635,6 +669,11 @@ package enum MethodCall: Hashable, Sendable {
         case .invite(let request): request.question(own: own)
         case .withdrawInvitation(let request): request.question(own: own)
         case .accounts(let request): request.question(own: own)
+        case .subscribers(let request): request.question(own: own)
+        case .flagReads(let request): request.question(own: own)
+        case .reportRoster(let request): request.question(own: own)
+        case .forwardAcknowledgement(let request): request.question(own: own)
+        case .exchangeRosters(let request): request.question(own: own)
         case .relays(let request): request.question(own: own)
         case .syncRelay(let request): request.question(own: own)
         case .forwardUsage(let request): request.question(own: own)
@@ -1729,6 +1768,61 @@ extension AccountsRequest: MethodRequest {
 }
 
 extension AccountsRequest: JSONRequest {}
+
+extension SubscribersRequest: MethodRequest {
+    package typealias Answer = SubscribersResponse
+    package static let method = ClientMethod.subscribers
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readReleases, self.environment)
+    }
+}
+
+extension SubscribersRequest: JSONRequest {}
+
+extension FlagReadsRequest: MethodRequest {
+    package typealias Answer = FlagReadsResponse
+    package static let method = ClientMethod.flagReads
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readReleases, self.environment)
+    }
+}
+
+extension FlagReadsRequest: JSONRequest {}
+
+extension SubscriberRoster: MethodRequest {
+    package typealias Answer = SubscriberReceipt
+    package static let method = ClientMethod.reportRoster
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.watchRules, self.environment)
+    }
+}
+
+extension SubscriberRoster: JSONRequest {}
+
+extension StreamAcknowledgement: MethodRequest {
+    package typealias Answer = SubscriberReceipt
+    package static let method = ClientMethod.forwardAcknowledgement
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.watchRules, self.environment)
+    }
+}
+
+extension StreamAcknowledgement: JSONRequest {}
+
+extension RosterExchange: MethodRequest {
+    package typealias Answer = RosterExchangeResponse
+    package static let method = ClientMethod.exchangeRosters
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension RosterExchange: JSONRequest {}
 
 extension RelaysRequest: MethodRequest {
     package typealias Answer = RelaysResponse

@@ -733,7 +733,7 @@ extension ClusterHealthResponse: WireMessage {
 /// The result of one health check.
 package struct HealthFinding: Hashable, Sendable {
     /// The check: `connection`, `leader`, `nodes`, `disks`, `clocks`, `certificates`,
-    /// `notifications`, `links`, `timing`, `backups`, `group`, `events` or `memory`.
+    /// `notifications`, `links`, `timing`, `backups`, `group`, `events`, `memory` or `relays`.
     package var name: String
     /// The result.
     package var status: HealthLevel

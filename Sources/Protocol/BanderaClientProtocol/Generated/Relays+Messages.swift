@@ -68,10 +68,14 @@ package struct RelaysResponse: Hashable, Sendable {
     package var relays: [RelayStatus]
     /// The number of further ones.
     package var omitted: UInt32
+    /// The relays with a certificate that fell silent in the last day, without a graceful
+    /// shutdown.
+    package var lost: [RelayStatus]
 
-    package init(relays: [RelayStatus], omitted: UInt32) {
+    package init(relays: [RelayStatus], omitted: UInt32, lost: [RelayStatus] = []) {
         self.relays = relays
         self.omitted = omitted
+        self.lost = lost
     }
 }
 
@@ -84,13 +88,16 @@ extension RelaysResponse: WireStruct {
         message.n_relays = self.relays.count
         message.relays = arena.messages(self.relays)
         message.omitted = self.omitted
+        message.n_lost = self.lost.count
+        message.lost = arena.messages(self.lost)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__RelaysResponse>) throws(WireError) {
         let raw = message.pointee
         self.init(
             relays: try readMessages(raw.n_relays, raw.relays, max: ListMax.relayStatus, "relays"),
-            omitted: raw.omitted
+            omitted: raw.omitted,
+            lost: try readMessages(raw.n_lost, raw.lost, max: ListMax.relayStatus, "lost")
         )
     }
 }
@@ -146,6 +153,8 @@ package struct RelayStatus: Hashable, Sendable {
     ///
     /// Absent for a sidecar, and if the relay runs an earlier release.
     package var certificateExpiresAt: Timestamp?
+    /// Whether its node has recorded that it fell silent.
+    package var isSilent: Bool
 
     package init(
         id: UInt64,
@@ -160,7 +169,8 @@ package struct RelayStatus: Hashable, Sendable {
         upstream: UInt64,
         node: UInt64,
         seenAt: Timestamp,
-        certificateExpiresAt: Timestamp? = nil
+        certificateExpiresAt: Timestamp? = nil,
+        isSilent: Bool = false
     ) {
         self.id = id
         self.name = name
@@ -175,6 +185,7 @@ package struct RelayStatus: Hashable, Sendable {
         self.node = node
         self.seenAt = seenAt
         self.certificateExpiresAt = certificateExpiresAt
+        self.isSilent = isSilent
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -184,7 +195,7 @@ package struct RelayStatus: Hashable, Sendable {
             && lhs.clientAddress.isSame(as: rhs.clientAddress) && lhs.webURL.isSame(as: rhs.webURL)
             && lhs.version.isSame(as: rhs.version) && lhs.subscribers == rhs.subscribers
             && lhs.upstream == rhs.upstream && lhs.node == rhs.node && lhs.seenAt == rhs.seenAt
-            && lhs.certificateExpiresAt == rhs.certificateExpiresAt
+            && lhs.certificateExpiresAt == rhs.certificateExpiresAt && lhs.isSilent == rhs.isSilent
     }
 }
 
@@ -211,6 +222,7 @@ extension RelayStatus: WireStruct {
                 BANDERA__V1__RELAY_STATUS__CERTIFICATE_CERTIFICATE_EXPIRES_AT_MS
             message.certificate_expires_at_ms = certificateExpiresAt.milliseconds
         }
+        message.silent = self.isSilent ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__RelayStatus>) throws(WireError) {
@@ -230,7 +242,8 @@ extension RelayStatus: WireStruct {
             seenAt: Timestamp(milliseconds: raw.seen_at_ms),
             certificateExpiresAt: raw.certificate_case
                 == BANDERA__V1__RELAY_STATUS__CERTIFICATE_CERTIFICATE_EXPIRES_AT_MS
-                ? Timestamp(milliseconds: raw.certificate_expires_at_ms) : nil
+                ? Timestamp(milliseconds: raw.certificate_expires_at_ms) : nil,
+            isSilent: raw.silent != 0
         )
     }
 }
@@ -397,7 +410,7 @@ extension RelayClients: WireStruct {
 package struct RelaySyncResponse: Hashable, Sendable {
     /// Changes with `access` and `path`.
     package var tag: UInt64
-    /// Absent if the request had the same tag, or was linearizable.
+    /// Absent if the request had the same tag, or was linearizable and had none.
     package var access: RelayAccess?
     /// The IDs of the relays between the caller and the cluster, in decimal.
     package var path: [String]
@@ -407,6 +420,9 @@ package struct RelaySyncResponse: Hashable, Sendable {
     package var epoch: UInt64
     /// No flag or segment of the environment has changed between this revision and `revision`.
     package var changed: Revision
+    /// Acknowledgements that other servers have received for the streams of the announced
+    /// relays.
+    package var acknowledgements: [StreamAcknowledgement]
 
     package init(
         tag: UInt64,
@@ -414,7 +430,8 @@ package struct RelaySyncResponse: Hashable, Sendable {
         path: [String] = [],
         revision: Revision,
         epoch: UInt64,
-        changed: Revision
+        changed: Revision,
+        acknowledgements: [StreamAcknowledgement] = []
     ) {
         self.tag = tag
         self.access = access
@@ -422,12 +439,14 @@ package struct RelaySyncResponse: Hashable, Sendable {
         self.revision = revision
         self.epoch = epoch
         self.changed = changed
+        self.acknowledgements = acknowledgements
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.tag == rhs.tag && lhs.access == rhs.access && lhs.path.isSame(as: rhs.path)
             && lhs.revision == rhs.revision && lhs.epoch == rhs.epoch && lhs.changed == rhs.changed
+            && lhs.acknowledgements == rhs.acknowledgements
     }
 }
 
@@ -445,6 +464,8 @@ extension RelaySyncResponse: WireStruct {
         message.revision = self.revision.rawValue
         message.epoch = self.epoch
         message.changed = self.changed.rawValue
+        message.n_acknowledgements = self.acknowledgements.count
+        message.acknowledgements = arena.messages(self.acknowledgements)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__RelaySyncResponse>) throws(WireError) {
@@ -455,7 +476,13 @@ extension RelaySyncResponse: WireStruct {
             path: try readIdentifiers(raw.n_path, raw.path, max: 16, "path"),
             revision: Revision(raw.revision),
             epoch: raw.epoch,
-            changed: Revision(raw.changed)
+            changed: Revision(raw.changed),
+            acknowledgements: try readMessages(
+                raw.n_acknowledgements,
+                raw.acknowledgements,
+                max: ListMax.streamAcknowledgement,
+                "acknowledgements"
+            )
         )
     }
 }
@@ -483,15 +510,34 @@ package struct RelayAccess: Hashable, Sendable {
     package var tokens: [SealedToken]
     /// The revocations that can concern its applications and relays.
     package var revocations: [RevokedCertificates]
+    /// The organization's quota of watches on one node or relay.
+    ///
+    /// 0 = none.
+    package var watchesMax: UInt32
+    /// Identifies the cluster, as the metadata `cluster` of its refusals does.
+    ///
+    /// Empty = unknown.
+    package var cluster: String
 
     package init(
         environment: Environment,
         tokens: [SealedToken] = [],
-        revocations: [RevokedCertificates] = []
+        revocations: [RevokedCertificates] = [],
+        watchesMax: UInt32 = 0,
+        cluster: String = ""
     ) {
         self.environment = environment
         self.tokens = tokens
         self.revocations = revocations
+        self.watchesMax = watchesMax
+        self.cluster = cluster
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.tokens == rhs.tokens
+            && lhs.revocations == rhs.revocations && lhs.watchesMax == rhs.watchesMax
+            && lhs.cluster.isSame(as: rhs.cluster)
     }
 }
 
@@ -506,6 +552,8 @@ extension RelayAccess: WireStruct {
         message.tokens = arena.messages(self.tokens)
         message.n_revocations = self.revocations.count
         message.revocations = arena.messages(self.revocations)
+        message.watches_max = self.watchesMax
+        message.cluster = arena.bytes(self.cluster)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__RelayAccess>) throws(WireError) {
@@ -518,7 +566,9 @@ extension RelayAccess: WireStruct {
                 raw.revocations,
                 max: ListMax.revokedCertificates,
                 "revocations"
-            )
+            ),
+            watchesMax: raw.watches_max,
+            cluster: try raw.cluster.identifier("cluster")
         )
     }
 }
@@ -706,26 +756,32 @@ package struct ServedEvaluation: Hashable, Sendable {
     package var time: Timestamp
     /// Their number.
     package var count: UInt32
+    /// The error code of OpenFeature.
+    ///
+    /// Empty = they had a value.
+    package var error: String
 
     package init(
         context: EvaluationContext,
         flag: String,
         variation: String,
         time: Timestamp,
-        count: UInt32
+        count: UInt32,
+        error: String = ""
     ) {
         self.context = context
         self.flag = flag
         self.variation = variation
         self.time = time
         self.count = count
+        self.error = error
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.context == rhs.context && lhs.flag.isSame(as: rhs.flag)
             && lhs.variation.isSame(as: rhs.variation) && lhs.time == rhs.time
-            && lhs.count == rhs.count
+            && lhs.count == rhs.count && lhs.error.isSame(as: rhs.error)
     }
 }
 
@@ -741,6 +797,7 @@ extension ServedEvaluation: WireStruct {
         message.variation = arena.bytes(self.variation)
         message.time_ms = self.time.milliseconds
         message.count = self.count
+        message.error = arena.bytes(self.error)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ServedEvaluation>) throws(WireError) {
@@ -750,7 +807,8 @@ extension ServedEvaluation: WireStruct {
             flag: try raw.flag.identifier("flag"),
             variation: try raw.variation.text("variation"),
             time: Timestamp(milliseconds: raw.time_ms),
-            count: raw.count
+            count: raw.count,
+            error: try raw.error.identifier("error")
         )
     }
 }

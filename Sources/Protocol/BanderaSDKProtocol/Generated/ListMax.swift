@@ -55,6 +55,7 @@ package enum ListMax {
     package static let topologyNode = 1_024
     package static let regionMapping = 1_024
     package static let roundTrip = 16_384
+    package static let failedEvaluations = 256
     package static let rawEvent = 10_000
     package static let unitActivity = 5_000
     package static let unitEvent = 1_000
@@ -94,6 +95,12 @@ package enum ListMax {
     package static let silentNode = 256
     package static let savedMetric = 1_024
     package static let accountSummary = 20_000
+    package static let unconfirmedNode = 1_024
+    package static let subscriberStatus = 2_048
+    package static let flagRead = 1_024
+    package static let subscriberRoster = 16_384
+    package static let rosterVersion = 16_384
+    package static let streamAcknowledgement = 8_192
     package static let relayStatus = 4_096
     package static let relayClients = 16
     package static let sealedToken = 65_536

@@ -39,6 +39,8 @@ package struct WatchRequest: Hashable, Sendable {
     ///
     /// Otherwise it always gets whole segments.
     package var acceptsEdits: Bool
+    /// The name of the client in the list of subscribers.
+    package var subscriber: SubscriberIdentity?
 
     package init(
         environment: EnvironmentID,
@@ -49,7 +51,8 @@ package struct WatchRequest: Hashable, Sendable {
         isStrict: Bool = false,
         signature: String = "",
         level: UInt32 = 0,
-        acceptsEdits: Bool = false
+        acceptsEdits: Bool = false,
+        subscriber: SubscriberIdentity? = nil
     ) {
         self.environment = environment
         self.from = from
@@ -60,6 +63,7 @@ package struct WatchRequest: Hashable, Sendable {
         self.signature = signature
         self.level = level
         self.acceptsEdits = acceptsEdits
+        self.subscriber = subscriber
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -67,7 +71,7 @@ package struct WatchRequest: Hashable, Sendable {
         lhs.environment == rhs.environment && lhs.from == rhs.from && lhs.hasBasis == rhs.hasBasis
             && lhs.context == rhs.context && lhs.epoch == rhs.epoch && lhs.isStrict == rhs.isStrict
             && lhs.signature.isSame(as: rhs.signature) && lhs.level == rhs.level
-            && lhs.acceptsEdits == rhs.acceptsEdits
+            && lhs.acceptsEdits == rhs.acceptsEdits && lhs.subscriber == rhs.subscriber
     }
 }
 
@@ -86,6 +90,7 @@ extension WatchRequest: WireStruct {
         message.signature = arena.bytes(self.signature)
         message.level = self.level
         message.accepts_edits = self.acceptsEdits ? 1 : 0
+        message.subscriber = self.subscriber?.build(in: arena)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__WatchRequest>) throws(WireError) {
@@ -99,7 +104,8 @@ extension WatchRequest: WireStruct {
             isStrict: raw.strict != 0,
             signature: try raw.signature.text("signature"),
             level: raw.level,
-            acceptsEdits: raw.accepts_edits != 0
+            acceptsEdits: raw.accepts_edits != 0,
+            subscriber: try readMessageIfAny(raw.subscriber)
         )
     }
 }
@@ -119,6 +125,72 @@ extension WatchRequest: WireMessage {
     }
 }
 
+/// The name of a subscriber.
+///
+/// Servers keep 128 bytes of each text.
+package struct SubscriberIdentity: Hashable, Sendable {
+    /// Up to 16 random hexadecimal digits, the same on all connections of the client.
+    ///
+    /// A client with an ID acknowledges at least every 30 seconds.
+    package var id: String
+    /// The application.
+    package var application: String
+    /// The host name.
+    package var host: String
+    /// The name and version of the SDK.
+    package var sdk: String
+    /// The region.
+    package var region: String
+
+    package init(
+        id: String = "",
+        application: String = "",
+        host: String = "",
+        sdk: String = "",
+        region: String = ""
+    ) {
+        self.id = id
+        self.application = application
+        self.host = host
+        self.sdk = sdk
+        self.region = region
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.id.isSame(as: rhs.id) && lhs.application.isSame(as: rhs.application)
+            && lhs.host.isSame(as: rhs.host) && lhs.sdk.isSame(as: rhs.sdk)
+            && lhs.region.isSame(as: rhs.region)
+    }
+}
+
+extension SubscriberIdentity: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__V1__SubscriberIdentity>?
+    ) {
+        bandera__v1__subscriber_identity__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__SubscriberIdentity, in arena: Arena) {
+        message.id = arena.bytes(self.id)
+        message.application = arena.bytes(self.application)
+        message.host = arena.bytes(self.host)
+        message.sdk = arena.bytes(self.sdk)
+        message.region = arena.bytes(self.region)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__SubscriberIdentity>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            id: try raw.id.identifier("id"),
+            application: try raw.application.text("application"),
+            host: try raw.host.text("host"),
+            sdk: try raw.sdk.text("sdk"),
+            region: try raw.region.text("region")
+        )
+    }
+}
+
 /// The client has processed everything up to here.
 package struct WatchAcknowledgement: Hashable, Sendable {
     /// The last that was processed.
@@ -129,11 +201,25 @@ package struct WatchAcknowledgement: Hashable, Sendable {
     package var delayMilliseconds: UInt32
     /// Only for nodes and relays: the subscribers that this watch stands for.
     package var tally: RelayTally?
+    /// Requests a bookmark as soon as the server has this revision.
+    ///
+    /// 0 = none.
+    package var wanted: Revision
+    /// Whether the client shuts down, so that no rollback names it as missed.
+    package var isLeaving: Bool
 
-    package init(revision: Revision, delayMilliseconds: UInt32 = 0, tally: RelayTally? = nil) {
+    package init(
+        revision: Revision,
+        delayMilliseconds: UInt32 = 0,
+        tally: RelayTally? = nil,
+        wanted: Revision = .zero,
+        isLeaving: Bool = false
+    ) {
         self.revision = revision
         self.delayMilliseconds = delayMilliseconds
         self.tally = tally
+        self.wanted = wanted
+        self.isLeaving = isLeaving
     }
 }
 
@@ -148,6 +234,8 @@ extension WatchAcknowledgement: WireStruct {
         message.revision = self.revision.rawValue
         message.delay_ms = self.delayMilliseconds
         message.tally = self.tally?.build(in: arena)
+        message.wanted = self.wanted.rawValue
+        message.leaving = self.isLeaving ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__WatchAcknowledgement>) throws(WireError) {
@@ -155,7 +243,9 @@ extension WatchAcknowledgement: WireStruct {
         self.init(
             revision: Revision(raw.revision),
             delayMilliseconds: raw.delay_ms,
-            tally: try readMessageIfAny(raw.tally)
+            tally: try readMessageIfAny(raw.tally),
+            wanted: Revision(raw.wanted),
+            isLeaving: raw.leaving != 0
         )
     }
 }
@@ -914,6 +1004,49 @@ extension WhoAmIResponse: WireMessage {
         try arena.unpack(bytes, with: bandera__v1__who_am_iresponse__unpack) {
             (message) throws(WireError) -> WhoAmIResponse in try WhoAmIResponse(message)
         }
+    }
+}
+
+/// The evaluations of one flag that failed for one cause.
+package struct FailedEvaluations: Hashable, Sendable {
+    /// The key that the application has asked for.
+    package var flag: String
+    /// The error code of OpenFeature, such as `FLAG_NOT_FOUND`.
+    package var code: String
+    /// Their number.
+    package var count: UInt64
+
+    package init(flag: String, code: String, count: UInt64) {
+        self.flag = flag
+        self.code = code
+        self.count = count
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.flag.isSame(as: rhs.flag) && lhs.code.isSame(as: rhs.code) && lhs.count == rhs.count
+    }
+}
+
+extension FailedEvaluations: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__FailedEvaluations>?)
+    {
+        bandera__v1__failed_evaluations__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__FailedEvaluations, in arena: Arena) {
+        message.flag = arena.bytes(self.flag)
+        message.code = arena.bytes(self.code)
+        message.count = self.count
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__FailedEvaluations>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            flag: try raw.flag.text("flag"),
+            code: try raw.code.identifier("code"),
+            count: raw.count
+        )
     }
 }
 

@@ -8,7 +8,7 @@ extension ClientConfiguration {
     ///
     /// - Required: `BANDERA_ENDPOINTS`, `BANDERA_ENVIRONMENT`, `BANDERA_CA`, and either
     ///   `BANDERA_TOKEN` or both `BANDERA_CERTIFICATE` and `BANDERA_KEY`.
-    /// - Optional: `BANDERA_REGION`, `BANDERA_CLUSTER`, `HTTPS_PROXY` and `NO_PROXY`.
+    /// - Optional: `BANDERA_APPLICATION`, `BANDERA_REGION`, `BANDERA_CLUSTER`, `HTTPS_PROXY` and `NO_PROXY`.
     ///
     /// If `BANDERA_FLAG_FILE` is set, the client reads flags from that file and needs no other
     /// variable. See ``file(_:environment:)``.
@@ -69,6 +69,7 @@ extension ClientConfiguration {
             credentials: credentials,
             cluster: value("BANDERA_CLUSTER") ?? ""
         )
+        configuration.application = value("BANDERA_APPLICATION") ?? value("OTEL_SERVICE_NAME") ?? ""
         if let url = value("HTTPS_PROXY") ?? value("https_proxy") {
             guard var proxy = HTTPProxy(url: url) else {
                 let message = "HTTPS_PROXY is not http://host:port"

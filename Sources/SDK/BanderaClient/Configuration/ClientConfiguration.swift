@@ -72,6 +72,10 @@ public struct ClientConfiguration: Sendable {
     public var timing: ClientTiming
     /// The logger for connection events and errors.
     public var logger = Logger(label: "bandera.client")
+    /// The name of this application in the list of subscribers; by default, that of its token or certificate.
+    public var application = ""
+    /// `nil` draws one for each client.
+    package var subscriberID: String?
     /// Where flags come from.
     var source = Source.cluster
     /// Which environment of a file.

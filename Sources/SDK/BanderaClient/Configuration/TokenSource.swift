@@ -18,6 +18,8 @@ public struct TokenSource: Sendable {
     /// A token that never changes.
     package static func fixed(_ token: String) -> TokenSource { TokenSource(kind: .fixed(token)) }
 
+    var isFixed: Bool { if case .fixed = self.kind { true } else { false } }
+
     /// Reads the token from a file, such as a secret that your platform mounts and rotates.
     public static func file(_ path: String) -> TokenSource { TokenSource(kind: .file(path)) }
 

@@ -97,6 +97,12 @@ package struct Dialer: Sendable {
     /// Whether the client shows a bearer token.
     var hasToken: Bool { self.options.tokenSource != nil || !self.token.isEmpty }
 
+    /// The token that a new connection would show; `nil` if it never changes.
+    func currentToken(on eventLoop: any EventLoop) -> EventLoopFuture<String>? {
+        guard let source = self.options.tokenSource, !source.isFixed else { return nil }
+        return source.token(on: eventLoop, within: self.limits.connectTimeout)
+    }
+
     /// Dials `endpoint`; the future fails with `TransportError`, or with `BanderaError` when there is no token.
     ///
     /// A connection that is only a look shows the last token again: there are many, and a vault may count them.

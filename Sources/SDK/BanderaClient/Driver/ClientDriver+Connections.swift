@@ -35,6 +35,7 @@ extension ClientDriver {
         if let news, news.isFinal || !self.receiver.hasBasis { self.tell(.failed(news)) }
         self.outputs.waiters.note(trouble: self.trouble.causes)
         guard let verdict = self.trouble.verdict(known: known) else { return }
+        if self.tap == nil, self.watch == nil, self.freshness == .live { self.becomeStale() }
         self.refuseContext(verdict)
         self.outputs.waiters.giveUp(verdict)
     }
@@ -65,6 +66,13 @@ extension ClientDriver {
             node: connection.peerSettings.nodeID,
             region: connection.peerSettings.region
         )
+        self.use(connection, at: address)
+        self.tell(.connected(self.plan.current ?? endpoint))
+    }
+
+    /// Continues the watch and the reports on a connection.
+    func use(_ connection: TransportConnection, at address: String) {
+        self.shownToken = connection.token
         self.connections[address] = connection
         connection.closeFuture.hop(to: self.eventLoop).assumeIsolated().whenComplete { _ in
             self.closed(address, connection, retryAfter: 0)
@@ -80,7 +88,6 @@ extension ClientDriver {
         }
         self.openWatch(on: connection, address: address)
         self.outbox.reconnected(to: address)
-        self.tell(.connected(self.plan.current ?? endpoint))
         self.refreshTopology(of: address, on: connection)
         self.keepStandby()
     }
@@ -106,7 +113,10 @@ extension ClientDriver {
             self.timers.topology?.cancel()
             self.timers.topology = self.schedule(
                 at: self.now + ClientLimits.topologyIntervalMilliseconds
-            ) { driver in driver.refreshTopology(of: address, on: connection) }
+            ) { driver in
+                driver.signal()
+                driver.refreshTopology(of: address, on: connection)
+            }
         }
     }
 

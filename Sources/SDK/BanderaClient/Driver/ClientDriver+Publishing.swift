@@ -67,10 +67,12 @@ extension ClientDriver {
     func disconnected() {
         guard self.timers.stale == nil, self.freshness != .stale, !self.isStopped else { return }
         let age = self.configuration.timing.staleAfter.wholeMilliseconds
-        self.timers.stale = self.schedule(at: self.now + age) { driver in
-            driver.timers.stale = nil
-            driver.freshness = .stale
-            driver.publish()
-        }
+        self.timers.stale = self.schedule(at: self.now + age) { $0.becomeStale() }
+    }
+
+    func becomeStale() {
+        self.timers.stale.take()?.cancel()
+        self.freshness = .stale
+        self.publish()
     }
 }

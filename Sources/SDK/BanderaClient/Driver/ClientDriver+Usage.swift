@@ -48,8 +48,49 @@ extension ClientDriver {
         return promise.futureResult.recover { _ in }
     }
 
-    /// Reports what was counted until now; completes when a node has taken it in.
+    /// Reports what was counted until now; completes when the cluster has committed it.
     func flushUsage() -> EventLoopFuture<Void> {
+        self.flushCount += 1
+        return self.reportAll().assumeIsolated().flatMap { self.commitAccepted() }.always { _ in
+            self.flushCount -= 1
+        }.nonisolated()
+    }
+
+    /// Repeats the reports that a crash of their node could still lose; the cluster counts each once.
+    private func commitAccepted() -> EventLoopFuture<Void> {
+        self.forgetOldReports()
+        let timeout = TimeAmount.milliseconds(
+            self.configuration.timing.callTimeout.wholeMilliseconds
+        )
+        let failure = BanderaError(.unavailable, "the cluster has not committed what was counted")
+        let commits = self.uncommitted.map { accepted -> EventLoopFuture<Void> in
+            guard let connection = self.watch?.connection else {
+                return self.eventLoop.makeFailedFuture(failure)
+            }
+            var report = accepted.report
+            report.waitsForCommit = true
+            let promise = self.eventLoop.makePromise(of: Void.self)
+            connection.unary(
+                ClientMethod.reportUsage.rawValue,
+                body: report.encode(),
+                timeout: timeout
+            ) { result in
+                guard case .success = result else { return promise.fail(failure) }
+                self.uncommitted.removeAll { $0.report.number == report.number }
+                promise.succeed(())
+            }
+            return promise.futureResult
+        }
+        return .andAllSucceed(commits, on: self.eventLoop)
+    }
+
+    private func forgetOldReports() {
+        self.uncommitted = self.uncommitted.suffix(ClientLimits.uncommittedReportsMax).filter {
+            self.now - $0.at < ClientLimits.uncommittedMilliseconds
+        }
+    }
+
+    private func reportAll() -> EventLoopFuture<Void> {
         self.collectUsage()
         let promise = self.eventLoop.makePromise(of: Void.self)
         if self.outputs.recorder == nil {
@@ -70,6 +111,9 @@ extension ClientDriver {
         recorder.drain { self.outbox.add($0) }
         self.outbox.add(recorder.observations.drain())
         self.outbox.addActivity(from: recorder.activity)
+        if self.outbox.failures.isEmpty {
+            self.outbox.failures = self.outputs.failures?.drain() ?? []
+        }
         self.outbox.addEvents(from: recorder.events)
         recorder.statistics = self.outbox.statistics
     }
@@ -85,9 +129,10 @@ extension ClientDriver {
     @discardableResult
     private func reportUsage() -> Bool {
         guard !self.isStopped, let watch = self.watch,
-            let report = self.outbox.next(now: self.outputs.published.time.now)
+            var report = self.outbox.next(now: self.outputs.published.time.now)
         else { return false }
         let timeout = self.configuration.timing.callTimeout.wholeMilliseconds
+        report.waitsForCommit = self.flushCount > 0
         let isLastAttempt = self.stopping != nil
         watch.connection.unary(
             ClientMethod.reportUsage.rawValue,
@@ -97,6 +142,8 @@ extension ClientDriver {
             if case .success(let bytes) = result, let receipt = Self.receipt(bytes) {
                 self.isRefusalTold = false
                 self.outbox.delivered(receipt)
+                if !report.waitsForCommit { self.uncommitted.append((report, self.now)) }
+                self.forgetOldReports()
                 if let recorder = self.outputs.recorder {
                     self.outbox.catchUp(with: recorder.events)
                 }

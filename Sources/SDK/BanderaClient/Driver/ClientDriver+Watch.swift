@@ -24,6 +24,7 @@ extension ClientDriver {
         )
         var request = self.receiver.request
         request.level = EvaluationLevel.newest
+        if request.context == nil { request.subscriber = self.identity }
         self.watch?.call = connection.openStream(
             ClientMethod.watch.rawValue,
             body: request.encode(),
@@ -56,6 +57,7 @@ extension ClientDriver {
     }
 
     private func received(_ message: ByteBuffer, _ number: UInt64) {
+        if self.tap == nil { self.noticeFreeze() }
         guard let watch = self.watch, watch.number == number, !self.isStopped else { return }
         let connection = watch.connection
         self.giveCredit()

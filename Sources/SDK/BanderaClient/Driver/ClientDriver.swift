@@ -1,3 +1,4 @@
+internal import BanderaSDKProtocol
 internal import BanderaTransport
 internal import Flags
 internal import NIOCore
@@ -14,6 +15,7 @@ final class ClientDriver {
         let waiters: WaitList
         /// `nil` when nothing is counted.
         let recorder: UsageRecorder?
+        var failures: FailureRecorder?
     }
 
     /// The watch that is listened to: events of any other are passed over.
@@ -48,6 +50,13 @@ final class ClientDriver {
     var isResumingFile = false
     /// Open connections by address: the current one, and those that are about to be replaced.
     var connections: [String: TransportConnection] = [:]
+    let identity: SubscriberIdentity
+    /// The token of the last watch, and the last new one that a node has refused.
+    var shownToken: [UInt8] = []
+    var refusedToken: [UInt8] = []
+    var isTryingToken = false
+    /// When the process last ran, by the wall clock.
+    var awakeAt = CoarseSystemClock.now
     var standby = Standby.none
     /// Standby connections that were dialed since the last one that stayed open.
     var standbyAttempts = 0
@@ -85,6 +94,10 @@ final class ClientDriver {
     var outbox: UsageOutbox
     /// Complete when what was counted is reported, or cannot be.
     var usageWaiters: [EventLoopPromise<Void>] = []
+    /// The flushes that are under way.
+    var flushCount = 0
+    /// The latest reports that a node has accepted without waiting for their commit.
+    var uncommitted: [(report: UsageReport, at: Moment)] = []
     /// Set once the driver is to stop; completes when it has.
     var stopping: EventLoopFuture<Void>?
     var isStopped = false
@@ -108,11 +121,12 @@ final class ClientDriver {
         var observations: Scheduled<Void>?
         var file: Scheduled<Void>?
         var standby: Scheduled<Void>?
+        var pulse: Scheduled<Void>?
 
         func cancel() {
             let timers = [
                 self.plan, self.acknowledgement, self.topology, self.stale, self.save, self.usage,
-                self.observations, self.file, self.standby,
+                self.observations, self.file, self.standby, self.pulse,
             ]
             for timer in timers { timer?.cancel() }
         }
@@ -125,6 +139,7 @@ final class ClientDriver {
         on eventLoop: any EventLoop
     ) {
         self.configuration = configuration
+        self.identity = SubscriberIdentity(configuration)
         self.dialer = dialer
         self.outputs = outputs
         self.eventLoop = eventLoop
@@ -142,6 +157,7 @@ final class ClientDriver {
             environment: configuration.environment,
             start: outputs.published.time.now
         )
+        self.outbox.application = self.identity.application
         self.acknowledgements = AcknowledgementPlan(
             delay: configuration.timing.acknowledgementDelay.wholeMilliseconds
         )
@@ -170,6 +186,8 @@ final class ClientDriver {
         switch self.configuration.source {
         case .cluster:
             self.disconnected()
+            // A relay finds out by a linearizable read.
+            if self.tap == nil { self.pulse() }
             self.reportUsageLater()
             self.reportObservationsLater()
             // With the file, the watch needs only the changes since. A slow disk must not hold it up.
@@ -210,6 +228,7 @@ final class ClientDriver {
         if self.fixed == nil { self.freshness = .stale }
         self.toldFreshness = self.freshness
         self.publish()
+        self.signal(isLeaving: true)
         self.abandonUsage()
         let isSaveDue = self.timers.save != nil
         self.isStopped = true

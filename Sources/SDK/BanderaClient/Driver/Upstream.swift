@@ -97,6 +97,14 @@ package final class Upstream {
         self.driver.watch?.call?.send(progress.encode()) ?? false
     }
 
+    /// Moves the watch to a connection with the source's token, if that has changed and the node accepts it.
+    package func followToken() { self.driver.followToken() }
+
+    /// Runs `body` unless the source has another token by now than the last watch has shown.
+    package func unlessTokenHasChanged(_ body: @escaping () -> Void) {
+        self.driver.compareToken { hasChanged in if !hasChanged { body() } }
+    }
+
     /// Gives up the connection, and looks for another.
     package func reconnect(after milliseconds: Int64) {
         guard let watch = self.driver.watch else { return }

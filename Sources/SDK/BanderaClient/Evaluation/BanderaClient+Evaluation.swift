@@ -25,6 +25,7 @@ extension BanderaClient: FlagEvaluating {
             } else {
                 publication.evaluate(key, context, self.published.time)
             }
+        if let code = evaluation.errorCode { self.failures.record(code, of: key) }
         if let recorder = self.recorder, evaluation.errorCode?.isOfFlag ?? true {
             if !publication.hasRules, let values = publication.source?.values {
                 recorder.evaluated(key, evaluation.variation, values.context)
@@ -49,7 +50,7 @@ extension BanderaClient: FlagEvaluating {
         }
         return EvaluationAnswer(
             evaluation: evaluation,
-            freshness: publication.freshness,
+            freshness: self.published.freshness(of: publication),
             revision: publication.revision
         )
     }
@@ -62,7 +63,7 @@ extension BanderaClient: FlagEvaluating {
         let publication = self.published.publication
         return EvaluationAnswer(
             evaluation: publication.evaluate(key, context, self.published.time),
-            freshness: publication.freshness,
+            freshness: self.published.freshness(of: publication),
             revision: publication.revision
         )
     }

@@ -38,7 +38,10 @@ struct EvaluationCall {
         for context: borrowing EvaluationContext
     ) -> EvaluationDetails<FlagValue> {
         let (answer, told) = self.evaluate(default: fallback, for: context)
-        if let answer { return answer.details(of: self.key, default: fallback) }
+        if let details = answer?.details(of: self.key, default: fallback) {
+            if details.errorCode == .typeMismatch { self.flags.recordMismatch(of: self.key) }
+            return details
+        }
         return told?.failed(fallback) ?? self.failure(.general).details(fallback, .zero)
     }
 
@@ -48,7 +51,7 @@ struct EvaluationCall {
         for context: borrowing EvaluationContext
     ) -> FlagValue {
         guard let answer = self.evaluate(default: fallback, for: context).0 else { return fallback }
-        return FlagValue.resolve(answer.evaluation, default: fallback).value
+        return self.flags.value(of: answer.evaluation, self.key, default: fallback)
     }
 
     /// The answer when there is one and hooks let it pass; otherwise what they were told.
@@ -72,6 +75,7 @@ struct EvaluationCall {
             var failure = EvaluationFailure(code: code, flagKey: self.key)
             if code == .typeMismatch, let value = evaluation.value {
                 failure.trouble = .unfit(value, for: FlagValue.self)
+                self.flags.recordMismatch(of: self.key)
             }
             return failure
         }

@@ -30,7 +30,7 @@ extension FlagEvaluating {
     ) -> FlagValue {
         if hooks.isEmpty, self.isPlain {
             let evaluation = self.evaluate(key.key, context: context).evaluation
-            return FlagValue.resolve(evaluation, default: key.defaultValue).value
+            return self.value(of: evaluation, key.key, default: key.defaultValue)
         }
         return EvaluationCall(self, key.key, hooks, hints)
             .value(default: key.defaultValue, for: context)
@@ -55,7 +55,7 @@ extension FlagEvaluating {
     ) -> Bool {
         if self.isPlain {
             let evaluation = self.evaluate(key, context: context).evaluation
-            return Bool.resolve(evaluation, default: fallback).value
+            return self.value(of: evaluation, key, default: fallback)
         }
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }
@@ -68,7 +68,7 @@ extension FlagEvaluating {
     ) -> String {
         if self.isPlain {
             let evaluation = self.evaluate(key, context: context).evaluation
-            return String.resolve(evaluation, default: fallback).value
+            return self.value(of: evaluation, key, default: fallback)
         }
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }
@@ -81,7 +81,7 @@ extension FlagEvaluating {
     ) -> Double {
         if self.isPlain {
             let evaluation = self.evaluate(key, context: context).evaluation
-            return Double.resolve(evaluation, default: fallback).value
+            return self.value(of: evaluation, key, default: fallback)
         }
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }
@@ -94,7 +94,7 @@ extension FlagEvaluating {
     ) -> Int {
         if self.isPlain {
             let evaluation = self.evaluate(key, context: context).evaluation
-            return Int.resolve(evaluation, default: fallback).value
+            return self.value(of: evaluation, key, default: fallback)
         }
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }
@@ -107,7 +107,7 @@ extension FlagEvaluating {
     ) -> Value {
         if self.isPlain {
             let evaluation = self.evaluate(key, context: context).evaluation
-            return Value.resolve(evaluation, default: fallback).value
+            return self.value(of: evaluation, key, default: fallback)
         }
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }

@@ -47,6 +47,21 @@ final class PublishedRuleset: Sendable {
     let time = ClusterTime()
     private let current = Mutex(Publication(source: nil, freshness: .cached))
 
+    private let trustedUntil = Atomic<Int64>(.max)
+
+    /// Sets the wall time after which live flags are stale, because the driver has not run.
+    func trust(until time: Timestamp) {
+        self.trustedUntil.store(time.milliseconds, ordering: .releasing)
+    }
+
+    /// The freshness of a publication; after a freeze, an evaluation can run before the driver does.
+    @inline(__always)
+    func freshness(of publication: Publication) -> Freshness {
+        publication.freshness == .live
+            && CoarseSystemClock.now.milliseconds > self.trustedUntil.load(ordering: .acquiring)
+            ? .stale : publication.freshness
+    }
+
     /// What is published now.
     var publication: Publication { self.current.withLock { $0 } }
 

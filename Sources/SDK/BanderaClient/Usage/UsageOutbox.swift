@@ -30,6 +30,10 @@ package struct UsageOutbox: Sendable {
     private var unanswered: UsageReport?
     /// Whether another node was connected to since that went out first.
     private var isElsewhere = false
+    /// The name of the application.
+    var application = ""
+    /// The failed evaluations for the next report.
+    var failures: [FailedEvaluations] = []
     /// The node that takes the reports.
     private var node = ""
     /// What became of what was reported.
@@ -131,7 +135,7 @@ package struct UsageOutbox: Sendable {
         let sketches = self.sketches.drain(sketchesMax: ClientLimits.usageSketchesPerReportMax)
         guard
             !entries.isEmpty || !sketches.isEmpty || self.dropped > 0 || self.hasObservations
-                || !self.activities.isEmpty || !self.events.isEmpty
+                || !self.activities.isEmpty || !self.events.isEmpty || !self.failures.isEmpty
         else {
             self.start = now
             return nil
@@ -146,6 +150,8 @@ package struct UsageOutbox: Sendable {
             client: self.client,
             number: self.number
         )
+        report.application = self.application
+        report.failures = exchange(&self.failures, with: [])
         report.observations = self.observations.drain(bytes: UsageLimits.observationBytesMax)
         if !self.activities.isEmpty { report.units = [self.activities.removeFirst()] }
         var room = self.keepsEvents == true ? ClientLimits.rawEventBytesPerReportMax : 0

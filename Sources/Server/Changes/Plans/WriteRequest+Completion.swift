@@ -87,6 +87,7 @@ extension WriteRequest {
             )
         }
         all += context.clientLevels.warnings(about: self.command, in: store)
+        all += context.node.subscriberWarnings(self.command, store, context.now)
         if self.writesFloats, let lost = store.lostFloatsWarning(about: self.command) {
             all.append(lost)
         }

@@ -61,6 +61,19 @@ private struct ReportReader {
             ),
             phases: ReportedPhases(environment: environment, store: store)
         )
+        reader.report.waitsForCommit = try head.bool("wait_for_commit", default: false)
+        reader.report.application = head.field("application")
+        reader.report.failures = try head.values("failures").prefix(ListMax.failedEvaluations)
+            .compactMap { value in
+                guard let row = try? DocumentReader(opening: value, "a row"),
+                    let count: UInt64 = try? row.whole("count")
+                else { return nil }
+                return FailedEvaluations(
+                    flag: row.field("flag"),
+                    code: row.field("code"),
+                    count: count
+                )
+            }
         for row in usage { reader.add(usage: row) }
         for row in users { reader.add(users: row) }
         try Self.check(reader.keyCount, MeasurementLimits.reportKeysMax, of: "keys")

@@ -3,6 +3,7 @@ package import BanderaWire
 package import FlagStore
 package import Flags
 package import Service
+internal import Subscribers
 
 /// Events that applications report, and evaluations that the node counts for them.
 extension UsageCounter {
@@ -13,18 +14,21 @@ extension UsageCounter {
         in context: ServiceContext
     ) async throws(Status) -> UsageReceipt {
         let organization = report.environment.organization
+        // The evaluations of a batch, or parsing a long text, would delay the other calls of the event loop.
+        let isLong = report.json?.count ?? 0 > MeasurementLimits.loopParsedBytesMax
+        let isBatch = report.units.count + report.events.count > 1 || isLong
+        let parse = { @Sendable [report] () throws(Status) in
+            try report.parsed(in: context.store, now: context.now)
+        }
+        defer { context.hasLargeAnswer = false }
+        let report = try await isLong ? context.compute(for: organization, parse) : parse()
         guard report.waitsForCommit else {
-            // The evaluations of a batch, or parsing a long text, would delay the other calls of the event loop.
-            let isLong = report.json?.count ?? 0 > MeasurementLimits.loopParsedBytesMax
-            let isBatch = report.units.count + report.events.count > 1 || isLong
-            let report = isBatch ? report : try report.parsed(in: context.store, now: context.now)
             let count = { @Sendable () throws(Status) in
                 try self.add(report, from: sender, context.store, now: context.now)
             }
             guard isBatch || !report.isQuick(in: context.store, now: context.now) else {
                 return try count()
             }
-            defer { context.hasLargeAnswer = false }
             return try await context.compute(for: organization, count)
         }
         let permit = try context.enter(self.waitingReports, for: organization)
@@ -55,6 +59,16 @@ extension UsageCounter {
         return try await context.compute(for: relayed.environment.organization) {
             let store = SharedStore(context.store)
             for served in relayed.evaluations {
+                let error = EvaluationErrorCode(rawValue: served.error)
+                self.reads.add(
+                    UInt64(served.count),
+                    of: served.flag,
+                    error: error,
+                    in: relayed.environment,
+                    by: relayed.caller,
+                    now: context.now
+                )
+                guard error != .flagNotFound else { continue }
                 guard let report = EventIntake.read(served, of: relayed, store, now: context.now)
                 else {
                     continue
@@ -86,7 +100,6 @@ extension UsageCounter {
         now: Timestamp,
         completion: (@Sendable (Result<UsageReceipt, Status>) -> Void)? = nil
     ) throws(Status) -> UsageReceipt {
-        let report = try report.parsed(in: store, now: now)
         guard var counted = EventIntake.read(report, from: caller, store, now: now) else {
             throw .noEnvironment(report.environment)
         }
@@ -107,6 +120,7 @@ extension UsageCounter {
         }
         var receipt = counted.receipt
         receipt.isDuplicate = counted.isCommitted(in: store, now: now)
+        if !receipt.isDuplicate { self.reads.add(report, from: caller, store, now: now) }
         return receipt
     }
 }

@@ -5,6 +5,7 @@ internal import FlagStore
 package import Flags
 package import Replica
 package import Service
+package import Subscribers
 internal import Synchronization
 
 /// The events and calls that a node has counted, until they are replicated; its client loops share it.
@@ -33,6 +34,7 @@ package final class UsageCounter: Sendable {
         refusal: .tooManyEvents
     )
     let keeper: EventKeeper
+    let reads: FlagReads
     private let serverEvents = EventQueue()
     private let publicEvents = EventQueue()
     private let node: UInt64
@@ -46,9 +48,11 @@ package final class UsageCounter: Sendable {
         region: String,
         loopCount: Int,
         keeper: EventKeeper,
+        reads: FlagReads,
         admission: GrowthAdmission
     ) {
         self.keeper = keeper
+        self.reads = reads
         self.node = node
         self.region = region
         self.loopCount = loopCount

@@ -4,6 +4,7 @@ internal import FlagStore
 package import Flags
 internal import PeerProtocol
 internal import Raft
+internal import Relaying
 internal import Replica
 internal import Service
 
@@ -24,6 +25,7 @@ extension ClusterHealthRequest {
             StatusResponse(report, absent: absent, in: context),
             expiries: expiries,
             channels: isOperator ? context.store.cluster.notifications.channels : [],
+            relays: try? await RelaysRequest().answer(in: context),
             now: context.now
         )
     }
@@ -49,6 +51,7 @@ extension ClusterHealthResponse {
         _ status: StatusResponse,
         expiries: [UInt64: Timestamp],
         channels: [NotificationChannel],
+        relays: RelaysResponse? = nil,
         now: Timestamp
     ) {
         var checks = status.nodeChecks
@@ -66,6 +69,7 @@ extension ClusterHealthResponse {
             )
         }
         checks += status.networkAndBackupChecks
+        if let check = relays?.check(now: now) { checks.append(check) }
         if let state = status.upgradeState {
             checks.append(HealthFinding(name: "upgrade", status: .ok, message: state.english))
         }
@@ -80,6 +84,32 @@ extension HealthFinding {
             name: name,
             status: problems.isEmpty ? .ok : level,
             message: problems.isEmpty ? good : problems.joined(separator: "; ")
+        )
+    }
+}
+
+extension RelaysResponse {
+    /// `nil` without regional relays.
+    fileprivate func check(now: Timestamp) -> HealthFinding? {
+        guard !self.lost.isEmpty || self.relays.contains(where: \.isCertified) else { return nil }
+        let lost = Dictionary(grouping: self.lost, by: \.name).map { name, rows in
+            "relay \(name) has not served \(rows[0].environment)\(rows.count > 1 ? " and \(rows.count - 1) more" : "") since \(rows[0].seenAt.rfc3339): check its process and its token, or retire it with 'bandera certificates revoke relay \(name)'"
+        }
+        let expiring = self.relays.compactMap { relay -> String? in
+            guard relay.isCertified, let end = relay.certificateExpiresAt,
+                CertificateExpiry.isSoon(end, now: now)
+            else { return nil }
+            return
+                "a certificate of relay \(relay.name) expires at \(CertificateExpiry.text(end, now: now))"
+        }
+        let problems = (lost.sorted() + Set(expiring).sorted()).prefix(
+            HealthLimits.relayProblemsMax
+        )
+        return HealthFinding(
+            "relays",
+            .warning,
+            Array(problems),
+            else: "no regional relay is missing"
         )
     }
 }

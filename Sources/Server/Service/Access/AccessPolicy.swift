@@ -86,13 +86,12 @@ package struct AccessPolicy: Sendable {
             }
             return caller
         }
-        guard credentials.tokenHash != nil || !credentials.token.isEmpty else {
+        guard let sha256 = credentials.sha256 else {
             throw Status(
                 code: .unauthenticated,
                 message: "this call needs a client certificate or a bearer token"
             )
         }
-        let sha256 = credentials.tokenHash ?? SHA256.hex(credentials.token)
         if let caller = self.tokens[sha256] { return caller }
         guard let stored = store.token(sha256: sha256) else {
             if let terminals, let signIn = store.signIn(sha256: SignIn.terminalPrefix + sha256) {
@@ -107,6 +106,15 @@ package struct AccessPolicy: Sendable {
             throw .refusedToken("was revoked, has expired, or is of a member that has gone")
         }
         return Caller(stored, authority)
+    }
+
+    /// Whether the caller relies on a bearer token that `store` lacks, which may be newer than it.
+    package func lacksToken(of credentials: Credentials, in store: FlagStore) -> Bool {
+        guard credentials.certificate?.isRelay != false, let sha256 = credentials.sha256 else {
+            return false
+        }
+        return store.token(sha256: sha256) == nil && self.tokens[sha256] == nil
+            && store.signIn(sha256: SignIn.terminalPrefix + sha256) == nil
     }
 
     /// Refuses unless `caller` may make `call`.
@@ -142,6 +150,13 @@ package struct AccessPolicy: Sendable {
                 detail: ErrorDetail(reason: .permissionDenied)
             )
         }
+    }
+}
+
+extension Credentials {
+    /// The hash of the bearer token; `nil` without one.
+    package var sha256: String? {
+        self.tokenHash ?? (self.token.isEmpty ? nil : SHA256.hex(self.token))
     }
 }
 

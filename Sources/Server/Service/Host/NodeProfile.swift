@@ -12,6 +12,8 @@ package final class NodeProfile: Sendable {
     package let access: AccessPolicy
     /// The format levels of the connected SDKs.
     package let clientLevels: ClientLevels
+    /// Names the subscribers that a command cuts off.
+    package let subscriberWarnings: @Sendable (Command, FlagStore, Timestamp) -> [Phrase]
     /// Finds a time zone by its IANA name.
     package let timeZone: @Sendable (String) -> TimeZoneRules?
     package let logger: Logger
@@ -35,6 +37,11 @@ package final class NodeProfile: Sendable {
         local: Member,
         access: AccessPolicy,
         clientLevels: ClientLevels,
+        subscriberWarnings: @escaping @Sendable (Command, FlagStore, Timestamp) -> [Phrase] = {
+            _,
+            _,
+            _ in []
+        },
         admission: GrowthAdmission = GrowthAdmission(),
         allowsDrills: Bool = false,
         timeZone: @escaping @Sendable (String) -> TimeZoneRules? = { _ in nil },
@@ -44,6 +51,7 @@ package final class NodeProfile: Sendable {
         self.local = local
         self.access = access
         self.clientLevels = clientLevels
+        self.subscriberWarnings = subscriberWarnings
         self.admission = admission
         self.allowsDrills = allowsDrills
         self.timeZone = timeZone

@@ -50,10 +50,13 @@ package struct APIDoor: WebDoor {
             acknowledgement = found.acknowledgement
             return try self.methodCall(for: found, of: call)
         } watch: { request throws(Status) in
-            guard let acknowledgement else { return try self.watch(request, for: call) }
-            let sender = SDKStreams.Owner(call, request.environment)
-            try self.streams.deliver(acknowledgement, from: sender)
-            call.respond(WebResponse(status: 204))
+            guard var acknowledgement else { return try self.watch(request, for: call) }
+            guard acknowledgement.server != 0 else { throw .noStream }
+            acknowledgement.owner = call.streamOwner
+            self.host.deliver(acknowledgement) { failure in
+                if let failure { return call.refuse(failure) }
+                call.respond(WebResponse(status: 204))
+            }
         }
     }
 

@@ -9,18 +9,24 @@ extension APIRoute {
         .post,
         [.word("environments"), .pair("environment"), .word("acknowledgements")],
         body: .members,
-        names: ["environment", "stream", "revision", "delay_ms"]
+        names: ["environment", "stream", "revision", "delay_ms", "wanted", "leaving"]
     ) { reader throws(FlagsError) in
         let delay: UInt64 = try reader.whole("delay_ms", default: 0)
+        let stream = SDKStreams.parts(of: try reader.text("stream"))
         let acknowledgement = StreamAcknowledgement(
-            stream: try reader.text("stream"),
+            environment: try reader.environment("environment"),
+            server: stream?.server ?? 0,
+            stream: stream?.number ?? 0,
+            owner: 0,
             progress: WatchAcknowledgement(
                 revision: Revision(try reader.whole("revision")),
-                delayMilliseconds: UInt32(clamping: delay)
+                delayMilliseconds: UInt32(clamping: delay),
+                wanted: Revision(try reader.whole("wanted", default: 0)),
+                isLeaving: try reader.bool("leaving", default: false)
             )
         )
         return APICall(
-            kind: .acknowledge(acknowledgement, try reader.environment("environment")),
+            kind: .acknowledge(acknowledgement),
             packer: MessagePacker()
         )
     }
@@ -54,8 +60,22 @@ extension WebRequest {
         return level
     }
 
+    /// The client as its headers name it.
+    func subscriber(at address: String) -> SubscriberIdentity {
+        func text(_ name: String) -> String? {
+            self.header(name).map { WebAddress.decode($0[...], plusIsSpace: false) ?? $0 }
+        }
+        return SubscriberIdentity(
+            id: self.header("bandera-subscriber") ?? "",
+            application: text("bandera-application") ?? "",
+            host: text("bandera-host") ?? address,
+            sdk: self.sdk,
+            region: text("bandera-region") ?? ""
+        )
+    }
+
     /// The name and version of the client's SDK; empty unless it is one short word of printable ASCII.
-    var sdk: String {
+    private var sdk: String {
         guard let name = self.header("bandera-sdk"),
             name.utf8.count <= GatewayLimits.sdkNameBytesMax,
             name.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F })

@@ -118,7 +118,7 @@ struct APICall {
         case read(MethodCall)
         case change(Command)
         case administer(ClusterAction)
-        case acknowledge(StreamAcknowledgement, EnvironmentID)
+        case acknowledge(StreamAcknowledgement)
         /// An SDK's report, which still lacks the body of the request.
         case report(UsageReport)
     }

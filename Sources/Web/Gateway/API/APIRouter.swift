@@ -77,10 +77,10 @@ package enum APIRouter {
         case .report(var report):
             report.json = request.body
             return Found(packer: call.packer, asked: .reportUsage(report))
-        case .acknowledge(let acknowledgement, let environment):
+        case .acknowledge(let acknowledgement):
             return Found(
                 packer: call.packer,
-                asked: .watch(WatchRequest(environment: environment)),
+                asked: .watch(WatchRequest(environment: acknowledgement.environment)),
                 acknowledgement: acknowledgement
             )
         case .read(.change(var set)):

@@ -29,6 +29,7 @@ final class EventStream: WatchClient {
 
     var call: any ServiceCall { self.web }
     var acknowledges: Bool { false }
+    var identity: SubscriberIdentity { self.web.request.subscriber(at: self.web.clientAddress) }
 
     func take(_ frame: WatchFrame, isForPeople: Bool) -> Bool {
         guard self.web.isWritable else { return false }

@@ -43,11 +43,11 @@ final class SDKStream: WatchClient {
 
     var call: any ServiceCall { self.web }
     var acknowledges: Bool { true }
-    var sdk: String { self.web.request.sdk }
+    var identity: SubscriberIdentity { self.web.request.subscriber(at: self.web.clientAddress) }
 
     func watchOpened() {
         let bound = NIOLoopBound(self, eventLoop: self.host.eventLoop)
-        self.streams.add(self.number, of: SDKStreams.Owner(self.web, self.request.environment)) {
+        self.streams.add(self.number, of: self.web.streamOwner, in: self.request.environment) {
             progress in
             bound.eventLoop.execute {
                 _ = bound.value.host.acknowledge(progress, of: bound.value.web)

@@ -1,24 +1,15 @@
-internal import BanderaClientProtocol
-internal import BanderaWire
+package import BanderaClientProtocol
+internal import BanderaUsage
+package import BanderaWire
 internal import Flags
 internal import Service
 internal import Synchronization
 
 /// The open streams of SDKs on all event loops of a node, for acknowledgements, which arrive on any of them.
 package final class SDKStreams: Sendable {
-    /// The token and the environment that a stream was opened with.
-    struct Owner: Equatable {
-        private let tokenHash: String?
-        private let environment: EnvironmentID
-
-        init(_ call: WebCall, _ environment: EnvironmentID) {
-            self.tokenHash = call.credentials.tokenHash
-            self.environment = environment
-        }
-    }
-
     private struct Entry {
-        let owner: Owner
+        let owner: UInt64
+        let environment: EnvironmentID
         let acknowledge: @Sendable (WatchAcknowledgement) -> Void
     }
 
@@ -36,10 +27,13 @@ package final class SDKStreams: Sendable {
 
     func add(
         _ number: UInt64,
-        of owner: Owner,
+        of owner: UInt64,
+        in environment: EnvironmentID,
         acknowledge: @escaping @Sendable (WatchAcknowledgement) -> Void
     ) {
-        self.entries.withLock { $0[number] = Entry(owner: owner, acknowledge: acknowledge) }
+        self.entries.withLock {
+            $0[number] = Entry(owner: owner, environment: environment, acknowledge: acknowledge)
+        }
     }
 
     func remove(_ number: UInt64) {
@@ -52,25 +46,18 @@ package final class SDKStreams: Sendable {
         return self.entries.withLock { $0[number] != nil }
     }
 
-    /// Hands an acknowledgement to its stream.
+    /// Hands an acknowledgement to a stream of this server.
     ///
     /// The streams of other owners do not exist for the sender.
-    func deliver(_ acknowledgement: StreamAcknowledgement, from sender: Owner) throws(Status) {
-        guard let (node, number) = Self.parts(of: acknowledgement.stream) else { throw .noStream }
-        guard node == self.node else {
-            throw Status(
-                code: .failedPrecondition,
-                message: "node \(node) has this stream; repeat the request on a new connection",
-                detail: ErrorDetail(reason: .misdirected)
-            )
-        }
-        guard let entry = self.entries.withLock({ $0[number] }), entry.owner == sender else {
-            throw .noStream
-        }
+    package func deliver(_ acknowledgement: StreamAcknowledgement) -> Status? {
+        guard let entry = self.entries.withLock({ $0[acknowledgement.stream] }),
+            entry.owner == acknowledgement.owner, entry.environment == acknowledgement.environment
+        else { return .noStream }
         entry.acknowledge(acknowledgement.progress)
+        return nil
     }
 
-    private static func parts(of id: String) -> (node: UInt64, number: UInt64)? {
+    static func parts(of id: String) -> (server: UInt64, number: UInt64)? {
         let parts = id.split(separator: "-")
         guard parts.count == 2, let node = UInt64(parts[0]),
             let number = UInt64(parts[1], radix: 16)
@@ -79,14 +66,13 @@ package final class SDKStreams: Sendable {
     }
 }
 
-/// The progress of a stream, as an SDK posts it.
-struct StreamAcknowledgement {
-    let stream: String
-    let progress: WatchAcknowledgement
+extension WebCall {
+    /// Stands for the token on other servers, which must not learn its hash.
+    var streamOwner: UInt64 { HyperLogLog.hash(self.credentials.tokenHash ?? "") }
 }
 
 extension Status {
-    fileprivate static let noStream = Status(
+    static let noStream = Status(
         code: .notFound,
         message: "the stream has ended, or was opened with another token"
     )

@@ -15,15 +15,16 @@ extension APIRoute {
         .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform, .changeSets, .inbox,
         .notifications, .channels, .putChannel, .removeChannel, .testChannel, .rawEvents,
         .exportEvents, .breakdown, .eventSettings, .putEventSettings, .eraseEvents, .savedMetrics,
-        .saveMetric, .removeMetric, .invite, .withdrawInvitation, .accounts, .relays, .releasePlans,
-        .fitReleasePlan, .previewRelease, .saveReleasePlan, .removeReleasePlan, .putOrganization,
-        .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember,
-        .removeMember, .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
-        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
-        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
-        .erasePerson, .signOutMember, .putCodeScan, .removeCodeScan, .setRetention,
-        .startExperiment, .stopExperiment, .changeGuardrails, .cancelChangeSet, .commentOnProposal,
-        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
+        .saveMetric, .removeMetric, .invite, .withdrawInvitation, .accounts, .subscribers,
+        .flagReads, .relays, .releasePlans, .fitReleasePlan, .previewRelease, .saveReleasePlan,
+        .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
+        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
+        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
+        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
+        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .signOutMember,
+        .putCodeScan, .removeCodeScan, .setRetention, .startExperiment, .stopExperiment,
+        .changeGuardrails, .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode,
+        .removeNode, .replaceNode, .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -1369,6 +1370,37 @@ extension APIRoute {
             ),
             MethodCall.accounts,
             window: try ListWindow(reader)
+        )
+    }
+
+    private static let subscribers = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("subscribers")],
+        body: .none,
+        names: ["environment", "lacking", "application"]
+    ) { reader throws(FlagsError) in
+        .read(
+            SubscribersRequest(
+                environment: try reader.environment("environment"),
+                lacking: try reader.revision("lacking"),
+                application: try reader.text("application", default: "")
+            ),
+            MethodCall.subscribers
+        )
+    }
+
+    private static let flagReads = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("reads")],
+        body: .none,
+        names: ["environment", "flag"]
+    ) { reader throws(FlagsError) in
+        .read(
+            FlagReadsRequest(
+                environment: try reader.environment("environment"),
+                flag: try reader.text("flag", default: "")
+            ),
+            MethodCall.flagReads
         )
     }
 

@@ -40,6 +40,7 @@ struct ClusterHealthCommand: AsyncParsableCommand {
                     status,
                     expiries: await session.certificateExpiries(status),
                     channels: await session.notificationChannels(),
+                    relays: try? await session.client.call(RelaysRequest()),
                     now: status.clusterTime ?? SystemClock.now
                 )
                 let exit: ExitStatus = health.status == .ok ? .success : .failed

@@ -13,7 +13,7 @@ struct ClusterRelaysCommand: AsyncParsableCommand {
             A relay has one row for each environment that it serves, and reports every 5 seconds. \
             JSON fields: relays (id, name, \
             region, environment, certified, client_address, web_url, version, subscribers, upstream, \
-            node, seen_at, certificate_expires_at) and omitted.
+            node, seen_at, certificate_expires_at), omitted and lost.
             """
     )
 
@@ -36,6 +36,11 @@ struct ClusterRelaysCommand: AsyncParsableCommand {
                 "NAME", "REGION", "ENVIRONMENT", "CLIENTS", "FED BY", "VERSION", "SUBSCRIBERS",
                 "LAST SEEN",
             ]
+            for relay in response.lost {
+                StandardStreams.warn(
+                    "relay \(relay.name) has not served \(relay.environment) since \(relay.seenAt.rfc3339)"
+                )
+            }
             if response.omitted > 0 {
                 StandardStreams.warn("\(response.omitted) more relays are not listed")
             }

@@ -52,6 +52,51 @@ void   bandera__v1__watch_request__free_unpacked
   assert(message->base.descriptor == &bandera__v1__watch_request__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__subscriber_identity__init
+                     (Bandera__V1__SubscriberIdentity         *message)
+{
+  static const Bandera__V1__SubscriberIdentity init_value = BANDERA__V1__SUBSCRIBER_IDENTITY__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__subscriber_identity__get_packed_size
+                     (const Bandera__V1__SubscriberIdentity *message)
+{
+  assert(message->base.descriptor == &bandera__v1__subscriber_identity__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__subscriber_identity__pack
+                     (const Bandera__V1__SubscriberIdentity *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__subscriber_identity__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__subscriber_identity__pack_to_buffer
+                     (const Bandera__V1__SubscriberIdentity *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__subscriber_identity__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__SubscriberIdentity *
+       bandera__v1__subscriber_identity__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__SubscriberIdentity *)
+     protobuf_c_message_unpack (&bandera__v1__subscriber_identity__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__subscriber_identity__free_unpacked
+                     (Bandera__V1__SubscriberIdentity *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__subscriber_identity__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__watch_acknowledgement__init
                      (Bandera__V1__WatchAcknowledgement         *message)
 {
@@ -817,6 +862,51 @@ void   bandera__v1__usage_report__free_unpacked
   assert(message->base.descriptor == &bandera__v1__usage_report__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__failed_evaluations__init
+                     (Bandera__V1__FailedEvaluations         *message)
+{
+  static const Bandera__V1__FailedEvaluations init_value = BANDERA__V1__FAILED_EVALUATIONS__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__failed_evaluations__get_packed_size
+                     (const Bandera__V1__FailedEvaluations *message)
+{
+  assert(message->base.descriptor == &bandera__v1__failed_evaluations__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__failed_evaluations__pack
+                     (const Bandera__V1__FailedEvaluations *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__failed_evaluations__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__failed_evaluations__pack_to_buffer
+                     (const Bandera__V1__FailedEvaluations *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__failed_evaluations__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__FailedEvaluations *
+       bandera__v1__failed_evaluations__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__FailedEvaluations *)
+     protobuf_c_message_unpack (&bandera__v1__failed_evaluations__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__failed_evaluations__free_unpacked
+                     (Bandera__V1__FailedEvaluations *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__failed_evaluations__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__raw_event__init
                      (Bandera__V1__RawEvent         *message)
 {
@@ -997,7 +1087,7 @@ void   bandera__v1__usage_receipt__free_unpacked
   assert(message->base.descriptor == &bandera__v1__usage_receipt__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__v1__watch_request__field_descriptors[9] =
+static const ProtobufCFieldDescriptor bandera__v1__watch_request__field_descriptors[10] =
 {
   {
     "environment",
@@ -1107,6 +1197,18 @@ static const ProtobufCFieldDescriptor bandera__v1__watch_request__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "subscriber",
+    162,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WatchRequest, subscriber),
+    &bandera__v1__subscriber_identity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__watch_request__field_indices_by_name[] = {
   8,   /* field[8] = accepts_edits */
@@ -1118,12 +1220,13 @@ static const unsigned bandera__v1__watch_request__field_indices_by_name[] = {
   7,   /* field[7] = level */
   6,   /* field[6] = signature */
   5,   /* field[5] = strict */
+  9,   /* field[9] = subscriber */
 };
 static const ProtobufCIntRange bandera__v1__watch_request__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 160, 7 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor =
 {
@@ -1133,14 +1236,104 @@ const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor =
   "Bandera__V1__WatchRequest",
   "bandera.v1",
   sizeof(Bandera__V1__WatchRequest),
-  9,
+  10,
   bandera__v1__watch_request__field_descriptors,
   bandera__v1__watch_request__field_indices_by_name,
   2,  bandera__v1__watch_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__watch_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__watch_acknowledgement__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__subscriber_identity__field_descriptors[5] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SubscriberIdentity, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "application",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SubscriberIdentity, application),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SubscriberIdentity, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "sdk",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SubscriberIdentity, sdk),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "region",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SubscriberIdentity, region),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__subscriber_identity__field_indices_by_name[] = {
+  1,   /* field[1] = application */
+  2,   /* field[2] = host */
+  0,   /* field[0] = id */
+  4,   /* field[4] = region */
+  3,   /* field[3] = sdk */
+};
+static const ProtobufCIntRange bandera__v1__subscriber_identity__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__v1__subscriber_identity__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.SubscriberIdentity",
+  "SubscriberIdentity",
+  "Bandera__V1__SubscriberIdentity",
+  "bandera.v1",
+  sizeof(Bandera__V1__SubscriberIdentity),
+  5,
+  bandera__v1__subscriber_identity__field_descriptors,
+  bandera__v1__subscriber_identity__field_indices_by_name,
+  1,  bandera__v1__subscriber_identity__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__subscriber_identity__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__watch_acknowledgement__field_descriptors[5] =
 {
   {
     "revision",
@@ -1178,17 +1371,43 @@ static const ProtobufCFieldDescriptor bandera__v1__watch_acknowledgement__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "wanted",
+    191,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WatchAcknowledgement, wanted),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "leaving",
+    192,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WatchAcknowledgement, leaving),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__watch_acknowledgement__field_indices_by_name[] = {
   1,   /* field[1] = delay_ms */
+  4,   /* field[4] = leaving */
   0,   /* field[0] = revision */
   2,   /* field[2] = tally */
+  3,   /* field[3] = wanted */
 };
 static const ProtobufCIntRange bandera__v1__watch_acknowledgement__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 190, 2 },
-  { 0, 3 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__watch_acknowledgement__descriptor =
 {
@@ -1198,7 +1417,7 @@ const ProtobufCMessageDescriptor bandera__v1__watch_acknowledgement__descriptor 
   "Bandera__V1__WatchAcknowledgement",
   "bandera.v1",
   sizeof(Bandera__V1__WatchAcknowledgement),
-  3,
+  5,
   bandera__v1__watch_acknowledgement__field_descriptors,
   bandera__v1__watch_acknowledgement__field_indices_by_name,
   2,  bandera__v1__watch_acknowledgement__number_ranges,
@@ -2241,7 +2460,7 @@ const ProtobufCMessageDescriptor bandera__v1__who_am_iresponse__descriptor =
   (ProtobufCMessageInit) bandera__v1__who_am_iresponse__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[12] =
+static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[14] =
 {
   {
     "environment",
@@ -2387,14 +2606,40 @@ static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "application",
+    64,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageReport, application),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failures",
+    65,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__UsageReport, n_failures),
+    offsetof(Bandera__V1__UsageReport, failures),
+    &bandera__v1__failed_evaluations__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__usage_report__field_indices_by_name[] = {
+  12,   /* field[12] = application */
   4,   /* field[4] = client */
   8,   /* field[8] = counts_units */
   3,   /* field[3] = dropped */
   0,   /* field[0] = environment */
   10,   /* field[10] = events */
   11,   /* field[11] = events_dropped */
+  13,   /* field[13] = failures */
   5,   /* field[5] = number */
   6,   /* field[6] = observations */
   1,   /* field[1] = start_ms */
@@ -2406,7 +2651,7 @@ static const ProtobufCIntRange bandera__v1__usage_report__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 60, 8 },
-  { 0, 12 }
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
 {
@@ -2416,11 +2661,75 @@ const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
   "Bandera__V1__UsageReport",
   "bandera.v1",
   sizeof(Bandera__V1__UsageReport),
-  12,
+  14,
   bandera__v1__usage_report__field_descriptors,
   bandera__v1__usage_report__field_indices_by_name,
   2,  bandera__v1__usage_report__number_ranges,
   (ProtobufCMessageInit) bandera__v1__usage_report__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__failed_evaluations__field_descriptors[3] =
+{
+  {
+    "flag",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FailedEvaluations, flag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "code",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FailedEvaluations, code),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FailedEvaluations, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__failed_evaluations__field_indices_by_name[] = {
+  1,   /* field[1] = code */
+  2,   /* field[2] = count */
+  0,   /* field[0] = flag */
+};
+static const ProtobufCIntRange bandera__v1__failed_evaluations__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__failed_evaluations__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.FailedEvaluations",
+  "FailedEvaluations",
+  "Bandera__V1__FailedEvaluations",
+  "bandera.v1",
+  sizeof(Bandera__V1__FailedEvaluations),
+  3,
+  bandera__v1__failed_evaluations__field_descriptors,
+  bandera__v1__failed_evaluations__field_indices_by_name,
+  1,  bandera__v1__failed_evaluations__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__failed_evaluations__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__raw_event__field_descriptors[15] =

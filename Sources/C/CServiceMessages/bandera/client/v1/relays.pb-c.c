@@ -553,7 +553,7 @@ const ProtobufCMessageDescriptor bandera__v1__relays_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__relays_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__relays_response__field_descriptors[2] =
+static const ProtobufCFieldDescriptor bandera__v1__relays_response__field_descriptors[3] =
 {
   {
     "relays",
@@ -579,15 +579,28 @@ static const ProtobufCFieldDescriptor bandera__v1__relays_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "lost",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__RelaysResponse, n_lost),
+    offsetof(Bandera__V1__RelaysResponse, lost),
+    &bandera__v1__relay_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__relays_response__field_indices_by_name[] = {
+  2,   /* field[2] = lost */
   1,   /* field[1] = omitted */
   0,   /* field[0] = relays */
 };
 static const ProtobufCIntRange bandera__v1__relays_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor bandera__v1__relays_response__descriptor =
 {
@@ -597,14 +610,14 @@ const ProtobufCMessageDescriptor bandera__v1__relays_response__descriptor =
   "Bandera__V1__RelaysResponse",
   "bandera.v1",
   sizeof(Bandera__V1__RelaysResponse),
-  2,
+  3,
   bandera__v1__relays_response__field_descriptors,
   bandera__v1__relays_response__field_indices_by_name,
   1,  bandera__v1__relays_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__relays_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__relay_status__field_descriptors[13] =
+static const ProtobufCFieldDescriptor bandera__v1__relay_status__field_descriptors[14] =
 {
   {
     "id",
@@ -762,6 +775,18 @@ static const ProtobufCFieldDescriptor bandera__v1__relay_status__field_descripto
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "silent",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RelayStatus, silent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__relay_status__field_indices_by_name[] = {
   12,   /* field[12] = certificate_expires_at_ms */
@@ -773,6 +798,7 @@ static const unsigned bandera__v1__relay_status__field_indices_by_name[] = {
   10,   /* field[10] = node */
   2,   /* field[2] = region */
   11,   /* field[11] = seen_at_ms */
+  13,   /* field[13] = silent */
   8,   /* field[8] = subscribers */
   9,   /* field[9] = upstream */
   7,   /* field[7] = version */
@@ -781,7 +807,7 @@ static const unsigned bandera__v1__relay_status__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__v1__relay_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 13 }
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor bandera__v1__relay_status__descriptor =
 {
@@ -791,7 +817,7 @@ const ProtobufCMessageDescriptor bandera__v1__relay_status__descriptor =
   "Bandera__V1__RelayStatus",
   "bandera.v1",
   sizeof(Bandera__V1__RelayStatus),
-  13,
+  14,
   bandera__v1__relay_status__field_descriptors,
   bandera__v1__relay_status__field_indices_by_name,
   1,  bandera__v1__relay_status__number_ranges,
@@ -978,7 +1004,7 @@ const ProtobufCMessageDescriptor bandera__v1__relay_clients__descriptor =
   (ProtobufCMessageInit) bandera__v1__relay_clients__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__relay_sync_response__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__v1__relay_sync_response__field_descriptors[7] =
 {
   {
     "tag",
@@ -1052,9 +1078,22 @@ static const ProtobufCFieldDescriptor bandera__v1__relay_sync_response__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "acknowledgements",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__RelaySyncResponse, n_acknowledgements),
+    offsetof(Bandera__V1__RelaySyncResponse, acknowledgements),
+    &bandera__v1__stream_acknowledgement__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__relay_sync_response__field_indices_by_name[] = {
   1,   /* field[1] = access */
+  6,   /* field[6] = acknowledgements */
   5,   /* field[5] = changed */
   4,   /* field[4] = epoch */
   2,   /* field[2] = path */
@@ -1064,7 +1103,7 @@ static const unsigned bandera__v1__relay_sync_response__field_indices_by_name[] 
 static const ProtobufCIntRange bandera__v1__relay_sync_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__relay_sync_response__descriptor =
 {
@@ -1074,14 +1113,14 @@ const ProtobufCMessageDescriptor bandera__v1__relay_sync_response__descriptor =
   "Bandera__V1__RelaySyncResponse",
   "bandera.v1",
   sizeof(Bandera__V1__RelaySyncResponse),
-  6,
+  7,
   bandera__v1__relay_sync_response__field_descriptors,
   bandera__v1__relay_sync_response__field_indices_by_name,
   1,  bandera__v1__relay_sync_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__relay_sync_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__relay_access__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__relay_access__field_descriptors[5] =
 {
   {
     "environment",
@@ -1119,16 +1158,42 @@ static const ProtobufCFieldDescriptor bandera__v1__relay_access__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "watches_max",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RelayAccess, watches_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cluster",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RelayAccess, cluster),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__relay_access__field_indices_by_name[] = {
+  4,   /* field[4] = cluster */
   0,   /* field[0] = environment */
   2,   /* field[2] = revocations */
   1,   /* field[1] = tokens */
+  3,   /* field[3] = watches_max */
 };
 static const ProtobufCIntRange bandera__v1__relay_access__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__relay_access__descriptor =
 {
@@ -1138,7 +1203,7 @@ const ProtobufCMessageDescriptor bandera__v1__relay_access__descriptor =
   "Bandera__V1__RelayAccess",
   "bandera.v1",
   sizeof(Bandera__V1__RelayAccess),
-  3,
+  5,
   bandera__v1__relay_access__field_descriptors,
   bandera__v1__relay_access__field_indices_by_name,
   1,  bandera__v1__relay_access__number_ranges,
@@ -1350,7 +1415,7 @@ const ProtobufCMessageDescriptor bandera__v1__relayed_usage__descriptor =
   (ProtobufCMessageInit) bandera__v1__relayed_usage__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__served_evaluation__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__served_evaluation__field_descriptors[6] =
 {
   {
     "context",
@@ -1412,10 +1477,23 @@ static const ProtobufCFieldDescriptor bandera__v1__served_evaluation__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "error",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ServedEvaluation, error),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__served_evaluation__field_indices_by_name[] = {
   0,   /* field[0] = context */
   4,   /* field[4] = count */
+  5,   /* field[5] = error */
   1,   /* field[1] = flag */
   3,   /* field[3] = time_ms */
   2,   /* field[2] = variation */
@@ -1423,7 +1501,7 @@ static const unsigned bandera__v1__served_evaluation__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__v1__served_evaluation__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__served_evaluation__descriptor =
 {
@@ -1433,7 +1511,7 @@ const ProtobufCMessageDescriptor bandera__v1__served_evaluation__descriptor =
   "Bandera__V1__ServedEvaluation",
   "bandera.v1",
   sizeof(Bandera__V1__ServedEvaluation),
-  5,
+  6,
   bandera__v1__served_evaluation__field_descriptors,
   bandera__v1__served_evaluation__field_indices_by_name,
   1,  bandera__v1__served_evaluation__number_ranges,

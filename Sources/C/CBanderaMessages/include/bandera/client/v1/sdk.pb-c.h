@@ -17,6 +17,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "bandera/flags/v1/flags.pb-c.h"
 
 typedef struct Bandera__V1__WatchRequest Bandera__V1__WatchRequest;
+typedef struct Bandera__V1__SubscriberIdentity Bandera__V1__SubscriberIdentity;
 typedef struct Bandera__V1__WatchAcknowledgement Bandera__V1__WatchAcknowledgement;
 typedef struct Bandera__V1__RelayTally Bandera__V1__RelayTally;
 typedef struct Bandera__V1__WatchEvent Bandera__V1__WatchEvent;
@@ -34,6 +35,7 @@ typedef struct Bandera__V1__TopologyResponse Bandera__V1__TopologyResponse;
 typedef struct Bandera__V1__WhoAmIRequest Bandera__V1__WhoAmIRequest;
 typedef struct Bandera__V1__WhoAmIResponse Bandera__V1__WhoAmIResponse;
 typedef struct Bandera__V1__UsageReport Bandera__V1__UsageReport;
+typedef struct Bandera__V1__FailedEvaluations Bandera__V1__FailedEvaluations;
 typedef struct Bandera__V1__RawEvent Bandera__V1__RawEvent;
 typedef struct Bandera__V1__UnitActivity Bandera__V1__UnitActivity;
 typedef struct Bandera__V1__UnitEvent Bandera__V1__UnitEvent;
@@ -100,10 +102,47 @@ struct  Bandera__V1__WatchRequest
    * Whether the client applies the `edit` of a change. Otherwise it always gets whole segments.
    */
   protobuf_c_boolean accepts_edits;
+  /*
+   * The name of the client in the list of subscribers.
+   */
+  Bandera__V1__SubscriberIdentity *subscriber;
 };
 #define BANDERA__V1__WATCH_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__watch_request__descriptor) \
-    , NULL, 0, 0, NULL, 0, 0, {0,NULL}, 0, 0 }
+    , NULL, 0, 0, NULL, 0, 0, {0,NULL}, 0, 0, NULL }
+
+
+/*
+ * The name of a subscriber. Servers keep 128 bytes of each text.
+ */
+struct  Bandera__V1__SubscriberIdentity
+{
+  ProtobufCMessage base;
+  /*
+   * Up to 16 random hexadecimal digits, the same on all connections of the client. A client with an ID acknowledges
+   * at least every 30 seconds.
+   */
+  ProtobufCBinaryData id;
+  /*
+   * The application.
+   */
+  ProtobufCBinaryData application;
+  /*
+   * The host name.
+   */
+  ProtobufCBinaryData host;
+  /*
+   * The name and version of the SDK.
+   */
+  ProtobufCBinaryData sdk;
+  /*
+   * The region.
+   */
+  ProtobufCBinaryData region;
+};
+#define BANDERA__V1__SUBSCRIBER_IDENTITY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__subscriber_identity__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 /*
@@ -125,10 +164,18 @@ struct  Bandera__V1__WatchAcknowledgement
    * Only for nodes and relays: the subscribers that this watch stands for.
    */
   Bandera__V1__RelayTally *tally;
+  /*
+   * Requests a bookmark as soon as the server has this revision. 0 = none.
+   */
+  uint64_t wanted;
+  /*
+   * Whether the client shuts down, so that no rollback names it as missed.
+   */
+  protobuf_c_boolean leaving;
 };
 #define BANDERA__V1__WATCH_ACKNOWLEDGEMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__watch_acknowledgement__descriptor) \
-    , 0, 0, NULL }
+    , 0, 0, NULL, 0, 0 }
 
 
 /*
@@ -580,10 +627,43 @@ struct  Bandera__V1__UsageReport
    * The number of raw events that the client had no room for.
    */
   uint64_t events_dropped;
+  /*
+   * The application. Empty = the name of the token or certificate.
+   */
+  ProtobufCBinaryData application;
+  /*
+   * The evaluations that returned the caller's default, also of unknown flags.
+   */
+  size_t n_failures;
+  Bandera__V1__FailedEvaluations **failures;
 };
 #define BANDERA__V1__USAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__usage_report__descriptor) \
-    , NULL, 0, NULL, 0, 0, 0, 0,NULL, 0,NULL, 0, 0, 0,NULL, 0 }
+    , NULL, 0, NULL, 0, 0, 0, 0,NULL, 0,NULL, 0, 0, 0,NULL, 0, {0,NULL}, 0,NULL }
+
+
+/*
+ * The evaluations of one flag that failed for one cause.
+ */
+struct  Bandera__V1__FailedEvaluations
+{
+  ProtobufCMessage base;
+  /*
+   * The key that the application has asked for.
+   */
+  ProtobufCBinaryData flag;
+  /*
+   * The error code of OpenFeature, such as `FLAG_NOT_FOUND`.
+   */
+  ProtobufCBinaryData code;
+  /*
+   * Their number.
+   */
+  uint64_t count;
+};
+#define BANDERA__V1__FAILED_EVALUATIONS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__failed_evaluations__descriptor) \
+    , {0,NULL}, {0,NULL}, 0 }
 
 
 /*
@@ -791,6 +871,25 @@ Bandera__V1__WatchRequest *
                       const uint8_t       *data);
 void   bandera__v1__watch_request__free_unpacked
                      (Bandera__V1__WatchRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__SubscriberIdentity methods */
+void   bandera__v1__subscriber_identity__init
+                     (Bandera__V1__SubscriberIdentity         *message);
+size_t bandera__v1__subscriber_identity__get_packed_size
+                     (const Bandera__V1__SubscriberIdentity   *message);
+size_t bandera__v1__subscriber_identity__pack
+                     (const Bandera__V1__SubscriberIdentity   *message,
+                      uint8_t             *out);
+size_t bandera__v1__subscriber_identity__pack_to_buffer
+                     (const Bandera__V1__SubscriberIdentity   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__SubscriberIdentity *
+       bandera__v1__subscriber_identity__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__subscriber_identity__free_unpacked
+                     (Bandera__V1__SubscriberIdentity *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__V1__WatchAcknowledgement methods */
 void   bandera__v1__watch_acknowledgement__init
@@ -1115,6 +1214,25 @@ Bandera__V1__UsageReport *
 void   bandera__v1__usage_report__free_unpacked
                      (Bandera__V1__UsageReport *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__FailedEvaluations methods */
+void   bandera__v1__failed_evaluations__init
+                     (Bandera__V1__FailedEvaluations         *message);
+size_t bandera__v1__failed_evaluations__get_packed_size
+                     (const Bandera__V1__FailedEvaluations   *message);
+size_t bandera__v1__failed_evaluations__pack
+                     (const Bandera__V1__FailedEvaluations   *message,
+                      uint8_t             *out);
+size_t bandera__v1__failed_evaluations__pack_to_buffer
+                     (const Bandera__V1__FailedEvaluations   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__FailedEvaluations *
+       bandera__v1__failed_evaluations__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__failed_evaluations__free_unpacked
+                     (Bandera__V1__FailedEvaluations *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__RawEvent methods */
 void   bandera__v1__raw_event__init
                      (Bandera__V1__RawEvent         *message);
@@ -1196,6 +1314,9 @@ void   bandera__v1__usage_receipt__free_unpacked
 typedef void (*Bandera__V1__WatchRequest_Closure)
                  (const Bandera__V1__WatchRequest *message,
                   void *closure_data);
+typedef void (*Bandera__V1__SubscriberIdentity_Closure)
+                 (const Bandera__V1__SubscriberIdentity *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__WatchAcknowledgement_Closure)
                  (const Bandera__V1__WatchAcknowledgement *message,
                   void *closure_data);
@@ -1247,6 +1368,9 @@ typedef void (*Bandera__V1__WhoAmIResponse_Closure)
 typedef void (*Bandera__V1__UsageReport_Closure)
                  (const Bandera__V1__UsageReport *message,
                   void *closure_data);
+typedef void (*Bandera__V1__FailedEvaluations_Closure)
+                 (const Bandera__V1__FailedEvaluations *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__RawEvent_Closure)
                  (const Bandera__V1__RawEvent *message,
                   void *closure_data);
@@ -1267,6 +1391,7 @@ typedef void (*Bandera__V1__UsageReceipt_Closure)
 
 extern const ProtobufCEnumDescriptor    bandera__v1__node_health__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__subscriber_identity__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__watch_acknowledgement__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__relay_tally__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__watch_event__descriptor;
@@ -1284,6 +1409,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__topology_response__descript
 extern const ProtobufCMessageDescriptor bandera__v1__who_am_irequest__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__who_am_iresponse__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__failed_evaluations__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__raw_event__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__unit_activity__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__unit_event__descriptor;

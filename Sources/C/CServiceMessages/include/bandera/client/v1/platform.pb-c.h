@@ -411,7 +411,7 @@ struct  Bandera__V1__HealthFinding
   ProtobufCMessage base;
   /*
    * The check: `connection`, `leader`, `nodes`, `disks`, `clocks`, `certificates`, `notifications`, `links`,
-   * `timing`, `backups`, `group`, `events` or `memory`.
+   * `timing`, `backups`, `group`, `events`, `memory` or `relays`.
    */
   ProtobufCBinaryData name;
   /*

@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "bandera/client/v1/client.pb-c.h"
+#include "bandera/client/v1/subscribers.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"
 
 typedef struct Bandera__V1__RelaysRequest Bandera__V1__RelaysRequest;
@@ -70,10 +71,15 @@ struct  Bandera__V1__RelaysResponse
    * The number of further ones.
    */
   uint32_t omitted;
+  /*
+   * The relays with a certificate that fell silent in the last day, without a graceful shutdown.
+   */
+  size_t n_lost;
+  Bandera__V1__RelayStatus **lost;
 };
 #define BANDERA__V1__RELAYS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__relays_response__descriptor) \
-    , 0,NULL, 0 }
+    , 0,NULL, 0, 0,NULL }
 
 
 typedef enum {
@@ -137,6 +143,10 @@ struct  Bandera__V1__RelayStatus
    * Unit: milliseconds since 1970 (UTC).
    */
   int64_t seen_at_ms;
+  /*
+   * Whether its node has recorded that it fell silent.
+   */
+  protobuf_c_boolean silent;
   Bandera__V1__RelayStatus__CertificateCase certificate_case;
   union {
     /*
@@ -149,7 +159,7 @@ struct  Bandera__V1__RelayStatus
 };
 #define BANDERA__V1__RELAY_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__relay_status__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, 0, 0, BANDERA__V1__RELAY_STATUS__CERTIFICATE__NOT_SET, {0} }
+    , 0, {0,NULL}, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, 0, 0, 0, BANDERA__V1__RELAY_STATUS__CERTIFICATE__NOT_SET, {0} }
 
 
 /*
@@ -230,7 +240,7 @@ struct  Bandera__V1__RelaySyncResponse
    */
   uint64_t tag;
   /*
-   * Absent if the request had the same tag, or was linearizable.
+   * Absent if the request had the same tag, or was linearizable and had none.
    */
   Bandera__V1__RelayAccess *access;
   /*
@@ -250,10 +260,15 @@ struct  Bandera__V1__RelaySyncResponse
    * No flag or segment of the environment has changed between this revision and `revision`.
    */
   uint64_t changed;
+  /*
+   * Acknowledgements that other servers have received for the streams of the announced relays.
+   */
+  size_t n_acknowledgements;
+  Bandera__V1__StreamAcknowledgement **acknowledgements;
 };
 #define BANDERA__V1__RELAY_SYNC_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__relay_sync_response__descriptor) \
-    , 0, NULL, 0,NULL, 0, 0, 0 }
+    , 0, NULL, 0,NULL, 0, 0, 0, 0,NULL }
 
 
 /*
@@ -276,10 +291,18 @@ struct  Bandera__V1__RelayAccess
    */
   size_t n_revocations;
   Bandera__V1__RevokedCertificates **revocations;
+  /*
+   * The organization's quota of watches on one node or relay. 0 = none.
+   */
+  uint32_t watches_max;
+  /*
+   * Identifies the cluster, as the metadata `cluster` of its refusals does. Empty = unknown.
+   */
+  ProtobufCBinaryData cluster;
 };
 #define BANDERA__V1__RELAY_ACCESS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__relay_access__descriptor) \
-    , NULL, 0,NULL, 0,NULL }
+    , NULL, 0,NULL, 0,NULL, 0, {0,NULL} }
 
 
 /*
@@ -386,10 +409,14 @@ struct  Bandera__V1__ServedEvaluation
    * Their number.
    */
   uint32_t count;
+  /*
+   * The error code of OpenFeature. Empty = they had a value.
+   */
+  ProtobufCBinaryData error;
 };
 #define BANDERA__V1__SERVED_EVALUATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__served_evaluation__descriptor) \
-    , NULL, {0,NULL}, {0,NULL}, 0, 0 }
+    , NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL} }
 
 
 /* Bandera__V1__RelaysRequest methods */

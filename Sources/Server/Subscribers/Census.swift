@@ -1,0 +1,93 @@
+package import BanderaClientProtocol
+package import Flags
+
+/// The subscribers of an environment, from the rosters of all servers: one row for each, wherever it has been.
+package struct Census {
+    /// In no order, and without those that have stopped.
+    package private(set) var subscribers: [SubscriberStatus] = []
+    /// The nodes that feed a relay whose subscribers are unknown.
+    package private(set) var incomplete: Set<UInt64> = []
+
+    /// - Parameters:
+    ///   - running: the rosters of the running nodes, each with a revision that all its subscribers are known to have.
+    ///   - knowsAll: whether all those nodes have just answered.
+    package init(_ rosters: [SubscriberRoster], running: [String: Revision], knowsAll: Bool) {
+        let relays = Dictionary(rosters.filter { $0.node == 0 }.map { ($0.id, $0) }) { $1 }
+        var running = running
+        var knowsAll = knowsAll
+        // A relay runs if it is connected to a server that does.
+        var open = rosters.filter { running[$0.id] != nil }.map { (roster: $0, node: $0.node) }
+        while let (roster, node) = open.popLast() {
+            knowsAll = knowsAll && !roster.isGrouped
+            for row in roster.subscribers where row.state == .connected && running[row.id] == nil {
+                if let relay = relays[row.id] {
+                    running[row.id] = running[roster.id]
+                    open.append((relay, node))
+                } else if row.isRelay {
+                    self.incomplete.insert(node)
+                }
+            }
+        }
+        // Otherwise a subscriber that seems lost may have connected where no roster names it.
+        knowsAll = knowsAll && self.incomplete.isEmpty
+        let stopped = Set(
+            rosters.flatMap { $0.subscribers.filter { $0.state == .stopped }.map(\.id) }
+        )
+        var named: [String: SubscriberStatus] = [:]
+        for roster in rosters {
+            for var row in roster.subscribers where row.state != .stopped {
+                row.server = roster.server
+                // The roster says which of a relay's subscribers have a change, so it must be as new.
+                if let relay = relays[row.id] {
+                    (row.isRelay, row.revision) = (true, relay.revision)
+                }
+                if let confirmed = running[roster.id] {
+                    if row.state == .connected { row.revision = max(row.revision, confirmed) }
+                } else {
+                    row.state =
+                        row.state.isAwaited && !stopped.contains(roster.id) ? .lost : .disconnected
+                }
+                // The subscribers of a relay have rows of their own.
+                if row.state == .lost, row.id.isEmpty || row.isRelay || !knowsAll {
+                    row.state = .disconnected
+                }
+                if row.id.isEmpty {
+                    // Web pages come and go, and nobody could look for one.
+                    if row.state != .disconnected || !row.host.isEmpty || roster.isGrouped {
+                        self.subscribers.append(row)
+                    }
+                } else if !stopped.contains(row.id) {
+                    named[row.id] = named[row.id]?.merged(with: row) ?? row
+                }
+            }
+        }
+        // Names of relays are unique, so an earlier process of a connected one has ended.
+        let restarted = Set(
+            named.values.filter { $0.isRelay && $0.state == .connected }.map(\.application)
+        )
+        self.subscribers += named.values.filter {
+            !$0.isRelay || $0.state == .connected || !restarted.contains($0.application)
+        }
+    }
+}
+
+extension SubscriberStatus {
+    /// Joins two rows of one subscriber: an open connection counts before a closed one, and then the later.
+    fileprivate func merged(with other: SubscriberStatus) -> SubscriberStatus {
+        func rank(_ row: SubscriberStatus) -> (Int, Timestamp, String) {
+            (row.state == .connected ? 1 : 0, row.heardAt, row.state.rawValue)
+        }
+        var row = rank(self) < rank(other) ? other : self
+        row.revision = max(self.revision, other.revision)
+        return row
+    }
+}
+
+extension [SubscriberRoster] {
+    /// The roster of the last process of each node.
+    var latestOfNodes: [UInt64: SubscriberRoster] {
+        Dictionary(self.filter { $0.node != 0 }.map { ($0.node, $0) }) {
+            $0.madeAt > $1.madeAt ? $0 : $1
+        }
+    }
+}

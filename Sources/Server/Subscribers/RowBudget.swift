@@ -1,0 +1,23 @@
+internal import Flags
+
+/// Counts rows in memory, so that no organization can use up those of the others.
+struct RowBudget {
+    private let perOrganization: Int
+    private var free: Int
+    private var used: [String: Int] = [:]
+
+    init(perOrganization: Int, total: Int) {
+        self.perOrganization = perOrganization
+        self.free = total
+    }
+
+    /// Counts more rows, or fewer; `false` if there is no room for them.
+    @discardableResult
+    mutating func add(_ count: Int, for environment: EnvironmentID) -> Bool {
+        let sum = self.used[environment.organization, default: 0] + count
+        guard sum <= self.perOrganization, count <= self.free else { return false }
+        self.used[environment.organization] = sum > 0 ? sum : nil
+        self.free -= count
+        return true
+    }
+}
