@@ -327,7 +327,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         program(
             "bandera-fuzz",
             """
-            Advice Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire
+            Accounts Advice Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire
             Declarative Experiments FlagStore Flags GRPCProtocol Gateway Importing Ledger
             Linearizability MCP Panel PeerProtocol Raft RaftStorage Replica Simulation
             Spreadsheets
@@ -414,7 +414,10 @@ let testFolders: KeyValuePairs<String, [Target]> = [
     "Server": [
         tests(
             "AccountsTests",
-            "Accounts ClusterTestKit FlagStore Flags LocalCluster Service VirtualCluster"
+            """
+            Accounts ClusterTestKit FlagStore Flags LocalCluster PropertyTestKit Service
+            VirtualCluster
+            """
         ),
         tests("BackupsTests", "Backups BanderaChecksum BanderaValues"),
         tests(
@@ -491,7 +494,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "GatewayTests",
             """
-            BanderaClient BanderaClientProtocol BanderaCompression BanderaValues BanderaWire
+            BanderaClient BanderaClientProtocol BanderaCompression BanderaTransport BanderaValues BanderaWire
             CBanderaZlib Doors FlagStore Flags Gateway NIOCore NIOEmbedded NIOHTTP1 Node PropertyTestKit
             RepositoryTestKit Service
             """

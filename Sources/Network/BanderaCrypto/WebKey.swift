@@ -7,23 +7,22 @@ package enum WebKey: Hashable, Sendable {
 
     /// Whether the private key has signed `message`.
     package func verifies(_ signature: [UInt8], of message: [UInt8]) -> Bool {
-        guard let (encoded, signature) = self.der(with: signature) else { return false }
-        return EncodedPublicKey(encoded).verifies(signature, of: message)
+        guard let key = self.der.map(EncodedPublicKey.init) else { return false }
+        guard case .p256 = self else { return key.verifies(signature, of: message) }
+        return signature.count == 64
+            && key.verifies(DER.integers(signature[..<32], signature[32...]), of: message)
     }
 
-    /// The key and the signature as OpenSSL reads them; `nil` if a size is wrong.
-    private func der(with signature: [UInt8]) -> (key: [UInt8], signature: [UInt8])? {
+    /// The key as a SubjectPublicKeyInfo; `nil` if a size is wrong.
+    package var der: [UInt8]? {
         switch self {
         case .rsa(let modulus, let exponent):
             guard (256...1_024).contains(modulus.drop { $0 == 0 }.count), exponent.count <= 8
             else { return nil }
-            return (DER.publicKey(DER.rsa, DER.integers(modulus[...], exponent[...])), signature)
+            return DER.publicKey(DER.rsa, DER.integers(modulus[...], exponent[...]))
         case .p256(let x, let y):
-            guard x.count == 32, y.count == 32, signature.count == 64 else { return nil }
-            return (
-                DER.publicKey(DER.p256, [4] + x + y),
-                DER.integers(signature[..<32], signature[32...])
-            )
+            guard x.count == 32, y.count == 32 else { return nil }
+            return DER.publicKey(DER.p256, [4] + x + y)
         }
     }
 }

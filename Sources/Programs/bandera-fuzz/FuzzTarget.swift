@@ -51,6 +51,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("guardrail") { GuardrailFuzz.run($0) },
         FuzzTarget("rule") { RuleFuzz.run($0) },
         FuzzTarget("form") { FormFuzz.run($0) },
+        FuzzTarget("passkey") { PasskeyFuzz.run($0) },
         FuzzTarget("import", bytesMax: 16 << 10) { ImportFuzz.run($0) },
         FuzzTarget("sheet", bytesMax: 16 << 10) { SheetFuzz.run($0) },
         FuzzTarget("pattern", bytesMax: 1_024) { PatternFuzz.run($0) },

@@ -9,8 +9,9 @@ package struct RelyingParty: Sendable {
     /// The response of an authenticator.
     package struct Response: Sendable {
         let clientData: [UInt8]
-        let authenticatorData: [UInt8]
-        /// The public key of a new passkey, or the signature of a sign-in.
+        /// Empty for a new passkey, whose attestation object contains it.
+        var authenticatorData: [UInt8]
+        /// The attestation object of a new passkey, or the signature of a sign-in.
         let proof: [UInt8]
 
         /// Reads the three parts from base64url.
@@ -73,15 +74,13 @@ package struct RelyingParty: Sendable {
 
     /// The new passkey in a response, whose challenge is then used up; `nil` if a check fails.
     package func register(_ response: Response, for account: inout Account) -> AccountCredential? {
-        let data = response.authenticatorData
-        guard let counter = self.check(response, isNew: true, &account), data.count > 55,
-            data[32] & 0x40 != 0, EncodedPublicKey(response.proof).isSupported
-        else { return nil }
-        let length = Int(data[53]) << 8 | Int(data[54])
-        guard (1...1_023).contains(length), data.count > 55 + length else { return nil }
+        guard let attestation = Attestation(response.proof) else { return nil }
+        var response = response
+        response.authenticatorData = attestation.authenticatorData
+        guard let counter = self.check(response, isNew: true, &account) else { return nil }
         var passkey = AccountCredential(.passkey, now: self.now)
-        passkey.passkeyID = Base64Address.encode(Array(data[55..<55 + length]))
-        passkey.material = Base64Address.encode(response.proof)
+        passkey.passkeyID = Base64Address.encode(attestation.credentialID)
+        passkey.material = Base64Address.encode(attestation.publicKey)
         passkey.host = self.host
         passkey.counter = counter
         return account.passkeys.contains { $0.passkeyID == passkey.passkeyID } ? nil : passkey

@@ -18,6 +18,17 @@ from credentials import (
 from panel import AWKWARD
 
 PHONE = {"viewport": {"width": 390, "height": 740}, "locale": "es-MX", "color_scheme": "dark"}
+# Some password managers return plain objects, without methods.
+PASSWORD_MANAGER = """
+for (const name of navigator.credentials ? ['create', 'get'] : []) {
+  const original = navigator.credentials[name].bind(navigator.credentials)
+  navigator.credentials[name] = async (options) => {
+    const { rawId, response } = await original(options)
+    const { clientDataJSON, attestationObject, authenticatorData, signature, userHandle } = response
+    return { rawId, response: { clientDataJSON, attestationObject, authenticatorData, signature, userHandle } }
+  }
+}
+"""
 
 
 def test_passkey_is_made_used_and_replaced(tenant, reader):
@@ -49,6 +60,15 @@ def test_passkey_is_made_used_and_replaced(tenant, reader):
     ana.press("Use a passkey")
     expect(ana.page.get_by_role("alert")).to_contain_text("not accepted")
     expect(admin.open("audit").main).to_contain_text("used an invitation to replace the credentials of")
+
+
+def test_passkey_of_a_password_manager(tenant, reader):
+    (link,) = invite(reader(tenant.name, web=LOCALHOST), "marta")
+    marta = reader(tenant.name, None, LOCALHOST)
+    marta.page.add_init_script(PASSWORD_MANAGER)
+    accept_with_passkey(marta, link).open("settings").press("Sign out")
+    expect(marta.page.locator("h1")).to_have_text("Sign in")
+    use_passkey(marta)
 
 
 def test_password_serves_where_passkeys_cannot(tenant, reader):

@@ -9,7 +9,6 @@ final class SoftwarePasskey {
     static let userPresent: UInt8 = 0x01
     static let userVerified: UInt8 = 0x04
     private static let hasCredential: UInt8 = 0x40
-    private static let emptyCBORMap: UInt8 = 0xA0
 
     /// The signatures so far.
     var counter: UInt8 = 0
@@ -38,8 +37,11 @@ final class SoftwarePasskey {
         )
         // The AAGUID, and the length of the ID.
         data += [UInt8](repeating: 0, count: 16) + [0, 16]
-        data += self.id + [Self.emptyCBORMap]
-        var form = Self.form(client, data, proof: self.publicKey)
+        data += self.id + self.coseKey
+        // A CBOR map with one member.
+        var object: [UInt8] = [0xA1, 0x68] + Array("authData".utf8)
+        object += [0x58, UInt8(data.count)] + data
+        var form = Self.form(client, [], proof: object)
         form["code"] = code
         return try visitor.step("setup/passkey", form).status
     }
@@ -73,6 +75,15 @@ final class SoftwarePasskey {
     private func authenticatorData(host: String, flags: UInt8) -> [UInt8] {
         self.counter += 1
         return Self.digest(host) + [flags, 0, 0, 0, self.counter]
+    }
+
+    private var coseKey: [UInt8] {
+        let point = self.publicKey.suffix(64)
+        let parts: [ArraySlice<UInt8>] = [
+            [0xA5, 1, 2, 3, 0x26, 0x20, 1], [0x21, 0x58, 32], point.prefix(32), [0x22, 0x58, 32],
+            point.suffix(32),
+        ]
+        return Array(parts.joined())
     }
 
     private var publicKey: [UInt8] {

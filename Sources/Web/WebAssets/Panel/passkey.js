@@ -1,7 +1,5 @@
 // Creates or uses a passkey, and posts the authenticator's response. The node supplies all options.
 
-/** @typedef {AuthenticatorResponse & { getAuthenticatorData(): ArrayBuffer, getPublicKey(): ArrayBuffer | null }} Attestation */
-
 /** @param {string} text base64url */
 const bytes = (text) => Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (letter) => letter.charCodeAt(0))
 
@@ -18,12 +16,13 @@ async function ask(options) {
   for (const named of options.user ? [options.user, ...options.excludeCredentials] : []) named.id = bytes(named.id)
   const credential = await navigator.credentials[options.user ? 'create' : 'get']({ publicKey: options })
   const { response, rawId } = /** @type {PublicKeyCredential} */ (credential)
-  if (response instanceof AuthenticatorAssertionResponse) {
-    const { clientDataJSON, authenticatorData, signature, userHandle } = response
-    return { client_data: clientDataJSON, authenticator_data: authenticatorData, proof: signature, id: rawId, handle: userHandle }
+  // Password managers return plain objects, without the classes and methods of the browser.
+  if (options.user) {
+    const { clientDataJSON, attestationObject } = /** @type {AuthenticatorAttestationResponse} */ (response)
+    return { client_data: clientDataJSON, proof: attestationObject }
   }
-  const made = /** @type {Attestation} */ (response)
-  return { client_data: made.clientDataJSON, authenticator_data: made.getAuthenticatorData(), proof: made.getPublicKey() }
+  const { clientDataJSON, authenticatorData, signature, userHandle } = /** @type {AuthenticatorAssertionResponse} */ (response)
+  return { client_data: clientDataJSON, authenticator_data: authenticatorData, proof: signature, id: rawId, handle: userHandle }
 }
 
 /**
@@ -46,7 +45,7 @@ async function send(form) {
     }
     form.submit()
   } catch (error) {
-    explain(form, error instanceof DOMException && error.name === 'InvalidStateError' ? 'known' : 'failed')
+    explain(form, /** @type {Error | undefined} */ (error)?.name === 'InvalidStateError' ? 'known' : 'failed')
   }
 }
 
