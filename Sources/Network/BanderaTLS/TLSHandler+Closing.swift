@@ -50,10 +50,29 @@ extension TLSHandler {
         self.send(context, promise: promise)
     }
 
-    /// The peer will send no more: answer and close.
+    /// Keeps the connection open for writing when the peer has closed its side.
+    ///
+    /// The next handler then gets `ChannelEvent.inputClosed` once, and MUST close the channel. It MUST also detect
+    /// truncated messages: the end of the TCP stream counts as close_notify.
+    package func allowHalfClosure() throws {
+        try self.context?.channel.syncOptions?.setOption(.allowRemoteHalfClosure, value: true)
+        self.allowsHalfClosure = true
+    }
+
+    package func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        guard self.allowsHalfClosure, event as? ChannelEvent == .inputClosed else {
+            return context.fireUserInboundEventTriggered(event)
+        }
+        self.receivedCloseNotify(context)
+    }
+
+    /// The peer will send no more.
     func receivedCloseNotify(_ context: ChannelHandlerContext) {
+        guard !self.hasReceivedCloseNotify else { return }
         self.hasReceivedCloseNotify = true
         switch self.state {
+        case .open where self.allowsHalfClosure:
+            context.fireUserInboundEventTriggered(ChannelEvent.inputClosed)
         case .open: self.beginClosing(context)
         case .closing: self.closeAfterWrites(context)
         case .idle, .handshaking, .closed: break

@@ -19,7 +19,9 @@ package struct TLSHandshakeCompleted: Sendable, Equatable {
 /// Secures one connection with TLS 1.3: plaintext above it, ciphertext below it.
 ///
 /// Errors are fired as `TLSError` and then close the channel. A close sends what was flushed and
-/// close_notify, and waits a bounded time for the peer's. A peer's close_notify closes both ways.
+/// close_notify, and waits a bounded time for the peer's. A peer's close_notify closes both ways,
+/// unless half-closure is allowed.
+///
 /// Everything happens on the event loop and nothing blocks. MUST be the first handler of its
 /// channel: when nothing waits there, ciphertext goes straight to the socket.
 package final class TLSHandler: ChannelDuplexHandler {
@@ -76,6 +78,7 @@ package final class TLSHandler: ChannelDuplexHandler {
     var queuedWrites = 0
     /// Where in the loop's batch ciphertext of this connection waits.
     var batchPlace: Int?
+    var allowsHalfClosure = false
     var hasSentCloseNotify = false
     var hasReceivedCloseNotify = false
     /// Whether a read since the last `channelReadComplete` brought the reader nothing.

@@ -1,3 +1,4 @@
+import BanderaTransport
 import BanderaValues
 import BanderaWire
 import Gateway
@@ -33,9 +34,15 @@ struct Connection {
     let service = FakeService()
     let loop: GatewayLoop
 
-    init(answer: @escaping (WebCall) -> Void = { $0.respond(.json(200, Array("{}".utf8))) }) throws
-    {
-        self.loop = GatewayLoop(eventLoop: self.channel.eventLoop, service: self.service)
+    init(
+        admission: Admission? = nil,
+        answer: @escaping (WebCall) -> Void = { $0.respond(.json(200, Array("{}".utf8))) }
+    ) throws {
+        self.loop = GatewayLoop(
+            eventLoop: self.channel.eventLoop,
+            service: self.service,
+            admission: admission
+        )
         self.service.answer = answer
         try self.loop.accept(self.channel, tls: nil)
         try self.channel.connect(to: try SocketAddress(ipAddress: "127.0.0.1", port: 1)).wait()

@@ -1,7 +1,7 @@
 internal import Synchronization
 
 /// Counts the open connections of one listener, over all of its loops, and numbers them.
-final class Admission: Sendable {
+package final class Admission: Sendable {
     private let connectionsMax: Int
     private let roomyMax: Int
     private let open = Atomic<Int>(0)
@@ -9,16 +9,16 @@ final class Admission: Sendable {
     private static let lastID = Atomic<Int>(0)
 
     /// - Parameter filesMax: how many files the process may open, for this listener and all else.
-    init(connectionsMax: Int, filesMax: Int = .max) {
+    package init(connectionsMax: Int, filesMax: Int = .max) {
         self.connectionsMax = connectionsMax
         self.roomyMax = min(connectionsMax * 3 / 4, filesMax / 2)
     }
 
     /// Whether there are so many connections that standbys must make room.
-    var isCrowded: Bool { self.open.load(ordering: .relaxed) > self.roomyMax }
+    package var isCrowded: Bool { self.open.load(ordering: .relaxed) > self.roomyMax }
 
     /// Admits one more connection and returns its id, or nil when there are too many.
-    func enter() -> Int? {
+    package func enter() -> Int? {
         let (_, count) = self.open.add(1, ordering: .relaxed)
         guard count <= self.connectionsMax else {
             self.leave()
@@ -28,7 +28,7 @@ final class Admission: Sendable {
     }
 
     /// Says that an admitted connection is gone.
-    func leave() {
+    package func leave() {
         self.open.subtract(1, ordering: .relaxed)
     }
 }

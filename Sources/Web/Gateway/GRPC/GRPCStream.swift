@@ -139,7 +139,7 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
         self.countReceived()
         guard self.receivedBytes > before else { return }
         guard self.connection.receivedBytes <= GatewayLimits.connectionReceivedBytesMax else {
-            throw .overloaded("too many large requests arrive on this connection at once")
+            throw .tooManyLargeRequests
         }
         if self.receivedBytes > GatewayLimits.anonymousMessageBytesMax {
             self.door.refuseUnlessAuthenticated(call)
@@ -196,7 +196,7 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
         self.later { $0.resumeWatch(of: call) }
     }
 
-    private var isWritable: Bool { self.context?.channel.isWritable ?? false }
+    var isWritable: Bool { self.context?.channel.isWritable ?? false }
 
     private var hasRoom: Bool {
         self.connection.unsentBytes <= GatewayLimits.connectionUnsentBytesMax
@@ -329,7 +329,7 @@ extension Status {
         "too many responses on this connection are unread"
     )
 
-    fileprivate static func overloaded(_ cause: String) -> Status {
+    static func overloaded(_ cause: String) -> Status {
         Status(
             code: .resourceExhausted,
             message: "\(cause); make fewer calls at the same time",

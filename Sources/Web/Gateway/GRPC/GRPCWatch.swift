@@ -11,6 +11,10 @@ final class GRPCWatch: WatchClient {
     private let stream: GRPCStream
     private let environment: EnvironmentID
     private let encoding: WatchEncoding
+    /// Where the client would resume; `nil` at the start, and between the parts of an event.
+    private var place: (revision: Revision, epoch: UInt64)?
+    /// Whether something was sent since `keepAlive` was called last.
+    private var hasSent = false
 
     init(_ call: GRPCCall, on stream: GRPCStream, of environment: EnvironmentID) {
         self.grpc = call
@@ -33,9 +37,32 @@ final class GRPCWatch: WatchClient {
     func watchEnded() { self.grpc.connection.watchCount -= 1 }
 
     func take(_ frame: WatchFrame, isForPeople: Bool) -> Bool {
-        self.stream.push(
-            frame.bytes(in: self.encoding, of: self.environment, isForPeople: isForPeople)
-        )
+        let bytes = frame.bytes(in: self.encoding, of: self.environment, isForPeople: isForPeople)
+        guard self.stream.push(bytes) else { return false }
+        self.place = frame.message.event.isComplete ? (frame.revision, frame.message.epoch) : nil
+        self.hasSent = true
+        return true
+    }
+
+    /// Repeats the client's revision as a bookmark: proxies do not count pings as activity of a stream.
+    func keepAlive() {
+        defer { self.hasSent = false }
+        guard !self.hasSent, self.stream.isWritable, let place = self.place else { return }
+        let bookmark = WatchMessage(event: .bookmark(revision: place.revision), epoch: place.epoch)
+        _ = self.take(WatchFrame(bookmark), isForPeople: false)
+    }
+}
+
+extension WatchEvent {
+    /// Whether a client that has processed the event has reached its revision.
+    fileprivate var isComplete: Bool {
+        switch self {
+        case .snapshot(let part): part.isLast
+        case .changes(let changes): !changes.isPartial
+        case .values(let values): !values.isPartial
+        case .bookmark: true
+        case .resync: false
+        }
     }
 }
 

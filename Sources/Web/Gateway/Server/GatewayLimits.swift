@@ -3,7 +3,7 @@ package import NIOCore
 /// Every bound of the gateway, in one place.
 package enum GatewayLimits {
     /// Connections that one node serves at once.
-    package static let connectionsMax = 20_000
+    package static let connectionsMax = 50_000
     /// How much a request may have: a flag has at most 256 KiB, a segment some more.
     package static let bodyBytesMax = 4 << 20
     /// A request to evaluate has much less: it is read in between those of others.
@@ -28,6 +28,10 @@ package enum GatewayLimits {
     /// How long the head of a connection's first request may take, and the pause after an answer.
     static let headTimeout = TimeAmount.seconds(15)
     static let keepAliveTimeout = TimeAmount.seconds(75)
+    /// How long a connection is idle before a new one may replace it in a crowded listener.
+    static let spareTimeout = TimeAmount.seconds(2)
+    /// How long an SDK's standby connection stays open without a request.
+    static let standbySeconds: Int64 = 300
     /// What a client must take of a long answer.
     static let sentBytesPerSecondMin = 32 << 10
     /// How long a request may take to arrive, so that nobody holds a connection with a byte a second.
@@ -68,9 +72,13 @@ package enum GatewayLimits {
     static let followTimeout = TimeAmount.seconds(2)
     /// How often a followed answer that does not change sends a heartbeat.
     static let heartbeatInterval = TimeAmount.seconds(10)
-    /// Streams of an HTTP/2 connection: requests, and all together once it has carried a call of gRPC.
-    static let requestStreamsMax = 100
-    static let callStreamsMax = 1_000
+    /// Streams of an HTTP/2 connection; further ones are refused.
+    static let streamsMax = 1_000
+    /// The same with those whose refusal is not sent yet; a further one ends the connection.
+    static let streamBurstMax = 4_000
+    /// The bodies of an HTTP/2 connection, without gRPC: of unanswered requests, and of unread responses.
+    static let requestBodies = (smallBytesMax: 32 << 10, totalBytesMax: 32 << 20)
+    static let responseBodies = (smallBytesMax: 256 << 10, totalBytesMax: 256 << 20)
     /// Resets of a connection; each cancelled or expired call of gRPC is one.
     static let resets = (count: 5_000, window: TimeAmount.seconds(5))
     /// Pings and settings of a connection; clients of gRPC ping once per round trip to measure bandwidth.

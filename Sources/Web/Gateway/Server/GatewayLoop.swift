@@ -1,6 +1,6 @@
 internal import BanderaPlatform
 package import BanderaTLS
-internal import BanderaTransport
+package import BanderaTransport
 internal import Flags
 package import NIOCore
 
@@ -13,6 +13,10 @@ package final class GatewayLoop {
     let proxy: ReverseProxy
     let commonHeaders: [WebResponse.Field]
     private var exchanges: [any Exchange] = []
+    /// Counts the connections of the listener, if there is one.
+    private let admission: Admission?
+    /// The standbys and other idle connections, which new ones replace in a crowded listener.
+    private var spares: [ObjectIdentifier: WebExchange] = [:]
     private var unflushed: [WebExchange] = []
     /// Those of HTTP/2, whose streams come and go.
     private var connections: [ObjectIdentifier: any Channel] = [:]
@@ -28,8 +32,10 @@ package final class GatewayLoop {
     package init(
         eventLoop: any EventLoop,
         service: any GatewayService,
-        proxy: ReverseProxy = ReverseProxy()
+        proxy: ReverseProxy = ReverseProxy(),
+        admission: Admission? = nil
     ) {
+        self.admission = admission
         self.proxy = proxy
         self.eventLoop = eventLoop
         self.service = service
@@ -41,6 +47,11 @@ package final class GatewayLoop {
 
     /// Puts TLS, if any, and HTTP on an accepted channel.
     package func accept(_ channel: any Channel, tls: TLSContext?) throws {
+        if let admission = self.admission {
+            guard admission.enter() != nil else { throw ChannelError.ioOnClosedChannel }
+            channel.closeFuture.whenComplete { _ in admission.leave() }
+            if admission.isCrowded { self.spares.popFirst()?.value.drain() }
+        }
         guard let tls else { return try self.acceptPlain(channel) }
         let pipeline = channel.pipeline.syncOperations
         // With the buffers of the binary protocol, the pushes of both leave in one batch.
@@ -51,10 +62,11 @@ package final class GatewayLoop {
                 if protocolName == "h2" {
                     try self.speakHTTP2(channel, tls: secured)
                 } else {
+                    try secured.allowHalfClosure()
                     let writer = HTTP1Handler()
                     try pipeline.addHandler(ByteToMessageHandler(HTTP1Decoder(before: writer)))
                     try pipeline.addHandler(writer)
-                    try pipeline.addHandler(WebExchange(loop: self, isHTTP1: true))
+                    try pipeline.addHandler(WebExchange(loop: self))
                 }
             }
         )
@@ -63,10 +75,11 @@ package final class GatewayLoop {
     /// Treats a connection as one of HTTP/1.1, with its timeouts, until its first bytes say otherwise.
     private func acceptPlain(_ channel: any Channel) throws {
         let pipeline = channel.pipeline.syncOperations
-        let (writer, exchange) = (HTTP1Handler(), WebExchange(loop: self, isHTTP1: true))
+        let (writer, exchange) = (HTTP1Handler(), WebExchange(loop: self))
         try pipeline.addHandler(
             PrefaceChoice { [self] isHTTP2 in
                 guard isHTTP2 else {
+                    try channel.syncOptions?.setOption(.allowRemoteHalfClosure, value: true)
                     let decoder = ByteToMessageHandler(HTTP1Decoder(before: writer))
                     return try pipeline.addHandler(decoder, position: .before(writer))
                 }
@@ -117,6 +130,13 @@ package final class GatewayLoop {
         }
         exchange.slot = -1
         self.checkDrained()
+    }
+
+    var isCrowded: Bool { self.admission?.isCrowded ?? false }
+
+    /// Notes whether a new connection may take the place of this one.
+    func mark(_ exchange: WebExchange, isSpare: Bool) {
+        self.spares[ObjectIdentifier(exchange)] = isSpare ? exchange : nil
     }
 
     private func checkDrained() {

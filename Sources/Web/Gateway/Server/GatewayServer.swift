@@ -1,8 +1,8 @@
 internal import BanderaPlatform
 package import BanderaTLS
+internal import BanderaTransport
 package import NIOCore
 internal import NIOPosix
-internal import Synchronization
 
 /// Serves HTTP/1.1 and HTTP/2 on the event loops that serve the binary protocol, too.
 package final class GatewayServer: Sendable {
@@ -33,6 +33,11 @@ package final class GatewayServer: Sendable {
         group: any EventLoopGroup,
         service: @escaping @Sendable (any EventLoop) -> any GatewayService
     ) async throws -> GatewayServer {
+        // A smaller share of the files than the client port has, so that the standbys of both leave some.
+        let admission = Admission(
+            connectionsMax: GatewayLimits.connectionsMax,
+            filesMax: sysconf(Int32(_SC_OPEN_MAX)) / 4 * 3
+        )
         var loops: [NIOLoopBound<GatewayLoop>] = []
         for eventLoop in group.makeIterator() {
             loops.append(
@@ -41,7 +46,8 @@ package final class GatewayServer: Sendable {
                         GatewayLoop(
                             eventLoop: eventLoop,
                             service: service(eventLoop),
-                            proxy: proxy
+                            proxy: proxy,
+                            admission: admission
                         ),
                         eventLoop: eventLoop
                     )
@@ -49,7 +55,6 @@ package final class GatewayServer: Sendable {
             )
         }
         let all = loops
-        let open = OpenConnections()
         let listener = try await ServerBootstrap(group: group)
             .serverChannelOption(.backlog, value: 1_024)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
@@ -67,8 +72,6 @@ package final class GatewayServer: Sendable {
                     guard let loop = all.first(where: { $0.eventLoop === channel.eventLoop }) else {
                         preconditionFailure("a connection on a loop of another group")
                     }
-                    guard open.enter() else { throw ChannelError.ioOnClosedChannel }
-                    channel.closeFuture.whenComplete { _ in open.leave() }
                     try loop.value.accept(channel, tls: tls?.current)
                 }
             }
@@ -89,17 +92,4 @@ package final class GatewayServer: Sendable {
         }
         for future in drained { try? await future.get() }
     }
-}
-
-/// Counts the connections of all loops.
-private final class OpenConnections: Sendable {
-    private let count = Atomic<Int>(0)
-
-    func enter() -> Bool {
-        let isFree = self.count.add(1, ordering: .relaxed).newValue <= GatewayLimits.connectionsMax
-        if !isFree { self.leave() }
-        return isFree
-    }
-
-    func leave() { self.count.subtract(1, ordering: .relaxed) }
 }

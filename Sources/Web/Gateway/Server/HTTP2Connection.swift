@@ -18,11 +18,11 @@ final class HTTP2Connection {
     var receivedBytes = 0
     var unsentBytes = 0
     var watchCount = 0
+    let requestBodies = BodyBudget(GatewayLimits.requestBodies)
+    let responseBodies = BodyBudget(GatewayLimits.responseBodies)
     private let tls: TLSHandler?
     private var lapse: Status?
-    private var hasCalls = false
-    /// The open streams that are not gRPC.
-    fileprivate var requestCount = 0
+    fileprivate var streamCount = 0
 
     private init(_ channel: any Channel, tls: TLSHandler?, loop: GatewayLoop) {
         self.loop = loop
@@ -47,10 +47,9 @@ final class HTTP2Connection {
             )
         )
         var connection = NIOHTTP2Handler.ConnectionConfiguration()
-        connection.initialSettings = [
-            HTTP2Setting(parameter: .maxConcurrentStreams, value: GatewayLimits.requestStreamsMax),
-            HTTP2Setting(parameter: .maxHeaderListSize, value: GatewayLimits.headBytesMax),
-        ]
+        connection.initialSettings = HTTP2Opening.hiddenSettings
+        // The body of a refused stream that SwiftNIO has forgotten would end the connection.
+        connection.maximumRecentlyResetStreams = GatewayLimits.streamsMax
         connection.controlFrameRateLimit.maximumCount = GatewayLimits.controlFrames.count
         connection.controlFrameRateLimit.windowLength = GatewayLimits.controlFrames.window
         var streams = NIOHTTP2Handler.StreamConfiguration()
@@ -58,6 +57,8 @@ final class HTTP2Connection {
         streams.streamResetFrameRateLimit.windowLength = GatewayLimits.resets.window
         let pipeline = channel.pipeline.syncOperations
         try pipeline.addHandler(IdleStateHandler(readTimeout: GatewayLimits.pingInterval))
+        let opening = HTTP2Opening()
+        try pipeline.addHandler(opening)
         _ = try pipeline.configureHTTP2Pipeline(
             mode: .server,
             connectionConfiguration: connection,
@@ -68,6 +69,7 @@ final class HTTP2Connection {
                 try stream.pipeline.syncOperations.addHandler(StreamChoice(bound.value))
             }
         }
+        try opening.announce(on: channel)
         try pipeline.addHandler(management)
         try pipeline.addHandler(ConnectionEnd())
         // The management came after the connection was opened.
@@ -85,20 +87,6 @@ final class HTTP2Connection {
             self.loop.tell { [channel] _ in GatewayLoop.end(channel) }
         }
         if let lapse = self.lapse { throw lapse }
-    }
-
-    /// Allows more streams to a client of gRPC, whose watches each keep one.
-    fileprivate func noteCall() {
-        guard !self.hasCalls else { return }
-        self.hasCalls = true
-        let limit = HTTP2Setting(
-            parameter: .maxConcurrentStreams,
-            value: GatewayLimits.callStreamsMax
-        )
-        self.channel.writeAndFlush(
-            HTTP2Frame(streamID: .rootStream, payload: .settings(.settings([limit]))),
-            promise: nil
-        )
     }
 }
 
@@ -129,12 +117,18 @@ private final class StreamChoice: ChannelInboundHandler {
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        if self.isCounted { self.connection.requestCount -= 1 }
+        if self.isCounted { self.connection.streamCount -= 1 }
         self.isCounted = false
         context.fireChannelInactive()
     }
 
     private func choose(by headers: HPACKHeaders, _ context: ChannelHandlerContext) throws {
+        guard self.connection.streamCount < GatewayLimits.streamsMax else {
+            let refusal = self.wrapOutboundOut(.rstStream(.refusedStream))
+            return context.writeAndFlush(refusal, promise: nil)
+        }
+        self.connection.streamCount += 1
+        self.isCounted = true
         let (pipeline, loop) = (context.pipeline.syncOperations, self.connection.loop)
         if let door = loop.service.grpc, Self.isGRPC(headers) {
             var metadata = HTTPHeaders()
@@ -147,25 +141,40 @@ private final class StreamChoice: ChannelInboundHandler {
                 WebRequest(verb: "POST", address: .root, headers: metadata),
                 on: self.connection
             )
-            self.connection.noteCall()
             return try pipeline.addHandler(GRPCStream(call, door: door))
         }
-        // Each can hold a whole body, so the higher limit of gRPC is not for them.
-        guard self.connection.requestCount < GatewayLimits.requestStreamsMax else {
-            let refusal = self.wrapOutboundOut(.rstStream(.refusedStream))
-            return context.writeAndFlush(refusal, promise: nil)
-        }
-        self.connection.requestCount += 1
-        self.isCounted = true
+        try pipeline.addHandler(ResetFilter())
         try pipeline.addHandler(HTTP2FramePayloadToHTTP1ServerCodec())
         try pipeline.addHandler(HTTP2Handler())
-        try pipeline.addHandler(WebExchange(loop: loop, isHTTP1: false))
+        try pipeline.addHandler(WebExchange(loop: loop, on: self.connection))
     }
 
     private static func isGRPC(_ headers: HPACKHeaders) -> Bool {
         guard let type = headers.first(name: "content-type") else { return false }
         return type.utf8.prefix { $0 != UInt8(ascii: "+") && $0 != UInt8(ascii: ";") }
             .elementsEqual("application/grpc".utf8) && headers.first(name: ":method") == "POST"
+    }
+}
+
+/// Drops the frames that arrive together with the reset of their stream.
+///
+/// A response to them would be a write on a closed stream, which SwiftNIO treats as an error of the connection.
+private final class ResetFilter: ChannelInboundHandler {
+    typealias InboundIn = HTTP2Frame.FramePayload
+    typealias InboundOut = HTTP2Frame.FramePayload
+
+    private var frames: [HTTP2Frame.FramePayload] = []
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        let frame = self.unwrapInboundIn(data)
+        if case .rstStream = frame { self.frames = [] } else { self.frames.append(frame) }
+    }
+
+    func channelReadComplete(context: ChannelHandlerContext) {
+        let frames = self.frames
+        self.frames = []
+        for frame in frames { context.fireChannelRead(self.wrapInboundOut(frame)) }
+        context.fireChannelReadComplete()
     }
 }
 

@@ -4,7 +4,9 @@ internal import BanderaValues
 package enum NodeHeaders {
     /// Marks the response of a node that is cut off from the cluster or behind it.
     static let stale: WebResponse.Field = ("bandera-stale", "true")
-    /// The names of all, for pages of other origins.
+    /// Asks to keep an idle connection for a failover; in the response, for how many seconds.
+    static let standby = "bandera-standby"
+    /// The names that pages of other origins may read.
     static let names = "bandera-node, bandera-region, bandera-stale"
 
     /// The headers of every response of a node.

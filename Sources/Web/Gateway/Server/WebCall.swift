@@ -24,6 +24,8 @@ package final class WebCall: HoldableCall {
     package var countsEvaluation = false
     package var isStale = false
     package var hasStream = false
+    /// Whether an authenticated client asks to keep the connection as its standby.
+    package var isStandbyRequest = false
     package let deadline: NIODeadline
 
     /// That of the token in hexadecimal; `nil` without one.
@@ -121,12 +123,25 @@ package final class WebCall: HoldableCall {
     /// Ends the call with a response.
     package func respond(_ response: WebResponse) {
         guard let exchange = self.exchange else { return }
+        guard exchange.reserve(response) else { return self.respondThatOthersAreUnread() }
         self.willRespond?(self, Int(response.status))
         self.exchange = nil
         var response = response
         response.headers += self.headers
         if self.isStale { response.headers.append(NodeHeaders.stale) }
         exchange.respond(response, to: self)
+    }
+
+    private func respondThatOthersAreUnread() {
+        // This response must be small enough to always fit.
+        self.dialect = ProblemDialect()
+        self.refuse(
+            Status(
+                code: .unavailable,
+                message: "too many responses on this connection are unread: "
+                    + "a change may have been made"
+            )
+        )
     }
 
     /// Allows the answer to take longer by `time`.

@@ -57,6 +57,9 @@ package final class WebRouter: GatewayService {
             return call.refuse(error)
         }
         self.observe(call)
+        if call.request.header(NodeHeaders.standby) == "1" {
+            call.isStandbyRequest = (try? self.host.caller(of: call)) != nil
+        }
         let door = self.door(for: call)
         if call.request.verb == "OPTIONS" {
             let isAllowed = door?.allowsOrigin(of: call.request) ?? false

@@ -37,14 +37,27 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     private var isHead = false
     private var hasBegunResponse = false
     private var hasAnswered = false
+    private var isInputClosed = false
+    /// Whether a new connection may replace this one.
+    private var isSpare = false {
+        didSet { if self.isSpare != oldValue { self.loop.mark(self, isSpare: self.isSpare) } }
+    }
+    /// When an idle connection becomes spare.
+    private var spareAt = NIODeadline.distantFuture
     /// Whether streams end with their connection.
     private let isHTTP1: Bool
     private var knownToken = KnownToken()
+    /// The memory of an HTTP/2 stream; `nil` for HTTP/1.1, which has one request at a time.
+    private var requestShare: BodyBudget.Share?
+    private var responseShare: BodyBudget.Share?
     var slot = -1
 
-    init(loop: GatewayLoop, isHTTP1: Bool) {
+    /// - Parameter connection: `nil` for HTTP/1.1.
+    init(loop: GatewayLoop, on connection: HTTP2Connection? = nil) {
         self.loop = loop
-        self.isHTTP1 = isHTTP1
+        self.isHTTP1 = connection == nil
+        self.requestShare = connection.map { BodyBudget.Share(of: $0.requestBodies) }
+        self.responseShare = connection.map { BodyBudget.Share(of: $0.responseBodies) }
         // There may have been no tick for long.
         self.deadline = loop.eventLoop.now + GatewayLimits.headTimeout
     }
@@ -69,11 +82,28 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     private func end() {
         self.state = .closed
         self.request = nil
+        self.requestShare?.release()
+        self.responseShare?.release()
+        self.isSpare = false
         if self.slot >= 0 { self.loop.remove(self) }
         guard let call = self.call else { return }
         self.call = nil
         call.abandon()
         self.loop.tell { $0.cancelled(call) }
+    }
+
+    /// A client that has closed its side still gets its response, but no stream of events.
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        guard event as? ChannelEvent == .inputClosed else {
+            return context.fireUserInboundEventTriggered(event)
+        }
+        self.isInputClosed = true
+        self.keepsAlive = false
+        switch self.state {
+        case .answering where !self.hasBegunResponse: self.write(.probe)
+        case .idle, .refused: self.close(after: .end)
+        case .answering, .receiving, .closed: context.close(promise: nil)
+        }
     }
 
     // MARK: Requests
@@ -85,10 +115,10 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
             if self.state == .idle { self.begin(head) }
         case .body(let bytes):
             guard self.state == .receiving else { return }
-            let count = self.request?.body.count ?? 0
-            guard count + bytes.readableBytes <= GatewayLimits.bodyBytesMax else {
-                self.refuse(.bodyTooLarge)
-                return
+            let count = (self.request?.body.count ?? 0) + bytes.readableBytes
+            guard count <= GatewayLimits.bodyBytesMax else { return self.refuse(.bodyTooLarge) }
+            guard self.requestShare?.reserve(count) ?? true else {
+                return self.refuse(.tooManyLargeRequests)
             }
             self.request?.body.append(contentsOf: bytes.readableBytesView)
         case .end:
@@ -102,16 +132,13 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
 
     func channelReadComplete(context: ChannelHandlerContext) {
         // Bytes came, but no request is whole enough to be one.
-        if self.state == .idle, !self.hasReadPart {
-            self.hasPartOfHead = true
-            // Or the client has closed its side, and the connection is about to end.
-            context.flush()
-        }
+        if self.state == .idle, !self.hasReadPart { self.hasPartOfHead = true }
         self.hasReadPart = false
         context.fireChannelReadComplete()
     }
 
     private func begin(_ head: HTTPRequestHead) {
+        self.isSpare = false
         self.keepsAlive = head.isKeepAlive
         self.isHead = head.method == .HEAD
         self.deadline = self.loop.now + GatewayLimits.receiveTimeout
@@ -177,6 +204,8 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     private func refuse(_ status: Status) {
         self.state = .refused
         self.keepsAlive = false
+        self.request = nil
+        self.requestShare?.release()
         self.deadline = self.loop.now + GatewayLimits.lingerTimeout
         let request = WebRequest(verb: "GET", address: .root)
         var response = ProblemDialect().response(
@@ -190,13 +219,28 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
 
     // MARK: Responses
 
+    /// Takes room for a response until the client has read it; `false` if too many others are unread.
+    func reserve(_ response: WebResponse) -> Bool {
+        self.responseShare?.reserve(response.body.count) ?? true
+    }
+
     func respond(_ response: WebResponse, to call: WebCall) {
         self.state = .idle
         self.call = nil
         self.hasPartOfHead = false
+        self.requestShare?.release()
         // A slow client has the more time for it, the longer the answer is.
         let seconds = Int64(response.body.count / GatewayLimits.sentBytesPerSecondMin)
         self.deadline = self.loop.now + GatewayLimits.keepAliveTimeout + .seconds(seconds)
+        self.spareAt = self.loop.now + GatewayLimits.spareTimeout + .seconds(seconds)
+        var response = response
+        if call.isStandbyRequest, self.isHTTP1, self.keepsAlive, response.status / 100 == 2,
+            !self.loop.isCrowded
+        {
+            self.isSpare = true
+            self.deadline = self.loop.now + .seconds(GatewayLimits.standbySeconds + seconds)
+            response.headers.append((NodeHeaders.standby, String(GatewayLimits.standbySeconds)))
+        }
         self.write(response, to: call)
     }
 
@@ -233,12 +277,16 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         self.hasBegunResponse = false
         defer { self.hasAnswered = true }
         guard case .idle = self.state else { return self.write(output) }
-        guard !self.keepsAlive else {
-            // A client that sends one request can close its side at once, which discards what waits.
-            guard self.isHTTP1, self.hasAnswered else { return self.write(output) }
-            context.write(self.wrapOutboundOut(output), promise: nil)
-            return self.loop.flushSoon(self)
-        }
+        guard self.keepsAlive else { return self.close(after: output) }
+        // Only a client that reuses its connections gains from a common flush.
+        guard self.isHTTP1, self.hasAnswered else { return self.write(output) }
+        context.write(self.wrapOutboundOut(output), promise: nil)
+        self.loop.flushSoon(self)
+    }
+
+    /// Closes once everything is sent.
+    private func close(after output: WebOutput) {
+        guard let context = self.context else { return }
         self.state = .refused
         let bound = NIOLoopBound(context, eventLoop: context.eventLoop)
         context.writeAndFlush(self.wrapOutboundOut(output)).whenComplete { _ in
@@ -262,7 +310,7 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         self.hasBegunResponse = true
         self.loop.service.responds(status: 200, to: call)
         self.write(.begin(self.fields(headers, id: call.requestID)))
-        guard self.isHead else { return }
+        guard self.isHead || self.isInputClosed else { return }
         call.endStream()
         self.loop.tell { $0.cancelled(call) }
     }
@@ -292,6 +340,7 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
 
     /// Gives the connection up if it is past its time.
     func tick(_ now: NIODeadline) {
+        if self.state == .idle, self.isHTTP1, self.spareAt < now { self.isSpare = true }
         guard self.deadline < now, let context = self.context else { return }
         switch self.state {
         case .idle where self.hasPartOfHead:
@@ -335,6 +384,8 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
             context.close(promise: nil)
             return
         }
+        // A request has one response.
+        guard self.state != .refused else { return }
         self.refuse(
             cause == .headerOverflow
                 ? Status(
@@ -361,6 +412,10 @@ extension Status {
         code: .resourceExhausted,
         message: "the body has more than \(GatewayLimits.bodyBytesMax) bytes",
         detail: ErrorDetail(reason: .bodyTooLarge)
+    )
+
+    static let tooManyLargeRequests = Status.overloaded(
+        "too many large requests arrive on this connection at once"
     )
 
     static let receivedTooSlowly = Status(

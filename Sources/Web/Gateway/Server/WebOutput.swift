@@ -5,6 +5,8 @@ internal import NIOHTTP1
 enum WebOutput {
     /// The client may send the body that it asked about.
     case proceed
+    /// The bytes that every response starts with, ahead of it. If the client has gone, its system resets the connection.
+    case probe
     /// A whole response. `hasBody` is false for what has none by its kind; then `body` only says how long it would be.
     case response(status: Int, [WebResponse.Field], body: [UInt8], hasBody: Bool)
     /// A response that goes on until its end.
@@ -22,11 +24,16 @@ final class HTTP1Handler: ChannelDuplexHandler, RemovableChannelHandler {
     typealias OutboundIn = WebOutput
     typealias OutboundOut = ByteBuffer
 
+    private static let version: StaticString = "HTTP/1.1 "
+
     /// Whether a request was handed on that is not answered yet.
     private var isBusy = false
     /// What came after it.
     private var held = CircularBuffer<HTTPServerRequestPart>()
     private var owesRead = false
+    /// Whether the client has closed its side after the held requests.
+    private var owesEndOfInput = false
+    private var hasProbed = false
     /// Whether the newest request offers another protocol, and whether all of it has arrived.
     private var newest = (offersUpgrade: false, isWhole: false)
 
@@ -53,6 +60,13 @@ final class HTTP1Handler: ChannelDuplexHandler, RemovableChannelHandler {
         context.fireChannelRead(self.wrapInboundOut(part))
     }
 
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        guard !self.held.isEmpty, event as? ChannelEvent == .inputClosed else {
+            return context.fireUserInboundEventTriggered(event)
+        }
+        self.owesEndOfInput = true
+    }
+
     /// A client that sends requests faster than it takes answers is not read from.
     func read(context: ChannelHandlerContext) {
         if self.held.isEmpty { context.read() } else { self.owesRead = true }
@@ -62,27 +76,30 @@ final class HTTP1Handler: ChannelDuplexHandler, RemovableChannelHandler {
         var bytes: ByteBuffer
         switch self.unwrapOutboundIn(data) {
         case .proceed: bytes = ByteBuffer(string: "HTTP/1.1 100 Continue\r\n\r\n")
+        case .probe:
+            bytes = ByteBuffer(staticString: Self.version)
+            self.hasProbed = true
         case .bytes(let part): bytes = part
         case .end:
             bytes = ByteBuffer()
             self.answered(context)
-        case .begin(let fields): bytes = Self.head(200, fields, capacity: 512, context)
+        case .begin(let fields): bytes = self.head(200, fields, capacity: 512, context)
         case .response(let status, let fields, let body, let hasBody):
-            bytes = Self.head(status, fields, capacity: 512 + body.count, context)
+            bytes = self.head(status, fields, capacity: 512 + body.count, context)
             if hasBody { bytes.writeBytes(body) }
             self.answered(context)
         }
         context.write(self.wrapOutboundOut(bytes), promise: promise)
     }
 
-    private static func head(
+    private func head(
         _ status: Int,
         _ fields: [WebResponse.Field],
         capacity: Int,
         _ context: ChannelHandlerContext
     ) -> ByteBuffer {
         var bytes = context.channel.allocator.buffer(capacity: capacity)
-        bytes.writeStaticString("HTTP/1.1 ")
+        if !self.hasProbed { bytes.writeStaticString(Self.version) }
         bytes.writeString(String(status))
         bytes.writeStaticString(" ")
         bytes.writeString(HTTPResponseStatus(statusCode: status).reasonPhrase)
@@ -113,6 +130,10 @@ final class HTTP1Handler: ChannelDuplexHandler, RemovableChannelHandler {
             self.held.removeFirst()
             context.fireChannelRead(self.wrapInboundOut(part))
         }
+        if self.owesEndOfInput {
+            self.owesEndOfInput = false
+            return context.fireUserInboundEventTriggered(ChannelEvent.inputClosed)
+        }
         guard self.owesRead else { return }
         self.owesRead = false
         context.read()
@@ -127,6 +148,7 @@ final class HTTP2Handler: ChannelOutboundHandler {
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
         switch self.unwrapOutboundIn(data) {
         case .proceed: self.write(Self.head(100, []), promise, context)
+        case .probe: promise?.succeed()
         case .begin(let fields): self.write(Self.head(200, fields), promise, context)
         case .bytes(let bytes): self.write(.body(.byteBuffer(bytes)), promise, context)
         case .end: self.write(.end(nil), promise, context)
