@@ -1,6 +1,7 @@
 """What is particular to the Go SDK: its installation, its page and its service."""
 
 import os
+import re
 
 import pytest
 
@@ -43,17 +44,17 @@ def test_the_first_program_after_an_installation_from_git(shell, repository, tmp
     shell(f"git config --global url.file://{copy}.insteadOf https://git.example.com/bandera")
     commands = code_blocks("Go.md", "console")[0].replace("$ ", "")
 
-    shell(commands.replace("Go@v0.4.0", "Go@main"))
+    shell(commands)
     assert "Sources/SDK/Go v0.0.0-" in shell("cat go.mod")
 
     run("git", "tag", "Sources/SDK/Go/v0.4.0", cwd=copy)
-    shell(commands)
+    shell(commands.replace("Go@main", "Go@v0.4.0"))
     assert shell("go run .") == FIRST_OUTPUT
 
 
 def test_the_examples_of_the_page_with_a_folder(shell, tmp_path):
     module = tmp_path / "shop"
-    imports = FIRST_PROGRAM.replace('"fmt"', '"errors"\n"fmt"\n"net/http"\n"time"').rstrip().removesuffix("}")
+    imports = FIRST_PROGRAM.replace('"fmt"', '"errors"\n"fmt"\n"net/http"\n"os"').rstrip().removesuffix("}")
     flush = "if flags.Flush(ctx) != nil || flags.Status().Dropped > 0 { panic(flags.Status()) }"
     (module / "main.go").write_text("\n".join([imports, "ctx := context.Background()", *STATEMENTS, flush, "}"]))
     (module / "main_test.go").write_text(f'package main\nimport ("testing"; bandera "bandera.example/sdk")\n{UNIT_TEST}')
@@ -61,10 +62,12 @@ def test_the_examples_of_the_page_with_a_folder(shell, tmp_path):
     shell(f"go mod edit -require bandera.example/sdk@v0.4.0 -replace bandera.example/sdk={ROOT}/Sources/SDK/Go")
     shell("go mod tidy; go test; go build")
 
-    output = shell("./shop")
+    shop = 'CONTEXT_KEY="$(openssl genpkey -algorithm ed25519)" ./shop'
+    output = shell(shop)
     assert output.startswith(f"{FIRST_OUTPUT}light 5\nERROR true \n5\n")
     assert '<script>window.flags = {"flags":[{"key":"bulk_mail","value":false,' in output
-    assert shell("BANDERA_FLAG_FILE=flags.json ./shop").startswith("true value\n")
+    assert len(re.findall(r"[0-9a-f]{128} <nil>", output)) == 2
+    assert shell(f"BANDERA_FLAG_FILE=flags.json {shop}").startswith("true value\n")
 
 
 def test_the_service_reports_its_last_requests_when_it_stops(organization, variables):

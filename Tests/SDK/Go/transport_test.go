@@ -2,12 +2,19 @@ package tests
 
 import (
 	"context"
+	"crypto/ed25519"
+	"crypto/rand"
 	"crypto/x509"
+	"encoding/pem"
 	"fmt"
+	"math/big"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -51,6 +58,33 @@ func TestOnesOwnHTTPClientFollowsNoRedirect(t *testing.T) {
 	server, config := secure(t, http.RedirectHandler(n.URL, http.StatusTemporaryRedirect)), n.config()
 	config.URLs, config.HTTPClient = []string{server.URL}, server.Client()
 	mentions(t, firstFailure(t, config), "307")
+}
+
+func TestOnlyTheVariableKeepsTheSystemsAuthorities(t *testing.T) {
+	// A process reads the system's authorities once, so the test runs in a new one.
+	if os.Getenv("BANDERA_TEST_CHILD") == "" {
+		t.Setenv("BANDERA_TEST_CHILD", "1")
+		if output, err := exec.Command(os.Args[0], "-test.run", t.Name()).CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, output)
+		}
+		return
+	}
+	public, private, err := ed25519.GenerateKey(nil)
+	check(t, err)
+	template := &x509.Certificate{SerialNumber: big.NewInt(1)}
+	other, err := x509.CreateCertificate(rand.Reader, template, template, public, private)
+	check(t, err)
+	n := newNode(t)
+	server, config := secure(t, n), n.config()
+	for name, certificate := range map[string][]byte{"SSL_CERT_FILE": server.Certificate().Raw, "BANDERA_CA": other} {
+		t.Setenv(name, filepath.Join(t.TempDir(), "ca.pem"))
+		check(t, os.WriteFile(os.Getenv(name), pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}), 0o600))
+	}
+	variables := bandera.ConfigFromEnvironment()
+	config.URLs, config.CAFile, config.ExtraCAFile = []string{server.URL}, variables.CAFile, variables.ExtraCAFile
+	n.serve(t, config)
+	config.CAFile = os.Getenv("BANDERA_CA")
+	mentions(t, firstFailure(t, config), "CAFile")
 }
 
 func TestADeadProxyIsBlamed(t *testing.T) {
