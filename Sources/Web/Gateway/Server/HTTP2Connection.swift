@@ -96,6 +96,7 @@ extension HTTP2Connection: Sendable {}
 /// Gives a stream the handlers of gRPC or those of HTTP, by its headers.
 private final class StreamChoice: ChannelInboundHandler {
     typealias InboundIn = HTTP2Frame.FramePayload
+    typealias InboundOut = HTTP2Frame.FramePayload
     typealias OutboundOut = HTTP2Frame.FramePayload
 
     private let connection: HTTP2Connection
@@ -105,15 +106,20 @@ private final class StreamChoice: ChannelInboundHandler {
     init(_ connection: HTTP2Connection) { self.connection = connection }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        if !self.hasChosen, case .headers(let frame) = self.unwrapInboundIn(data) {
-            self.hasChosen = true
-            do {
-                try self.choose(by: frame.headers, context)
-            } catch {
-                return context.close(promise: nil)
-            }
+        guard !self.hasChosen, case .headers(var frame) = self.unwrapInboundIn(data) else {
+            return context.fireChannelRead(data)
         }
-        context.fireChannelRead(data)
+        self.hasChosen = true
+        // SwiftNIO requires it, but HAProxy sends only `Host` for a client of HTTP/1.1.
+        if !frame.headers.contains(name: ":authority") {
+            frame.headers.add(name: ":authority", value: frame.headers.first(name: "host") ?? "")
+        }
+        do {
+            try self.choose(by: frame.headers, context)
+            context.fireChannelRead(self.wrapInboundOut(.headers(frame)))
+        } catch {
+            context.close(promise: nil)
+        }
     }
 
     func channelInactive(context: ChannelHandlerContext) {
