@@ -149,7 +149,6 @@ private final class StreamChoice: ChannelInboundHandler {
             )
             return try pipeline.addHandler(GRPCStream(call, door: door))
         }
-        try pipeline.addHandler(ResetFilter())
         try pipeline.addHandler(HTTP2FramePayloadToHTTP1ServerCodec())
         try pipeline.addHandler(HTTP2Handler())
         try pipeline.addHandler(WebExchange(loop: loop, on: self.connection))
@@ -159,28 +158,6 @@ private final class StreamChoice: ChannelInboundHandler {
         guard let type = headers.first(name: "content-type") else { return false }
         return type.utf8.prefix { $0 != UInt8(ascii: "+") && $0 != UInt8(ascii: ";") }
             .elementsEqual("application/grpc".utf8) && headers.first(name: ":method") == "POST"
-    }
-}
-
-/// Drops the frames that arrive together with the reset of their stream.
-///
-/// A response to them would be a write on a closed stream, which SwiftNIO treats as an error of the connection.
-private final class ResetFilter: ChannelInboundHandler {
-    typealias InboundIn = HTTP2Frame.FramePayload
-    typealias InboundOut = HTTP2Frame.FramePayload
-
-    private var frames: [HTTP2Frame.FramePayload] = []
-
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        let frame = self.unwrapInboundIn(data)
-        if case .rstStream = frame { self.frames = [] } else { self.frames.append(frame) }
-    }
-
-    func channelReadComplete(context: ChannelHandlerContext) {
-        let frames = self.frames
-        self.frames = []
-        for frame in frames { context.fireChannelRead(self.wrapInboundOut(frame)) }
-        context.fireChannelReadComplete()
     }
 }
 
