@@ -82,6 +82,7 @@ def test_the_first_program_after_an_installation_from_git(repository, tmp_path):
 
 def test_the_examples_of_the_page(site, tmp_path):
     (tmp_path / "token").write_text(os.environ["BANDERA_SDK_TOKEN"])
+    run("openssl", "genpkey", "-algorithm", "ed25519", "-out", tmp_path / "context-key.pem")
     (tmp_path / "flags.json").write_text(*code_blocks("Python.md", "json"))
     program = "\n".join([*EXAMPLES, "test_premium_users_get_the_dark_theme()", "assert flags.flush(120) and not flags.dropped"])
     output = python(program, site=site, folder=tmp_path)

@@ -44,12 +44,23 @@ def check(ruleset, case):
     return result
 
 
+def client_of(urls=(), cache=None, ca=None, stale_after_ms=15_000, home_stable_ms=5000, **options):
+    timing = {"stale_after": stale_after_ms / 1000, "home_stable_for": home_stable_ms / 1000}
+    return bandera.Client(urls, cache_file=cache, ca_file=ca, **timing, **options)
+
+
+def answer_of(details):
+    answer = {"variant": details.variant, "reason": details.reason, "error": details.error_code}
+    return {"value": details.value} | {name: value for name, value in answer.items() if value is not None}
+
+
 class Driver:
     """Has a method for each command."""
 
     def __init__(self):
         self.ruleset = None
         self.client = None
+        self.provider = None
         self.received = deque()
 
     def do_load(self, **document):
@@ -58,10 +69,9 @@ class Driver:
     def do_check(self, cases):
         return {"results": [check(self.ruleset, case) for case in cases]}
 
-    def do_start(self, urls=(), cache=None, ca=None, stale_after_ms=15_000, home_stable_ms=5000, **options):
+    def do_start(self, **settings):
         self.do_close()
-        timing = {"stale_after": stale_after_ms / 1000, "home_stable_for": home_stable_ms / 1000}
-        self.client = bandera.Client(urls, cache_file=cache, ca_file=ca, **timing, **options)
+        self.client = client_of(**settings)
         received = self.received = deque()
         self.client.add_listener(lambda event: received.append((time.time_ns(), event)))
 
@@ -74,9 +84,7 @@ class Driver:
     def do_details(self, flag, context=None, default=None):
         # JSON has one type of numbers.
         getter = self.client.number_details if type(default) is int else self.client.details
-        details = getter(flag, context, default=default)
-        answer = {"variant": details.variant, "reason": details.reason, "error": details.error_code}
-        return {"value": details.value} | {name: value for name, value in answer.items() if value is not None}
+        return answer_of(getter(flag, context, default=default))
 
     def do_track(self, event, context=None, flag=None, value=None, metadata=None):
         self.client.track(event, context, flag=flag, value=value, metadata=metadata)
@@ -109,7 +117,35 @@ class Driver:
             count += len(batch)
         return {"nanoseconds": (time.process_time_ns() - start) / count}
 
+    def do_sign(self, key_file, environment, context, unsigned=None):
+        # Few tests need these imports, and all would wait for them.
+        from bandera.signing import ContextSigner
+
+        return {"signature": ContextSigner(key_file).sign(context, environment, unsigned_attributes=unsigned)}
+
+    def do_provider(self, timeout_ms, settings=None):
+        from driven_provider import DrivenProvider
+
+        self.provider = DrivenProvider(self.client if settings is None else lambda: client_of(**settings), timeout_ms / 1000)
+
+    def do_provider_initialize(self):
+        self.provider.initialize()
+
+    def do_provider_shutdown(self):
+        self.provider.shutdown()
+
+    def do_provider_status(self):
+        return {"status": self.provider.status()}
+
+    def do_provider_details(self, flag, default, context=None):
+        return answer_of(self.provider.details(flag, default, context))
+
+    def do_provider_track(self, event, context=None, value=None, fields=None):
+        self.provider.track(event, context, value, fields)
+
     def do_close(self):
+        if self.provider:
+            self.provider.shutdown()
         if self.client:
             self.client.close()
 

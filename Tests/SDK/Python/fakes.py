@@ -45,6 +45,7 @@ class FakeNode(ThreadingHTTPServer):
         self.neighbors = []
         self.token = TOKEN
         self.streams = []
+        self.stream_headers = []
         self.has_lost_client = threading.Event()
         self.posts = {"reports": [], "acknowledgements": []}
         self.statuses = {"reports": [], "acknowledgements": []}
@@ -81,10 +82,20 @@ class FakeNode(ThreadingHTTPServer):
         with self.changed:
             assert self.changed.wait_for(predicate, PATIENCE)
 
+    def reports(self):
+        """The distinct reports. A flush repeats the periodic ones, and a cluster counts each ID once."""
+        return {report["id"]: report for report in self.posts["reports"]}.values()
+
     def count(self, name="evaluations"):
         """The sum of a count over all distinct reports."""
-        reports = {report["id"]: report for report in self.posts["reports"]}.values()
-        return sum(row["counts"].get(name, 0) for report in reports for row in report.get("usage", []))
+        return sum(row["counts"].get(name, 0) for report in self.reports() for row in report.get("usage", []))
+
+    def acknowledgements(self, member):
+        """The acknowledgements that have a member."""
+        return [each for each in self.posts["acknowledgements"] if member in each]
+
+    def subscriber_of(self, stream):
+        return self.stream_headers[int(stream[1:] or 0)]["Bandera-Subscriber"]
 
     def raw_events(self):
         return [row for report in self.posts["reports"] for row in report.get("events", [])]
@@ -125,15 +136,16 @@ class Handler(BaseHTTPRequestHandler):
         if not self.is_authorized():
             return
         if self.path.endswith("/topology"):
-            is_refused = self.server.hello.get("stale") and self.headers["Bandera-Stream"] != "s"
+            is_refused = self.server.hello.get("stale") and not self.headers.get("Bandera-Stream", "").startswith("s")
             self.answer(503 if is_refused else 200, {"nodes": self.server.neighbors})
             return
         node, stream = self.server, queue.SimpleQueue()
         with node.changed:
-            stream.put(event("hello", stream="s", node=1, **node.hello))
+            stream.put(event("hello", stream=f"s{len(node.streams) or ''}", node=1, **node.hello))
             flags = list(node.flags.values())
             stream.put(event("snapshot", node.revision, revision=node.revision, first=True, last=True, flags=flags))
             node.streams.append(stream)
+            node.stream_headers.append(self.headers)
             node.changed.notify_all()
         self.close_connection = True
         self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n")
@@ -141,7 +153,7 @@ class Handler(BaseHTTPRequestHandler):
             try:
                 data = stream.get(timeout=1)
             except queue.Empty:
-                data = b":\n"
+                data = event("heartbeat", stale=node.hello.get("stale", False))
             if data is None:
                 return
             self.wfile.write(b"%x\r\n%s\r\n" % (len(data), data))

@@ -4,13 +4,16 @@ import asyncio
 import logging
 import queue
 import socket
+import subprocess
 import threading
+import time
 from contextlib import suppress
+from types import SimpleNamespace
 
 import bandera
 import pytest
 from bandera._network.addresses import Proxy, parse_url
-from bandera._settings import arguments_from, valid_urls
+from bandera._settings import application_name, arguments_from, valid_urls
 from bandera._subscriptions import Subscription
 from fakes import PATIENCE, TOKEN, FakeNode, event, flag
 
@@ -68,6 +71,15 @@ def test_a_rejected_token_ends_the_wait_and_is_shown_nowhere(node, connect, capl
     tokens.append("renewed")
     assert [client.received.get(timeout=PATIENCE).kind for _ in range(2)] == ["error", "ready"]
     assert TOKEN not in f"{raised.value} {caplog.text} {client!r} {vars(client)}"
+
+
+def test_a_refusal_before_the_wait_does_not_end_it(node, connect):
+    node.token = "other"
+    client = connect(node)
+    with pytest.raises(bandera.UnauthorizedError):
+        client.wait_until_ready(PATIENCE)
+    node.token = TOKEN
+    assert client.wait_until_ready(PATIENCE) == "live"
 
 
 def test_a_timeout_names_the_cause(node, connect):
@@ -145,6 +157,7 @@ def test_takes_the_flags_of_a_stale_node_until_it_recovers(node, connect):
     node.hello = {"stale": True}
     client = connect(node)
     assert (client.wait_until_ready(PATIENCE), client.details("menu").reason) == ("stale", "STALE")
+    node.hello = {}
     node.send(event("heartbeat", stale=False))
     next_event(client, "ready")
     assert client.details("menu").reason == "STATIC"
@@ -196,9 +209,9 @@ def test_repeats_a_report_unchanged_and_drops_a_rejected_one(node, connect):
     node.statuses["reports"] = [503, 401, 200, 400]
     client = connect(node)
     client.wait_until_ready(PATIENCE)
-    for _ in range(2):
+    for is_committed in True, False:
         client.is_enabled("menu")
-        assert client.flush(PATIENCE)
+        assert client.flush(PATIENCE) is is_committed
     first, *repeated, rejected = node.posts["reports"]
     assert repeated == [first, first] and rejected["id"] != first["id"]
     assert isinstance(next_event(client, "error").error, bandera.UsageError) and client.dropped == 1
@@ -249,3 +262,71 @@ def test_changes_cannot_add_flags_without_a_limit(node, connect, monkeypatch):
     while (event := events.get(timeout=PATIENCE)).error is None:
         pass
     assert "more than 0 flags" in str(event.error)
+
+
+def test_the_variable_adds_authorities_and_the_option_replaces_them(secure_node, certificate, connect, monkeypatch, tmp_path):
+    other = tmp_path / "other.pem"
+    options = "-x509 -newkey ed25519 -nodes -subj /CN=other"
+    subprocess.run(["openssl", "req", *options.split(), "-keyout", other, "-out", other], check=True, capture_output=True)
+    monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
+    monkeypatch.setenv("BANDERA_CA", str(other))
+    with bandera.Client.from_environment(urls=secure_node.url, environment="acme/production", token=TOKEN) as client:
+        assert client.wait_until_ready(PATIENCE) == "live"
+    with pytest.raises(bandera.UnauthorizedError, match="check ca_file"):
+        connect(secure_node, ca_file=other).wait_until_ready(PATIENCE)
+
+
+def test_ranges_bypass_the_proxy():
+    proxy = Proxy.parse("proxy.example", "127.0.0.1/8, fd00::/8, 10.0.0.0/99")
+    hosts = ["127.1.2.3:8443", "[fd00::1]", "10.0.0.1", "a.example"]
+    assert [proxy.serves(parse_url(f"https://{host}")) for host in hosts] == [False, False, True, True]
+
+
+def test_a_dead_proxy_is_named(secure_node, connect):
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        address = f"127.0.0.1:{reserved.getsockname()[1]}"
+        message = str(next_event(connect(secure_node, proxy=f"http://ana:secret@{address}"), "error").error)
+    assert f"the proxy {address} failed" in message and "secret" not in message
+
+
+def test_the_application_is_named_by_the_option_or_a_variable():
+    variables = {"BANDERA_APPLICATION": "b", "OTEL_SERVICE_NAME": "c"}
+    cases = [("a", variables), (None, variables), (None, variables | {"BANDERA_APPLICATION": " "}), (None, {})]
+    assert [application_name(*case) for case in cases] == ["a", "b", "c", ""]
+
+
+def test_an_async_listener_runs_on_its_loop_or_on_a_new_one(node, connect):
+    client, loops = connect(node), queue.SimpleQueue()
+
+    async def listen(event):
+        await asyncio.sleep(0)
+        loops.put((event.kind, asyncio.get_running_loop()))
+
+    async def main():
+        client.add_listener(listen)
+        assert (await asyncio.to_thread(loops.get, timeout=PATIENCE))[1] is asyncio.get_running_loop()
+
+    asyncio.run(main())
+    client.wait_until_ready(PATIENCE)
+    node.put(flag("other"))
+    while loops.get(timeout=PATIENCE)[0] != "changed":
+        pass
+
+
+def test_flags_age_during_a_suspension(node, connect, monkeypatch):
+    client, wall = connect(node), time.time
+    client.wait_until_ready(PATIENCE)
+    # The node accepts no stream, and the client's threads publish nothing.
+    with node.changed, client._sessions.current()._connection._condition:
+        node.flags["menu"] = flag("menu", enabled=False)
+        monkeypatch.setattr("bandera._age.time", SimpleNamespace(monotonic=time.monotonic, time=lambda: wall() + 3600))
+        assert (client.state, client.details("menu").reason) == ("stale", "STALE")
+    assert client.wait_until_ready(PATIENCE) == "live" and not client.is_enabled("menu")
+
+
+def test_a_periodic_report_that_cannot_be_kept_waits_for_its_commit(node, connect, monkeypatch):
+    monkeypatch.setattr("bandera._usage.uncommitted._REPORTS_MAX", 0)
+    connect(node, report_interval=0.01).is_enabled("menu")
+    node.wait(lambda: node.posts["reports"])
+    assert node.posts["reports"][0]["wait_for_commit"]

@@ -1,4 +1,6 @@
 import ast
+import subprocess
+import sys
 from graphlib import TopologicalSorter
 from importlib.util import resolve_name
 from pathlib import Path
@@ -30,3 +32,12 @@ def test_modules_have_no_import_cycle():
     assert "bandera._client" in graph["bandera"]
     # Raises a `CycleError` that lists the modules of a cycle.
     TopologicalSorter(graph).prepare()
+
+
+def test_generated_grpc_code_shares_the_package(tmp_path):
+    (tmp_path / "bandera/client/v1").mkdir(parents=True)
+    (tmp_path / "bandera/client/v1/client_pb2.py").touch()
+    program = "from bandera.client.v1 import client_pb2; from bandera import Client"
+    subprocess.run([sys.executable, "-c", program], cwd=tmp_path, check=True)
+    generated = {path.stem for path in (Path(__file__).parents[3] / "proto/bandera").iterdir()}
+    assert generated.isdisjoint(path.stem for path in ROOT.iterdir())

@@ -49,7 +49,7 @@ def rows(node, flags):
 
     def rows(member):
         assert flags.flush(PATIENCE) and flags.dropped == 0
-        return [row for report in node.posts["reports"] for row in report.get(member, [])]
+        return [row for report in node.reports() for row in report.get(member, [])]
 
     return rows
 

@@ -6,7 +6,7 @@ import pytest
 from openfeature import api
 from openfeature.evaluation_context import EvaluationContext
 from openfeature.event import ProviderEvent
-from openfeature.exception import GeneralError
+from openfeature.exception import ProviderFatalError
 from openfeature.track import TrackingEventDetails
 
 from bandera.openfeature import BanderaProvider
@@ -55,7 +55,7 @@ def test_tracks_events():
 
 def test_forwards_events_from_a_failed_start_to_a_lost_connection(node, connect):
     node.token = "other"
-    with pytest.raises(GeneralError, match="401"):
+    with pytest.raises(ProviderFatalError, match="401"):
         api.set_provider_and_wait(BanderaProvider(connect(node, stale_after=0), timeout=PATIENCE))
     kinds = ProviderEvent.PROVIDER_READY, ProviderEvent.PROVIDER_CONFIGURATION_CHANGED, ProviderEvent.PROVIDER_STALE
     ready, changed, stale = map(handle, kinds)
@@ -67,7 +67,7 @@ def test_forwards_events_from_a_failed_start_to_a_lost_connection(node, connect)
     node.token = "other"
     node.send(None)
     stale.get(timeout=PATIENCE)
-    assert "401" in errors.get(timeout=PATIENCE).message
     assert api.get_client().get_boolean_details("menu", True).reason == "STALE"
     node.token = TOKEN
     ready.get(timeout=PATIENCE)
+    assert errors.empty()

@@ -178,3 +178,20 @@ def test_a_closed_client_stays_closed_in_a_child(secure_node, start):
             assert flags.details("menu").reason == "STALE" and flags.node is None
     """
     finish(start(program))
+
+
+def test_a_child_inherits_the_age_and_leaves_only_as_itself(secure_node, start):
+    program = """
+        import time
+        bandera._stream.connection._DELAY_AFTER_FORK = 3600
+        if child := os.fork():
+            join(child)
+            os._exit(0)
+        wall = time.time
+        time.time = lambda: wall() + 3600
+        assert flags.details("menu").reason == "STALE"
+        assert flags.wait_until_ready(PATIENCE) == "live"
+    """
+    finish(start(program))
+    [leaving] = secure_node.acknowledgements("leaving")
+    assert secure_node.subscriber_of(leaving["stream"]) != secure_node.subscriber_of("s")

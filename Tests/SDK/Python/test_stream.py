@@ -160,16 +160,29 @@ def test_a_ruleset_follows_a_model(seed):
 
 
 def test_only_awaited_revisions_are_acknowledged_at_once():
-    schedule = Schedule()
+    schedule = Schedule(Random(1))
     schedule.published(Update(revision=1), 10)
-    assert (schedule.due, schedule.take(10)) == (10, {"revision": 1, "delay_ms": 0})
+    assert (schedule.due(), schedule.take(10)) == (10, {"revision": 1, "delay_ms": 0})
     schedule.published(Update({"a": None}, revision=2), 10.25)
-    assert schedule.due == 11
+    assert schedule.due() == 11
     schedule.published(Update({"a": None}, revision=3, is_urgent=True), 10.5)
-    assert (schedule.due, schedule.take(10.5)) == (10.5, {"revision": 3, "delay_ms": 250})
+    assert (schedule.due(), schedule.take(10.5)) == (10.5, {"revision": 3, "delay_ms": 250})
 
 
 def test_a_snapshot_of_another_environment_is_malformed():
     data = event("snapshot", 1, revision=1, first=True, last=True, environment="a/other")
     with pytest.raises(bandera.ProtocolError, match="another environment"):
         list(updates(Receiver("a/b", has_flags=False), data))
+
+
+def test_acknowledgements_are_repeated_for_a_wait_after_a_failure_and_as_a_sign_of_life():
+    schedule = Schedule(Random(1))
+    schedule.published(Update(revision=1), 0, quiet_until=5)
+    assert schedule.due() == 5 and schedule.due(wanted=2) <= 0
+    assert schedule.take(0, wanted=2)["wanted"] == 2
+    assert (schedule.due(wanted=2), schedule.due(wanted=3)) == (1, 0) and 20 <= schedule.due() <= 30
+    for _ in range(20):
+        schedule.failed(10)
+    assert 12.5 <= schedule.due(wanted=2) <= 15
+    schedule.published(Update(revision=2, is_urgent=True), 11)
+    assert schedule.due() == 11

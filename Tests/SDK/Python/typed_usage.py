@@ -1,6 +1,7 @@
 """The types that callers see. `check` runs mypy on this file."""
 
 from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
 from typing import Final, Literal
 
 from typing_extensions import assert_type
@@ -14,6 +15,11 @@ RATIO: Final[bandera.Flag[float]] = bandera.Flag("ratio", 2.0)
 LIMITS: Final[bandera.Flag[bandera.JSON]] = bandera.Flag("limits", {"seats": 5, "regions": ["MX"], "note": None})
 
 
+@dataclass
+class User:
+    targeting_key: str
+
+
 def use(flags: bandera.Flags, user: dict[str, str]) -> None:
     assert_type(flags.is_enabled(MENU, user), bool)
     assert_type(flags.value(SEARCH, user), Literal["words", "semantic"])
@@ -23,6 +29,8 @@ def use(flags: bandera.Flags, user: dict[str, str]) -> None:
     assert_type(flags.details("theme", default="light"), bandera.Details[str])
     assert_type(flags.details("theme").value, bandera.JSON)
     flags.track("click", user, flag=SEARCH)
+    flags.is_enabled(MENU, User("ana"))
+    flags.is_enabled(MENU, "ana")  # type: ignore[arg-type]
     flags.is_enabled(SEARCH)  # type: ignore[arg-type]
     bandera.Client.from_environment(stale_after="long")  # type: ignore[arg-type]
 

@@ -8,6 +8,8 @@ Example::
         ...
 """
 
+from pkgutil import extend_path as _extend_path
+
 from ._client import Client
 from ._context import use_context
 from ._errors import (
@@ -27,11 +29,13 @@ from ._errors import (
     UsageError,
 )
 from ._flags import Flags
-from ._types import JSON, Context, Details, ErrorCode, Event, EventKind, Flag, Node, Reason, State
+from ._types import JSON, Context, ContextLike, Details, ErrorCode, Event, EventKind, Flag, Node, Reason, State
 from ._values import Values
 from ._version import VERSION
 
 __version__ = VERSION
+# The code that protoc generates for gRPC is also in a package `bandera`, in another folder.
+__path__ = _extend_path(__path__, __name__)
 
 __all__ = [
     "JSON",
@@ -40,6 +44,7 @@ __all__ = [
     "ClosedError",
     "ConfigurationError",
     "Context",
+    "ContextLike",
     "Details",
     "Error",
     "ErrorCode",

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncGenerator, Callable
+import concurrent.futures
+from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import suppress
 from typing import TypeVar
 
@@ -11,6 +12,7 @@ from ._store import Store
 from ._types import Event
 
 _T = TypeVar("_T")
+_LOOP_CHECK_INTERVAL = 1.0
 
 
 def _waker(signal: asyncio.Event) -> Callable[[], None]:
@@ -25,7 +27,7 @@ def _waker(signal: asyncio.Event) -> Callable[[], None]:
     return wake
 
 
-async def wait(store: Store, check: Callable[[bool], _T | None], timeout: float | None) -> _T:
+async def wait(store: Store, check: Callable[[bool], _T | None], timeout: float | None, revision: int = 0) -> _T:
     """Does the same as `Store.wait`, without blocking the loop."""
     signal = asyncio.Event()
     is_late = False
@@ -37,7 +39,7 @@ async def wait(store: Store, check: Callable[[bool], _T | None], timeout: float 
 
     timer = None if timeout is None else asyncio.get_running_loop().call_later(timeout, expire)
     try:
-        with store.subscription(_waker(signal)):
+        with store.waiting(_waker(signal), revision):
             while (result := check(is_late)) is None:
                 await signal.wait()
                 signal.clear()
@@ -45,6 +47,25 @@ async def wait(store: Store, check: Callable[[bool], _T | None], timeout: float 
     finally:
         if timer:
             timer.cancel()
+
+
+def finish(awaitable: Awaitable[object], loop: asyncio.AbstractEventLoop | None) -> None:
+    """Blocks until an awaitable has ended on another thread's loop. Without an open loop, it runs on a new one."""
+
+    async def run() -> None:
+        await awaitable
+
+    # A loop cancels its tasks at its end.
+    with suppress(asyncio.CancelledError, concurrent.futures.CancelledError):
+        if loop is None or loop.is_closed():
+            asyncio.run(run())
+            return
+        future = asyncio.run_coroutine_threadsafe(run(), loop)
+        while not future.done():
+            if loop.is_closed():
+                return
+            concurrent.futures.wait([future], _LOOP_CHECK_INTERVAL)
+        future.result()
 
 
 async def events(store: Store) -> AsyncGenerator[Event, None]:

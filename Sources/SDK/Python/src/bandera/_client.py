@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, TypedDict
 
 from . import _process, _settings
+from ._context import is_readable, readable
 from ._errors import ConfigurationError
 from ._flags import Flags
 from ._session import Session, open_session
 from ._settings import ClusterSettings, FileSettings, PathLike
 from ._store import Store
-from ._types import Context, Node
+from ._types import ContextLike, Node
+from ._uvicorn import close_with_uvicorn
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -25,11 +27,12 @@ class Options(TypedDict, total=False):
     environment: str | None
     token: str | Callable[[], str] | None
     token_file: PathLike | None
+    application: str | None
     region: str | None
     ca_file: PathLike | None
     cache_file: PathLike | None
     flag_file: PathLike | None
-    context: Context | None
+    context: ContextLike | None
     proxy: str | None
     discover: bool
     usage: bool
@@ -51,11 +54,12 @@ class Client(Flags):
         environment: str | None = None,
         token: str | Callable[[], str] | None = None,
         token_file: PathLike | None = None,
+        application: str | None = None,
         region: str | None = None,
         ca_file: PathLike | None = None,
         cache_file: PathLike | None = None,
         flag_file: PathLike | None = None,
-        context: Context | None = None,
+        context: ContextLike | None = None,
         proxy: str | None = None,
         discover: bool = True,
         usage: bool = True,
@@ -70,6 +74,7 @@ class Client(Flags):
             environment: The environment, such as `acme/production`.
             token: A token with the role `server_sdk`, or a function that a background thread calls for each connection.
             token_file: A file with the token, which is read again for each connection.
+            application: The name in lists of subscribers. The default is `BANDERA_APPLICATION`, or `OTEL_SERVICE_NAME`.
             region: The region whose nodes the client prefers. Without one, it uses the nearest node.
             ca_file: The certificate authorities for HTTPS, instead of the system's.
             cache_file: The last-known-good file, from which the client starts while no node answers.
@@ -85,9 +90,9 @@ class Client(Flags):
         Raises:
             ConfigurationError: An argument is invalid. An unreachable cluster is no error.
         """
-        if context is not None and not isinstance(context, Mapping):
-            raise ConfigurationError("context: a mapping is required")
-        self._context = context
+        if context is not None and not is_readable(context):
+            raise ConfigurationError("context: a mapping, a dataclass or a model is required")
+        self._context = None if context is None else readable(context)
         self._settings: ClusterSettings | FileSettings
         if path := _settings.valid_path("flag_file", flag_file):
             self._settings = FileSettings(path, None if environment is None else _settings.valid_environment(environment))
@@ -97,8 +102,10 @@ class Client(Flags):
                 urls=urls,
                 environment=_settings.valid_environment(environment),
                 token=_settings.valid_token(token, token_file),
+                application=_settings.application_name(application, os.environ),
                 region=str(region or ""),
                 ca_file=_settings.valid_path("ca_file", ca_file),
+                keeps_system_roots=isinstance(ca_file, _settings.AdditionalRoots),
                 cache_file=_settings.valid_path("cache_file", cache_file),
                 proxy=_settings.valid_proxy(proxy, urls, os.environ),
                 discover=discover,
@@ -116,6 +123,7 @@ class Client(Flags):
         The variables are `BANDERA_WEB` (URLs with commas), `BANDERA_ENVIRONMENT`, and `BANDERA_SDK_TOKEN_FILE` or else
         `BANDERA_SDK_TOKEN`; optionally `BANDERA_REGION`, `BANDERA_CA` and `BANDERA_CACHE_FILE`. With `BANDERA_FLAG_FILE`, no
         other is needed. If `BANDERA_WEB` is one of the URLs in `BANDERA_NODE_URLS`, the client uses all of them.
+        Unlike `ca_file`, `BANDERA_CA` adds to the system's authorities.
 
         Raises:
             ConfigurationError: A variable is missing or invalid.
@@ -144,7 +152,7 @@ class Client(Flags):
         return 0 if recorder is None else recorder.dropped
 
     def flush(self, timeout: float | None = 5) -> bool:
-        """Reports the counts so far, and returns whether that finished in time. If not, the client keeps trying."""
+        """Reports the counts so far, and returns whether the cluster has committed them in time. The client keeps trying."""
         return self._sessions.current().flush(timeout)
 
     def close(self) -> None:
@@ -164,6 +172,7 @@ class _Sessions:
     def __init__(self, session: Session) -> None:
         self._session = session
         _process.register(self)
+        close_with_uvicorn()
         session.start()
 
     def current(self) -> Session:

@@ -22,6 +22,10 @@ class UnauthorizedError(Error):
     code = "unauthorized"
 
 
+class CertificateError(UnauthorizedError):
+    """The client rejected a node's certificate."""
+
+
 class NotFoundError(Error):
     """The environment does not exist."""
 
@@ -38,6 +42,10 @@ class UnavailableError(Error):
     """No node could be reached, or none is up to date. The client keeps trying."""
 
     code = "unavailable"
+
+
+class CutOffError(UnavailableError):
+    """A node says that it is not up to date, in its stream or with the status 503."""
 
 
 class ProtocolError(Error):
@@ -86,3 +94,8 @@ class ClosedError(Error):
     """The client was closed."""
 
     code = "shut_down"
+
+
+def is_token_refused(error: Error | None) -> bool:
+    """Returns whether an error stands for the status 401 or 403."""
+    return isinstance(error, UnauthorizedError) and not isinstance(error, CertificateError)

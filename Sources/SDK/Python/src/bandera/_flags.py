@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import AsyncGenerator, Callable, Mapping
 from datetime import timedelta
 from functools import partial
@@ -10,7 +11,8 @@ from typing import TypeVar
 from ._context import combine
 from ._evaluation.ruleset import Ruleset
 from ._getters import Getters
-from ._types import Context, Event, Flag, State
+from ._listeners import awaiting
+from ._types import ContextLike, Event, Flag, State
 from ._usage.requests import current_request
 from ._usage.tracking import track
 
@@ -36,7 +38,8 @@ class Flags(Getters):
     def wait_until_ready(self, timeout: float | None = 10) -> State:
         """Waits for current flags, and returns the state.
 
-        If the client has older flags, such as those of its last-known-good file, it returns their state instead of raising.
+        Without an open stream that is up to date, the client connects now. If it has older flags, it returns their state at
+        the timeout, or as soon as every node is stale or refuses it.
 
         Raises:
             TimedOutError: No node could be reached. The client keeps trying.
@@ -44,7 +47,7 @@ class Flags(Getters):
             ClosedError: The client was closed.
         """
         store = self._current_store()
-        return store.wait(store.check_ready, timeout)
+        return store.wait(partial(store.check_ready, time.monotonic()), timeout)
 
     def wait_for_revision(self, revision: int, timeout: float | None = 10) -> None:
         """Waits until evaluations include a revision, such as the one that a write returned.
@@ -54,21 +57,22 @@ class Flags(Getters):
             ClosedError: The client was closed.
         """
         store = self._current_store()
-        store.wait(partial(store.check_revision, revision), timeout)
+        store.wait(partial(store.check_revision, revision), timeout, revision)
 
     def add_listener(self, listener: Callable[[Event], object]) -> Callable[[], None]:
         """Calls a function with each event, and returns a function that removes it.
 
         The first events are the current state and problems. Each listener has its own thread, so it can block or raise.
+        An `async` function runs on the event loop that adds it, or else on one of its own, for one event at a time.
         """
         handle = object()
-        self._current_store().add_listener(handle, listener)
+        self._current_store().add_listener(handle, awaiting(listener))
         return lambda: self._current_store().remove_listener(handle)
 
     def track(
         self,
         event: str,
-        context: Context | None = None,
+        context: ContextLike | None = None,
         *,
         flag: str | Flag[object] | None = None,
         value: float | timedelta | None = None,
@@ -97,7 +101,7 @@ class Flags(Getters):
             track(store.recorder, ruleset, event, attributes, store.now(), key, value, variant, metadata, served)
 
     def flush(self, timeout: float | None = 5) -> bool:
-        """Reports the counts so far, and returns whether that finished in time. If not, the client keeps trying."""
+        """Reports the counts so far, and returns whether the cluster has committed them in time. The client keeps trying."""
         return True
 
     def close(self) -> None:
@@ -109,14 +113,14 @@ class Flags(Getters):
         from ._asyncio import wait
 
         store = self._current_store()
-        return await wait(store, store.check_ready, timeout)
+        return await wait(store, partial(store.check_ready, time.monotonic()), timeout)
 
     async def wait_for_revision_async(self, revision: int, timeout: float | None = 10) -> None:
         """Like `wait_for_revision`, for asyncio."""
         from ._asyncio import wait
 
         store = self._current_store()
-        await wait(store, partial(store.check_revision, revision), timeout)
+        await wait(store, partial(store.check_revision, revision), timeout, revision)
 
     def events(self) -> AsyncGenerator[Event, None]:
         """Returns the events of `add_listener` for `async for`. The loop ends when the client is closed."""

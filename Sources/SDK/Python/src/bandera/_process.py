@@ -7,19 +7,21 @@ cannot be replaced: a fork waits until no thread of the SDK is inside them.
 
 from __future__ import annotations
 
-import _thread
 import atexit
 import logging
 import os
 import sys
-import threading
+from collections import deque
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import Protocol
+
+from ._threads import Condition, is_patched, spawn
 
 _logger = logging.getLogger("bandera")
 # A name server can take longer. The fork then goes ahead.
 _FORK_DELAY_MAX = 1.0
+_BACKLOG_MAX = 1024
 _UWSGI_FORK_OPTIONS = {"py-call-uwsgi-fork-hooks", "py-call-fork-hooks", "py-call-osafterfork"}
 
 
@@ -35,9 +37,10 @@ class Participant(Protocol):
 
 class _Process:
     def __init__(self) -> None:
-        self.condition = threading.Condition()
+        self.condition = Condition()
         self.unforkable_threads = 0
         self.has_finalizer = False
+        self.backlog: deque[tuple[int, str, tuple[object, ...]]] = deque()
 
 
 _participants: set[Participant] = set()
@@ -60,10 +63,10 @@ def unforkable() -> Iterator[None]:
     finally:
         with process.condition:
             process.unforkable_threads -= 1
-            process.condition.notify_all()
+            process.condition.notify()
 
 
-def restart_lock() -> threading.Condition:
+def restart_lock() -> Condition:
     """Returns a reentrant lock that no thread of a parent can have held."""
     return _this_process().condition
 
@@ -75,14 +78,30 @@ def log(level: int, message: str, *arguments: object, exc_info: bool = False) ->
             _logger.log(level, message, *arguments, exc_info=exc_info)
 
 
-def spawn(name: str, target: Callable[[], None]) -> None:
-    """Runs a function on a thread that does not keep the process alive."""
-    if "gevent.monkey" in sys.modules:
-        # `Thread.start` waits, and in a fork's hook that would run the event loop while the parent still shares it.
-        # Besides, a greenlet outlives a fork, and a `Thread` then raises at its end.
-        _thread.start_new_thread(target, ())
-    else:
-        threading.Thread(target=target, name=f"bandera-{name}", daemon=True).start()
+def log_under_lock(level: int, message: str, *arguments: object) -> None:
+    """Like `log`, for code that holds a lock. A patched handler can wait for a greenlet that needs the lock."""
+    if not is_patched():
+        log(level, message, *arguments)
+        return
+    process = _this_process()
+    # No thread can start while the process exits.
+    with process.condition, suppress(RuntimeError):
+        if not process.backlog:
+            spawn("log", _write_backlog)
+        if len(process.backlog) < _BACKLOG_MAX:
+            process.backlog.append((level, message, arguments))
+
+
+def _write_backlog() -> None:
+    process = _this_process()
+    while True:
+        with process.condition:
+            level, message, arguments = process.backlog[0]
+        log(level, message, *arguments)
+        with process.condition:
+            process.backlog.popleft()
+            if not process.backlog:
+                return
 
 
 def register(participant: Participant) -> None:
@@ -97,7 +116,8 @@ def unregister(participant: Participant) -> None:
     _participants.discard(participant)
 
 
-def _close_all() -> None:
+def close_all() -> None:
+    """Closes the participants, because the process ends."""
     for participant in list(_participants):
         participant.close()
 
@@ -114,9 +134,9 @@ def _close_with_multiprocessing() -> None:
         util.Finalize(None, close, exitpriority=0)
 
     # A worker that is starting discards its finalizers, and then runs these callbacks.
-    util.register_after_fork(_close_all, add_finalizer)
+    util.register_after_fork(close_all, add_finalizer)
     if parent_process() is not None:
-        add_finalizer(_close_all)
+        add_finalizer(close_all)
 
 
 def _check_uwsgi() -> None:
@@ -128,12 +148,12 @@ def _check_uwsgi() -> None:
 
 def _before_fork() -> None:
     process = _this_process()
-    process.condition.acquire()
+    process.condition.lock.acquire()
     process.condition.wait_for(lambda: not process.unforkable_threads, _FORK_DELAY_MAX)
 
 
 def _after_fork_in_parent() -> None:
-    _this_process().condition.release()
+    _this_process().condition.lock.release()
 
 
 def _after_fork_in_child() -> None:
@@ -144,6 +164,6 @@ def _after_fork_in_child() -> None:
         _close_with_multiprocessing()
 
 
-atexit.register(_close_all)
+atexit.register(close_all)
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_before_fork, after_in_parent=_after_fork_in_parent, after_in_child=_after_fork_in_child)

@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 import os
-import threading
 import time
 from collections.abc import Callable
 
+from ._age import Contact, Instant
 from ._errors import ConfigurationError
 from ._files.flag_file import read_flag_file
 from ._files.last_known_good import LastKnownGood
 from ._files.text import signature_of
 from ._network.channel import Network
-from ._process import spawn
 from ._settings import ClusterSettings, FileSettings
 from ._store import Store, View
 from ._stream.connection import Connection
+from ._threads import Signal, spawn
 from ._types import Event, Node, State
 from ._usage.recorder import Recorder
 from ._usage.reporter import Reporter
@@ -58,6 +58,8 @@ class Session:
         """Abandons this session, which belongs to the parent process, and returns one that continues with its flags."""
         was_closed, self.store.is_closed = self.store.is_closed, True
         self._abandon()
+        for listener in self.store.listeners.values():
+            listener.wake()
         if was_closed:
             session = Session(Store(self.store.view))
             session.close()
@@ -67,7 +69,7 @@ class Session:
         return session
 
     def _abandon(self) -> None:
-        """Closes inherited sockets. Under gevent, the parent's threads live on in the child, and must do no more I/O."""
+        """Closes inherited sockets."""
 
     def _successor(self) -> Session:
         return Session(Store(self.store.view))
@@ -78,11 +80,13 @@ class ClusterSession(Session):
 
     def __init__(self, settings: ClusterSettings, parent: ClusterSession | None = None) -> None:
         recorder = Recorder() if settings.usage else None
-        super().__init__(Store(parent.store.view if parent else View(), recorder))
+        view = parent.store.view if parent else View(contact=Contact(Instant.now(), settings.stale_after))
+        super().__init__(Store(view, recorder))
         self._settings = settings
         self._network: Network = Network(settings, parent._network if parent else None)
         self._cache = LastKnownGood(settings.cache_file, settings, self.store) if settings.cache_file else None
         if parent:
+            self.store.lose_stream()
             self.store.clock_offset = parent.store.clock_offset
             if self._cache and parent._cache:
                 self._cache.inherit(parent._cache)
@@ -91,7 +95,7 @@ class ClusterSession(Session):
         self._connection: Connection = Connection(
             settings, self._network, self.store, self._cache, parent._connection if parent else None
         )
-        self._reporter = Reporter(settings, self._network, self.store, recorder, self._connection.urls) if recorder else None
+        self._reporter = Reporter(settings, self._network, self.store, recorder, self._connection) if recorder else None
 
     @property
     def node(self) -> Node | None:
@@ -110,11 +114,11 @@ class ClusterSession(Session):
         if self.store.is_closed:
             return
         deadline = time.monotonic() + _LAST_REPORT_TIMEOUT
-        self._connection.stop()
-        if self._cache:
-            self._cache.close()
-        if self._reporter:
-            self._reporter.close(max(deadline - time.monotonic(), _LAST_REPORT_TIMEOUT / 2))
+        with self._connection.leaving(deadline):
+            if self._cache:
+                self._cache.close()
+            if self._reporter:
+                self._reporter.close(max(deadline - time.monotonic(), _LAST_REPORT_TIMEOUT / 2))
         super().close()
         self._network.close()
 
@@ -131,7 +135,7 @@ class FileSession(Session):
     def __init__(self, settings: FileSettings, parent: FileSession | None = None) -> None:
         super().__init__(Store(parent.store.view if parent else View()))
         self._settings = settings
-        self._closing = threading.Event()
+        self._closing = Signal()
         self._signature: object = parent._signature if parent else None
         if not parent:
             self._read()

@@ -11,6 +11,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from ._errors import ConfigurationError
+from ._names import shortened
 from ._network.addresses import Proxy, parse_url
 from ._network.credentials import TokenSource
 
@@ -30,6 +31,10 @@ VARIABLES = {
 _ENVIRONMENT = re.compile(r"[\w-][\w.-]*/[\w-][\w.-]*", re.ASCII)
 
 
+class AdditionalRoots(str):
+    """The path in `BANDERA_CA`. The command line reads it too, so the system's authorities must stay trusted."""
+
+
 @dataclass(frozen=True)
 class ClusterSettings:
     """The valid settings of a client that connects to a cluster."""
@@ -37,8 +42,10 @@ class ClusterSettings:
     urls: tuple[str, ...]
     environment: str
     token: TokenSource = field(repr=False)
+    application: str = ""
     region: str = ""
     ca_file: str | None = None
+    keeps_system_roots: bool = False
     cache_file: str | None = None
     proxy: Proxy | None = None
     discover: bool = True
@@ -71,11 +78,19 @@ def arguments_from(variables: Mapping[str, str]) -> dict[str, Any]:
     arguments = {setting: variables[name].strip() for setting, name in VARIABLES.items() if variables.get(name, "").strip()}
     if "token_file" in arguments:
         arguments.pop("token", None)
+    if "ca_file" in arguments:
+        arguments["ca_file"] = AdditionalRoots(arguments["ca_file"])
     # A BANDERA_WEB outside the list is a relay or another cluster, whose token must not go to these nodes.
     nodes = [url.strip() for url in variables.get("BANDERA_NODE_URLS", "").split(",")]
     if arguments.get("urls") in nodes:
         arguments["urls"] = ",".join([arguments["urls"], *nodes])
     return arguments
+
+
+def application_name(application: str | None, variables: Mapping[str, str]) -> str:
+    """Returns the given name, or else that of the environment variables, which can be empty."""
+    names = (str(application or ""), variables.get("BANDERA_APPLICATION", ""), variables.get("OTEL_SERVICE_NAME", ""))
+    return shortened(next(filter(None, map(str.strip, names)), ""))
 
 
 def valid_urls(urls: str | Sequence[str]) -> tuple[str, ...]:

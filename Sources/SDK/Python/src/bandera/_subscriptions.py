@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import logging
-import threading
+import os
 from collections import deque
 from collections.abc import Callable
 
-from ._process import log, spawn
+from ._process import log
+from ._threads import Signal, new_lock, spawn
 from ._types import Event, EventKind
 
 _EVENTS_MAX = 1024
@@ -21,7 +22,7 @@ class Subscription:
         self.has_ended = False
         self._events: deque[Event] = deque(maxlen=_EVENTS_MAX)
         self._missed_revision: int | None = None
-        self._lock = threading.Lock()
+        self._lock = new_lock()
 
     def put(self, event: Event) -> None:
         """Adds an event. A full queue discards its oldest."""
@@ -52,23 +53,25 @@ class Listener(Subscription):
     """A subscription that calls a function on a thread of its own."""
 
     def __init__(self, callback: Callable[[Event], object]) -> None:
-        self._signal = threading.Event()
+        self._signal = Signal()
+        self._process_id = os.getpid()
         super().__init__(self._signal.set)
         self.callback = callback
 
     def start(self) -> None:
         """Starts the thread."""
-        spawn("listener", self._run)
+        spawn("listener", self._run, may_be_green=True)
 
     def _run(self) -> None:
-        while True:
-            self._signal.clear()
+        # A greenlet outlives a fork, but the child has a listener of its own.
+        while self._process_id == os.getpid():
             is_last_round = self.has_ended
-            while event := self.take():
+            if event := self.take():
                 try:
                     self.callback(event)
                 except Exception:
                     log(logging.ERROR, "A listener of flags raised an exception", exc_info=True)
-            if is_last_round:
+            elif is_last_round:
                 return
-            self._signal.wait()
+            else:
+                self._signal.wait()

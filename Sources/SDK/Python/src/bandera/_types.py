@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
-from typing import Generic, TypeAlias, TypeVar
+from types import SimpleNamespace
+from typing import Any, ClassVar, Generic, Protocol, TypeAlias, TypeVar
 
 from ._errors import Error
 
@@ -14,6 +15,30 @@ JSON: TypeAlias = bool | int | float | str | Sequence["JSON"] | Mapping[str, "JS
 
 Context: TypeAlias = Mapping[str, object]
 """The user that a flag is evaluated for: `targetingKey`, `company`, `plan`, `role`, `region` and any attributes."""
+
+
+class _Dataclass(Protocol):
+    __dataclass_fields__: ClassVar[dict[str, Any]]
+
+
+class _AttrsClass(Protocol):
+    __attrs_attrs__: ClassVar[Any]
+
+
+class _NamedTuple(Protocol):
+    def _asdict(self) -> Any: ...
+
+
+class _PydanticModel(Protocol):
+    def model_dump(self) -> Any: ...
+
+
+class _DjangoModel(Protocol):
+    def get_deferred_fields(self) -> Any: ...
+
+
+ContextLike: TypeAlias = Context | SimpleNamespace | _Dataclass | _AttrsClass | _NamedTuple | _PydanticModel | _DjangoModel
+"""A context, or an object whose fields are one."""
 
 _T_co = TypeVar("_T_co", covariant=True)
 
@@ -60,7 +85,7 @@ class State(_StringEnum):
     CACHED = "cached"
     """The flags are from the last-known-good file."""
     STALE = "stale"
-    """The client has had no up-to-date node for `stale_after` seconds, has the flags of a cut-off node, or is closed."""
+    """The flags are older than `stale_after` or from a cut-off node, the token is refused, or the client is closed."""
 
 
 class EventKind(_StringEnum):

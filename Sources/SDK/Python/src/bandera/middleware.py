@@ -8,15 +8,16 @@ Example::
 from __future__ import annotations
 
 import logging
-from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, MutableMapping, Sized
+from collections.abc import Awaitable, Callable, Iterable, Iterator, MutableMapping, Sized
 from typing import Any, Generic, TypeVar
 
-from ._context import current_context
+from ._context import current_context, is_readable, readable
 from ._errors import ConfigurationError
+from ._evaluation.scope import Attributes
 from ._flags import Flags
 from ._process import log
 from ._settings import valid_seconds
-from ._types import Context
+from ._types import ContextLike
 from ._usage.requests import Request, current_request
 
 __all__ = ["ASGIMiddleware", "WSGIMiddleware"]
@@ -96,13 +97,13 @@ class _Exchange:
         self.request = request
         self.status: int | None = None
         self._is_client_gone = False
-        self._context: Context | None = None
+        self._context: Attributes | None = None
         self._judge = judge
 
     def set_context(self, context: object) -> None:
-        if context is not None and not isinstance(context, Mapping):
-            raise TypeError(f"a context must be a mapping, not {type(context).__name__}")
-        self._context = context
+        if context is not None and not is_readable(context):
+            raise TypeError(f"a context must be a mapping, a dataclass or a model, not {type(context).__name__}")
+        self._context = None if context is None else readable(context)
 
     def lose_client(self) -> None:
         self.set_status(self.status or _CLIENT_CLOSED_REQUEST)
@@ -132,7 +133,7 @@ class _Exchange:
         current_request.reset(self._tokens[1])
 
 
-class ASGIMiddleware(_Middleware[Callable[..., Awaitable[None]], Context | Awaitable[Context | None] | None]):
+class ASGIMiddleware(_Middleware[Callable[..., Awaitable[None]], ContextLike | Awaitable[ContextLike | None] | None]):
     """For FastAPI, Starlette, Django and other ASGI applications. `context` takes the scope, and can be `async`."""
 
     async def __call__(self, scope: _Message, receive: _Receive, send: _Send) -> None:
@@ -141,7 +142,7 @@ class ASGIMiddleware(_Middleware[Callable[..., Awaitable[None]], Context | Await
             return await self.app(scope, receive, send)
         exchange = self._begin()
         try:
-            context = self._context(scope)
+            context: object = self._context(scope)
             exchange.set_context(await context if isinstance(context, Awaitable) else context)
         except Exception:
             self._log_failure("context")
@@ -180,7 +181,7 @@ class ASGIMiddleware(_Middleware[Callable[..., Awaitable[None]], Context | Await
         exchange.end()
 
 
-class WSGIMiddleware(_Middleware[Callable[..., Iterable[bytes]], Context | None]):
+class WSGIMiddleware(_Middleware[Callable[..., Iterable[bytes]], ContextLike | None]):
     """For Flask, Django and other WSGI applications. `context` takes the environ."""
 
     def __call__(self, environ: dict[str, Any], start_response: Callable[..., Any]) -> Iterable[bytes]:

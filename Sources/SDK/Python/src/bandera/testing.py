@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from ._context import combine, flatten
+from ._context import combine, flatten, readable
 from ._evaluation.definitions import Definition, FlagDefinition, SegmentDefinition
 from ._evaluation.outcomes import MISSING_PROGRAM, Outcome
 from ._evaluation.ruleset import Ruleset, Update
@@ -19,7 +19,7 @@ from ._evaluation.values import child_of, field_of, member_names, plain, plain_t
 from ._files.flag_file import checked_definition, constant_flag, read_flag_file
 from ._flags import Flags
 from ._store import Store, View
-from ._types import Context, Flag, State
+from ._types import Context, ContextLike, Flag, State
 from ._values import as_any
 
 __all__ = ["InMemoryFlags", "RecordedEvaluation", "RecordedEvent"]
@@ -62,7 +62,7 @@ class InMemoryFlags(Flags):
         *,
         flag_file: str | os.PathLike[str] | None = None,
         environment: str | None = None,
-        context: Context | None = None,
+        context: ContextLike | None = None,
     ) -> None:
         """Starts with the flags of a file, which is read once, and with values for everybody."""
         self.evaluations: list[RecordedEvaluation] = []
@@ -71,7 +71,7 @@ class InMemoryFlags(Flags):
         """The events so far."""
         self.time: datetime | None = None
         """The time at which the dates of flags are evaluated, instead of now."""
-        self._context = context
+        self._context = None if context is None else readable(context)
         self._store = _Store(self)
         self._lock = threading.RLock()
         self._ruleset = Ruleset()
@@ -123,7 +123,7 @@ class InMemoryFlags(Flags):
     def track(
         self,
         event: str,
-        context: Context | None = None,
+        context: ContextLike | None = None,
         *,
         flag: str | Flag[object] | None = None,
         value: float | timedelta | None = None,
@@ -137,7 +137,7 @@ class InMemoryFlags(Flags):
     def _current_store(self) -> Store:
         return self._store
 
-    def _evaluate(self, key: str, context: Context | None) -> tuple[Outcome, View]:
+    def _evaluate(self, key: str, context: ContextLike | None) -> tuple[Outcome, View]:
         outcome, view = super()._evaluate(key, context)
         whole = flatten(combine(context, self._context))
         self.evaluations.append(RecordedEvaluation(key, whole, as_any(outcome.value), outcome.variant))

@@ -61,10 +61,10 @@ def _compile_clause(clause: Document) -> Clause:
     return check
 
 
-def _any_element(values: list[Any], convert: Callable[[Any], Any], compare: Comparison, scope: Scope) -> int:
+def _any_element(values: list[Any], convert: Callable[[Any, Scope], Any], compare: Comparison, scope: Scope) -> int:
     verdict = UNDECIDED if values else FAILS
     for value in values:
-        verdict = max(verdict, compare(convert(value), scope))
+        verdict = max(verdict, compare(convert(value, scope), scope))
         if verdict == HOLDS:
             break
     return verdict

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Protocol
 
 from .._types import ErrorCode
 from .flags import NOT_FOUND
-from .outcomes import Outcome, UnsupportedError, failure
+from .outcomes import ContextError, Outcome, UnsupportedError, failure
 from .phases import Observation
 from .ruleset import Ruleset
 from .scope import Attributes, Fields, Scope
@@ -39,13 +40,17 @@ def evaluate(ruleset: Ruleset | None, key: str, context: Attributes, now: int, c
         outcome = flag.evaluate(scope)
         if counter is not None and flag.phase is not None:
             observation = flag.phase.observe_evaluation(outcome, scope)
+        if scope.unreadable is not None and outcome.error_code is None:
+            outcome = replace(outcome, error_message=scope.unreadable)
+    except ContextError as error:
+        outcome = failure(ErrorCode.INVALID_CONTEXT, str(error))
     except UnsupportedError as error:
         outcome = failure(ErrorCode.GENERAL, str(error))
     except UnicodeEncodeError:
         outcome = failure(ErrorCode.INVALID_CONTEXT, "a string of the context is not valid Unicode")
     except Exception as error:
         # Mappings and proxies run the caller's code. Its message could contain the context, so only the type is named.
-        outcome = failure(ErrorCode.INVALID_CONTEXT, f"a context must be a mapping; reading it raised {type(error).__name__}")
+        outcome = failure(ErrorCode.INVALID_CONTEXT, f"reading the context raised {type(error).__name__}")
     if counter is not None and outcome is not NOT_FOUND:
         counter.count_evaluation(definition.key, definition.revision, outcome.variant, fields, observation, now)
     return outcome

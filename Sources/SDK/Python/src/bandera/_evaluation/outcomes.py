@@ -21,6 +21,7 @@ class Outcome:
     reason: Reason
     error_code: ErrorCode | None = None
     error_message: str | None = None
+    """Without a code, it names an attribute that the evaluation could not read."""
     is_fallthrough: bool = False
     """Whether the flag's rollout or weights decided."""
 
@@ -28,6 +29,10 @@ class Outcome:
 def failure(code: ErrorCode, message: str) -> Outcome:
     """Returns the outcome of an error."""
     return Outcome(None, None, Reason.ERROR, code, message)
+
+
+class ContextError(Exception):
+    """Ends an evaluation whose context cannot be read. The text has none of its values."""
 
 
 class UnsupportedError(Exception):

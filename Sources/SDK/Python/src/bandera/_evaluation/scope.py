@@ -52,17 +52,19 @@ class Dependencies(Protocol):
 class Scope:
     """The inputs of an evaluation, and the rest of its budget."""
 
-    __slots__ = ("attribute", "fields", "now", "ruleset", "segment_depth", "steps")
+    __slots__ = ("attribute", "fields", "now", "ruleset", "segment_depth", "steps", "unreadable")
 
     def __init__(self, ruleset: Dependencies, context: Attributes, now: int) -> None:
         self.ruleset = ruleset
+        self.unreadable: str | None = None
         self.attribute = get = context.get
+        # Strings, the usual case, need no call.
         self.fields: Fields = (
-            field_of(get("targetingKey")),
-            field_of(get("company")),
-            field_of(get("plan")),
-            field_of(get("role")),
-            field_of(get("region")),
+            (value or None) if (value := get("targetingKey")) is None or type(value) is str else field_of(value, self),
+            (value or None) if (value := get("company")) is None or type(value) is str else field_of(value, self),
+            (value or None) if (value := get("plan")) is None or type(value) is str else field_of(value, self),
+            (value or None) if (value := get("role")) is None or type(value) is str else field_of(value, self),
+            (value or None) if (value := get("region")) is None or type(value) is str else field_of(value, self),
         )
         self.now = now
         self.steps = _STEPS_MAX
@@ -79,7 +81,7 @@ class Scope:
 Reference = Callable[[Scope], Any]
 
 
-def compile_reference(name: str, convert: Callable[[Any], Any] = plain) -> Reference:
+def compile_reference(name: str, convert: Callable[[Any, Scope], Any] = plain) -> Reference:
     """Returns the function that reads a field, an attribute or a path (RFC 6901)."""
     first, path = name or "targetingKey", []
     if name.startswith("/"):
@@ -95,14 +97,14 @@ def compile_reference(name: str, convert: Callable[[Any], Any] = plain) -> Refer
 
         return read_field
     if not path:
-        return lambda scope: convert(scope.attribute(first))
+        return lambda scope: convert(scope.attribute(first), scope)
 
     def follow_path(scope: Scope) -> Any:
         value = scope.attribute(first)
         for step in path:
             if value is None:
                 return None
-            value = value.get(step) if type(value) is dict else child_of(value, step)
-        return convert(value)
+            value = value.get(step) if type(value) is dict else child_of(value, step, scope)
+        return convert(value, scope)
 
     return follow_path

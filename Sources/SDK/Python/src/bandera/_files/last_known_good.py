@@ -7,7 +7,6 @@ import json
 import os
 import re
 import stat
-import threading
 from collections.abc import Iterable
 from contextlib import suppress
 from typing import NamedTuple
@@ -16,9 +15,10 @@ from .._errors import CacheError
 from .._evaluation.documents import elements, optional, required
 from .._evaluation.ruleset import Ruleset, Update
 from .._network.addresses import parse_url
-from .._process import spawn, unforkable
+from .._process import unforkable
 from .._settings import ClusterSettings
 from .._store import Store
+from .._threads import Signal, new_lock, spawn
 from .._types import State
 from .text import read_bytes
 
@@ -94,9 +94,9 @@ class LastKnownGood:
         self._saved_nodes = self.nodes
         self._store = store
         self._saved = store.view.ruleset
-        self._save_lock = threading.Lock()
-        self._changed = threading.Event()
-        self._closing = threading.Event()
+        self._save_lock = new_lock()
+        self._changed = Signal()
+        self._closing = Signal()
 
     def load(self) -> None:
         """Publishes the flags of the file, if it has any."""
@@ -140,7 +140,6 @@ class LastKnownGood:
 
     def _run(self) -> None:
         while self._changed.wait() and not self._closing.wait(_SAVE_DELAY) and not self._store.is_closed:
-            self._changed.clear()
             self._save()
 
     def _save(self) -> None:

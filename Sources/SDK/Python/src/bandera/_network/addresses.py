@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import ipaddress
 import re
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -60,6 +61,12 @@ class Proxy:
 
     def serves(self, address: Address) -> bool:
         """Returns whether connections to a node go through the proxy."""
-        return address.is_secure and not any(
-            name in ("*", address.host, address.authority) or address.host.endswith(f".{name}") for name in self.exceptions
-        )
+        return address.is_secure and not any(_covers(exception, address) for exception in self.exceptions)
+
+
+def _covers(exception: str, address: Address) -> bool:
+    """Matches an entry of `NO_PROXY`. A range applies only to a host that is written as an IP address."""
+    try:
+        return ipaddress.ip_address(address.host) in ipaddress.ip_network(exception, strict=False)
+    except ValueError:
+        return exception in ("*", address.host, address.authority) or address.host.endswith(f".{exception}")

@@ -6,19 +6,21 @@ import json
 import math
 import socket
 import ssl
-import threading
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
-from http.client import HTTPException, HTTPResponse
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from .._errors import Error, NotFoundError, RefusedError, UnauthorizedError, UnavailableError
+from .._age import Instant
+from .._errors import CertificateError, CutOffError, Error, NotFoundError, RefusedError, UnauthorizedError, UnavailableError
 from .._evaluation.definitions import LEVEL
+from .._names import subscriber_headers
 from .._process import unforkable
+from .._threads import new_lock, unpatched
 from .._version import VERSION
 from .addresses import Proxy, parse_url
 from .credentials import Authorities
+from .messages import Incoming, MessageError, encode_request
 from .transport import Transport
 
 if TYPE_CHECKING:
@@ -28,8 +30,9 @@ _CONNECT_TIMEOUT = 3.0
 _REQUEST_TIMEOUT = 10.0
 _RETRY_AFTER_MAX = 30
 _BODY_BYTES_MAX = 1 << 20
-_CHUNK_BYTES = 65_536
-_ERRORS: dict[int, type[Error]] = {401: UnauthorizedError, 403: UnauthorizedError, 404: NotFoundError}
+_ERRORS: dict[int, type[Error]] = {401: UnauthorizedError, 403: UnauthorizedError, 404: NotFoundError, 503: CutOffError}
+_Socket: type[socket.socket] = unpatched("socket", "socket")
+_resolve = unpatched("socket", "getaddrinfo")
 
 
 class Response(NamedTuple):
@@ -38,7 +41,7 @@ class Response(NamedTuple):
     status: int
     document: dict[str, Any]
     """The body if it is a JSON object, and otherwise empty."""
-    retry_after: float
+    headers: Mapping[str, str]
     seconds: float
     """The time from the request to the response, without that of connecting."""
 
@@ -46,6 +49,16 @@ class Response(NamedTuple):
     def is_temporary(self) -> bool:
         """Whether the same request can succeed later."""
         return self.status in (408, 429) or self.status >= 500
+
+    @property
+    def retry_after(self) -> float:
+        """The seconds for which the node wants no repetition."""
+        return min(self.number("retry-after"), _RETRY_AFTER_MAX)
+
+    def number(self, header: str) -> int:
+        """Returns the value of a header if it is a natural number, and otherwise 0."""
+        text = self.headers.get(header, "")
+        return int(text) if text.isascii() and text.isdigit() and len(text) < 10 else 0
 
     def error(self) -> Error:
         """Returns the error that a status other than 2xx stands for."""
@@ -59,18 +72,22 @@ class Network:
 
     def __init__(self, settings: ClusterSettings, parent: Network | None = None) -> None:
         self.settings = settings
-        self.authorities: Authorities = parent.authorities if parent else Authorities(settings.ca_file)
+        self.subscriber = subscriber_headers(settings.application, settings.region)
+        """The headers that name this session."""
+        self.authorities: Authorities = (
+            parent.authorities if parent else Authorities(settings.ca_file, settings.keeps_system_roots)
+        )
         if not parent and settings.ca_file and any(url.startswith("https:") for url in settings.urls):
             self.authorities.context()
         self._sockets: set[socket.socket] = set()
         # A socket must not be shut down while another thread closes it, because its number can be reused at once.
-        self._lock = threading.Lock()
+        self._lock = new_lock()
         self._is_closed = False
 
     def connect(self, host: str, port: int) -> socket.socket:
         """Returns a socket that is connected to the first address of a host that answers."""
         with unforkable():
-            addresses = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)
+            addresses = _resolve(host, port, type=socket.SOCK_STREAM)
         for family, kind, protocol, _, address in addresses[:-1]:
             with suppress(OSError):
                 return self._connect(family, kind, protocol, address)
@@ -107,7 +124,7 @@ class Network:
         with unforkable(), self._lock:
             if self._is_closed:
                 raise ConnectionAbortedError("the client is closed")
-            connection = socket.socket(family, kind, protocol)
+            connection = _Socket(family, kind, protocol)
             self._sockets.add(connection)
         try:
             connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -129,6 +146,8 @@ class Channel:
         self.url = url
         self.token = token or ""
         """The token of the connection: the given one, or else the one that was current when it was opened."""
+        self.sent_at = Instant.now()
+        """The time of the last request, after any handshake."""
         self._renews_token = token is None
         self._network = network
         self._address = parse_url(url)
@@ -137,24 +156,27 @@ class Channel:
     def request(self, method: str, path: str, body: bytes | None = None, headers: Mapping[str, str] | None = None) -> Response:
         """Sends a request that is safe to repeat, and returns the response."""
         with self._translated_errors():
-            if self._transport is not None:
-                # The node may have closed the connection while it was idle.
-                with suppress(ConnectionError):
-                    return self._complete(*self._send(method, path, headers or {}, body))
-                self.close()
-            return self._complete(*self._send(method, path, headers or {}, body))
+            return self._complete(self._exchange(method, path, headers or {}, body))
 
-    def open_stream(self, path: str, headers: Mapping[str, str]) -> HTTPResponse | Response:
+    def open_stream(self, path: str, headers: Mapping[str, str]) -> Incoming | Response:
         """Returns a response with the status 200 for `chunks`, or any other response completely."""
         with self._translated_errors():
-            response, start = self._send("GET", path, headers, None)
-            return response if response.status == 200 else self._complete(response, start)
+            response = self._exchange("GET", path, headers, None)
+            return response if response.status == 200 else self._complete(response)
 
-    def chunks(self, response: HTTPResponse) -> Iterator[bytes]:
+    def chunks(self, response: Incoming) -> Iterator[bytes]:
         """Yields the body of a stream as it arrives."""
-        with self._translated_errors(), response:
-            while chunk := response.read1(_CHUNK_BYTES):
-                yield chunk
+        with self._translated_errors():
+            yield from response.pieces()
+
+    def renew_token(self) -> None:
+        """Reads the token again, if the connection is already open."""
+        if self._transport is not None:
+            self.token = self._network.settings.token.read()
+
+    def is_idle(self) -> bool:
+        """Returns whether the connection is open, and ready for a request."""
+        return self._transport is not None and self._transport.is_idle()
 
     def lift_deadline(self) -> None:
         """Lets a stream last for as long as the node is not silent."""
@@ -177,27 +199,43 @@ class Channel:
         if self._renews_token:
             self.token = settings.token.read()
         proxy = settings.proxy if settings.proxy and settings.proxy.serves(address) else None
-        connection = self._network.connect(*((proxy.host, proxy.port) if proxy else (address.host, address.port)))
-        transport = self._transport = Transport(connection, time.monotonic() + _REQUEST_TIMEOUT)
-        if proxy:
-            self._open_tunnel(transport, proxy)
+        transport = self._open_tunnel(proxy) if proxy else self._connect(address.host, address.port)
         if address.is_secure:
             transport.start_tls(self._network.authorities.context(), address.host)
         return transport
 
-    def _open_tunnel(self, transport: Transport, proxy: Proxy) -> None:
+    def _connect(self, host: str, port: int) -> Transport:
+        self._transport = Transport(self._network.connect(host, port), time.monotonic() + _REQUEST_TIMEOUT)
+        return self._transport
+
+    def _open_tunnel(self, proxy: Proxy) -> Transport:
         host, port = self._address.host, self._address.port
         target = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
         headers = {"Host": target} | ({"Proxy-Authorization": proxy.authorization} if proxy.authorization else {})
-        with _exchange(transport, "CONNECT", target, headers) as response:
-            if response.status != 200:
-                kind = RefusedError if response.status in (403, 407) else UnavailableError
-                raise kind(f"the proxy answered with status {response.status}")
+        try:
+            transport = self._connect(proxy.host, proxy.port)
+            transport.send(encode_request("CONNECT", target, headers))
+            status = Incoming(transport.reader()).status
+        except (MessageError, OSError) as error:
+            raise UnavailableError(
+                f"the proxy {proxy.host}:{proxy.port} failed: {error}; check HTTPS_PROXY and NO_PROXY"
+            ) from None
+        if status != 200:
+            raise (RefusedError if status in (403, 407) else UnavailableError)(f"the proxy answered with status {status}")
+        return transport
 
-    def _send(self, method: str, path: str, headers: Mapping[str, str], body: bytes | None) -> tuple[HTTPResponse, float]:
+    def _exchange(self, method: str, path: str, headers: Mapping[str, str], body: bytes | None) -> Incoming:
+        if self.is_idle():
+            # The node may be closing the connection at this moment.
+            with suppress(ConnectionError):
+                return self._send(method, path, headers, body)
+        self.close()
+        return self._send(method, path, headers, body)
+
+    def _send(self, method: str, path: str, headers: Mapping[str, str], body: bytes | None) -> Incoming:
         transport = self._transport or self._open()
-        start = time.monotonic()
-        transport.deadline = start + _REQUEST_TIMEOUT
+        self.sent_at = Instant.now()
+        transport.deadline = self.sent_at.monotonic + _REQUEST_TIMEOUT
         all_headers = {
             "Host": self._address.authority,
             "Authorization": f"Bearer {self.token}",
@@ -208,14 +246,14 @@ class Channel:
         }
         if body is not None:
             all_headers |= {"Content-Type": "application/json", "Content-Length": str(len(body))}
-        return _exchange(transport, method, self._address.path + path, all_headers, body or b""), start
+        transport.send(encode_request(method, self._address.path + path, all_headers, body or b""))
+        return Incoming(transport.reader())
 
-    def _complete(self, response: HTTPResponse, start: float) -> Response:
-        with response:
-            body = response.read(_BODY_BYTES_MAX)
-            seconds = time.monotonic() - start
-            if response.will_close or not response.isclosed() or response.status >= 300:
-                self.close()
+    def _complete(self, response: Incoming) -> Response:
+        body = response.read(_BODY_BYTES_MAX)
+        seconds = time.monotonic() - self.sent_at.monotonic
+        if not response.is_reusable or response.status >= 300:
+            self.close()
         try:
             document = json.loads(body)
         except (RecursionError, ValueError):
@@ -224,29 +262,20 @@ class Channel:
             document = {}
         if isinstance(document.get("detail"), str):
             document["detail"] = document["detail"].replace(self.token, "[token]")
-        retry_after = response.getheader("Retry-After", "")
-        is_number = retry_after.isascii() and retry_after.isdigit() and len(retry_after) < 10
-        return Response(response.status, document, min(int(retry_after), _RETRY_AFTER_MAX) if is_number else 0, seconds)
+        return Response(response.status, document, response.headers, seconds)
 
     @contextmanager
     def _translated_errors(self) -> Iterator[None]:
         try:
             yield
-        except (Error, HTTPException, OSError, ValueError) as error:
+        except (Error, OSError, ValueError) as error:
             self.close()
             if isinstance(error, Error):
                 raise
             if isinstance(error, ssl.SSLCertVerificationError):
-                raise UnauthorizedError(f"the node's certificate is not trusted: {error.verify_message}") from None
+                advice = self._network.authorities.advice
+                raise CertificateError(f"the node's certificate is not trusted: {error.verify_message}; {advice}") from None
             if isinstance(error, OSError):
                 raise UnavailableError(error.strerror or str(error)) from error
-            raise UnavailableError(f"the response is not valid HTTP ({type(error).__name__})") from None
-
-
-def _exchange(transport: Transport, method: str, target: str, headers: Mapping[str, str], body: bytes = b"") -> HTTPResponse:
-    """Sends a request, and reads the head of its response."""
-    lines = [f"{method} {target} HTTP/1.1", *(f"{name}: {value}" for name, value in headers.items()), "", ""]
-    transport.send("\r\n".join(lines).encode("ascii") + body)
-    response = HTTPResponse(cast(socket.socket, transport), method=method)
-    response.begin()
-    return response
+            cause = error if isinstance(error, MessageError) else type(error).__name__
+            raise UnavailableError(f"the response is not valid HTTP: {cause}") from None

@@ -41,11 +41,19 @@ class TokenSource:
 
 
 class Authorities:
-    """The authorities that the certificates of nodes must be from: those of a file, or else the system's."""
+    """The authorities that the certificates of nodes must be from: those of a file, the system's, or both."""
 
-    def __init__(self, path: str | None) -> None:
+    def __init__(self, path: str | None, keeps_system_roots: bool) -> None:
+        self._has_system_roots = path is None or keeps_system_roots
         self._path = path
         self._loaded: tuple[object, ssl.SSLContext] | None = None
+
+    @property
+    def advice(self) -> str:
+        """The setting to check if a certificate is not trusted."""
+        if self._path is None:
+            return "name a private authority in BANDERA_CA or ca_file"
+        return "check BANDERA_CA" if self._has_system_roots else "check ca_file, which replaces the system's authorities"
 
     def context(self) -> ssl.SSLContext:
         """Returns a TLS context. The file is read again if it has changed."""
@@ -57,8 +65,9 @@ class Authorities:
 
     def _load(self) -> ssl.SSLContext:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        if self._path is None:
+        if self._has_system_roots:
             context.load_default_certs()
+        if self._path is None:
             return context
         try:
             context.load_verify_locations(self._path)

@@ -10,17 +10,15 @@ import time
 from collections.abc import Callable
 from typing import Any, TypeVar
 
+from .._age import SILENCE_MAX
 from .._process import unforkable
-
-SILENCE_MAX = 5.0
-"""The seconds after which a silent node counts as failed."""
 
 _RECEIVE_BYTES = 65_536
 _T = TypeVar("_T")
 
 
 class Transport:
-    """The bytes of a connection, in the form that `http.client.HTTPResponse` reads.
+    """The bytes of a connection.
 
     TLS runs over memory buffers and not over an `SSLSocket`, so that no thread waits for the network inside OpenSSL, where it
     would delay a fork. Closing sends nothing, so a child can close its copy of the socket without harm to the parent.
@@ -55,9 +53,18 @@ class Transport:
         except (ssl.SSLEOFError, ssl.SSLZeroReturnError):
             return b""
 
-    def makefile(self, mode: str) -> io.BufferedReader:
+    def reader(self) -> io.BufferedReader:
         """Returns a reader for one response."""
         return io.BufferedReader(_Reader(self), _RECEIVE_BYTES)
+
+    def is_idle(self) -> bool:
+        """Returns whether the peer has neither closed the connection nor sent anything. Does not wait."""
+        try:
+            self.socket.settimeout(0)
+            self.socket.recv(1, socket.MSG_PEEK)
+        except OSError as error:
+            return isinstance(error, BlockingIOError)
+        return False
 
     def _drive_tls(self, operation: Callable[[], _T]) -> _T:
         while True:

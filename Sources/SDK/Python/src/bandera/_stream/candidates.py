@@ -70,6 +70,8 @@ class Candidate:
     distance: Distance = field(default_factory=Distance)
     failures: int = 0
     not_before: float = -math.inf
+    retry_at: float = -math.inf
+    """Replaces a later `not_before` when the program waits. It respects `Retry-After`."""
     healthy_since: float | None = None
     last_probe: float = -math.inf
     jitter: float = 1

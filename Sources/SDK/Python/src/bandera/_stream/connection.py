@@ -4,37 +4,40 @@ from __future__ import annotations
 
 import logging
 import math
-import threading
 import time
-from collections.abc import Mapping
-from contextlib import closing
+from collections.abc import Iterator, Mapping
+from contextlib import closing, contextmanager
 from functools import partial
 from random import Random
 
-from .._errors import Error, ExpiringError, ProtocolError, UnavailableError
+from .._age import SILENCE_MAX, Contact
+from .._errors import CutOffError, Error, ExpiringError, ProtocolError, UnavailableError
 from .._evaluation.ruleset import Ruleset, Update
 from .._files.last_known_good import LastKnownGood
 from .._network.backoff import BACKOFF_MAX
 from .._network.channel import Channel, Network
-from .._network.transport import SILENCE_MAX
-from .._process import log, spawn
+from .._process import log, log_under_lock
 from .._settings import ClusterSettings
-from .._store import Store
+from .._store import Absence, Store
+from .._threads import Condition, spawn
 from .._types import Node, State
 from .candidates import parse_topology
 from .clock import Corrector
 from .plan import Dial, Plan, Probe, Wait
 from .receiver import Heartbeat, Receiver, UnusableEditError, heartbeat_of
+from .standby import Standby
 from .stream import Stream
 from .trouble import Trouble
 
 # A child may be about to close all its file descriptors, as daemons do, or to run another program.
 _DELAY_AFTER_FORK = 0.1
 _WAIT_MAX = 60.0
+# After a failover on the standby, the handshakes of all clients are spread over these seconds.
+_QUIET = (3.0, 8.0)
 _DEFINITIONS_MAX = 250_000
 _DAY_MS = 86_400_000
 _EXPIRY_NOTICE_DAYS = 14
-_CUT_OFF = UnavailableError("the node is cut off from its cluster")
+_CUT_OFF = CutOffError("the node is cut off from its cluster")
 
 
 class Connection:
@@ -60,11 +63,11 @@ class Connection:
             known=parent._nodes if parent else map(Node, [*settings.urls, *(cache.nodes if cache else ())]),
         )
         self._nodes: list[Node] = self._plan.nodes
-        self._condition = threading.Condition()
+        self._condition = Condition()
+        self._standby = Standby(network, self._standby_choices)
         self._stream: Stream | None = None
         self._trouble = Trouble()
         self._is_stopped = False
-        self._has_stale_source = False
         self._snapshots = 0
         self._needs_snapshot = False
         """Set from an unusable edit until the next snapshot."""
@@ -72,15 +75,10 @@ class Connection:
         """The revision at which a malformed event was told, until the stream has got past it."""
         self._days_told: int | None = None
         self._expires: int | None = None
-
-        now = time.monotonic()
-        self._start_at = now + _DELAY_AFTER_FORK if parent else now
-        self._heard_at: float = parent._heard_at if parent else now
+        self._start_at = time.monotonic() + (_DELAY_AFTER_FORK if parent else 0)
+        self._hurried_at = -math.inf
         self._live_since = math.inf
-        # A child that starts late knows only when its parent last heard from a node.
-        self._stale_at: float = min(now, self._heard_at + SILENCE_MAX) + settings.stale_after
-        if parent:
-            self._stale_at = min(self._stale_at, parent._stale_at)
+        store.on_wait = self._hurry
 
     @property
     def node(self) -> Node | None:
@@ -92,30 +90,63 @@ class Connection:
         """Returns the URLs of all known nodes: the connected one, and then the best first."""
         return [node.url for node in self._nodes]
 
+    def quiet_until(self) -> float:
+        """Returns the time until which routine requests wait after a failover."""
+        return self._plan.quiet_until
+
     def start(self) -> None:
         """Starts to connect."""
-        if self._stale_at <= time.monotonic():
-            self._store.set_state(State.STALE)
         spawn("connection", self._run)
+        if self._settings.discover or len(self._settings.urls) > 1:
+            spawn("standby", self._standby.run)
 
-    def stop(self) -> None:
-        """Ends the stream."""
+    @contextmanager
+    def leaving(self, deadline: float) -> Iterator[None]:
+        """Tells the cluster during a block that the client is closing, and then ends the stream."""
         with self._condition:
             self._is_stopped = True
-            self._replace_stream(None)
+            self._store.retire()
+            self._standby.stop()
             self._condition.notify()
+            if acknowledger := self._stream.acknowledger if self._stream else None:
+                acknowledger.stop(is_leaving=True)
+        try:
+            yield
+            if acknowledger:
+                acknowledger.ended.wait(deadline - time.monotonic())
+        finally:
+            with self._condition:
+                self._replace_stream(None)
+
+    def _hurry(self) -> None:
+        """The program has begun to wait for current flags, or for a revision."""
+        with self._condition:
+            now, stream = time.monotonic(), self._stream
+            self._start_at = self._plan.quiet_until = -math.inf
+            if stream and stream.heard_at.age() >= SILENCE_MAX:
+                # The socket's own timeout does not count a suspension.
+                stream.interrupt()
+            elif stream and stream.is_stale and stream.has_published:
+                self._failed(stream.node.url, _CUT_OFF)
+            elif stream and stream.acknowledger:
+                stream.acknowledger.ask()
+            if not self._store.view.is_current:
+                self._hurried_at = now
+                self._plan.hurry()
+            self._condition.notify()
+
+    def _standby_choices(self) -> list[str]:
+        with self._condition:
+            return self._plan.standby_choices()
 
     def _run(self) -> None:
         with self._condition:
-            while not self._is_stopped and not self._store.is_closed:
-                now = time.monotonic()
-                if self._stale_at <= now:
-                    self._stale_at = math.inf
-                    self._store.set_state(State.STALE)
-                action = self._plan.next(now) if now >= self._start_at else Wait(self._start_at)
+            while not self._is_stopped:
+                fresh_for, now = self._store.announce_age(), time.monotonic()
+                action = self._plan.next(now, self._standby.url) if now >= self._start_at else Wait(self._start_at)
                 self._nodes = self._plan.nodes
                 if isinstance(action, Wait):
-                    self._condition.wait(min(action.until - now, self._stale_at - now, _WAIT_MAX))
+                    self._condition.wait(min(action.until - now, fresh_for, _WAIT_MAX))
                 else:
                     self._perform(action, now)
 
@@ -144,13 +175,19 @@ class Connection:
                 if topology is not None:
                     self._plan.learned(topology)
                     self._nodes = self._plan.nodes
+                    # A wait must not end before the new nodes were tried.
+                    self._store.explain(self._trouble.absence(self.urls()))
                     if self._cache:
                         self._cache.remember(self.urls())
                 self._condition.notify()
 
     def _follow(self, url: str) -> None:
         snapshots, base = self._snapshots, None if self._needs_snapshot else self._store.view.ruleset
-        stream = Stream(self._network, url, base.event_id if base else None)
+        with self._condition:
+            standby = self._standby.take(url)
+            if standby and self._live_since == math.inf:
+                self._plan.quiet_until = time.monotonic() + Random().uniform(*_QUIET)
+        stream = Stream(self._network, url, base.event_id if base else None, standby)
         cause: Error = UnavailableError("the node ended the stream")
         try:
             self._read(stream, snapshots, base)
@@ -181,12 +218,15 @@ class Connection:
             with self._condition:
                 if self._stream is not stream:
                     return
+                if self._is_stopped:
+                    # The stream stays open until the node knows that the client is leaving.
+                    continue
                 if heartbeat is not None:
                     self._heard(stream, heartbeat)
                 if update := receiver.take(is_stale=stream.is_stale):
                     self._publish(stream, update)
                 elif stream.has_published and not stream.is_stale:
-                    self._mark_current(self._store.view.state)
+                    self._mark_current(stream, self._store.view.announced)
 
     def _adopt(self, stream: Stream, hello: Heartbeat, snapshots: int, base: Ruleset | None) -> Receiver | None:
         """Makes a stream that has answered the current one, if it is wanted.
@@ -211,9 +251,10 @@ class Connection:
         if not (self._stream is None if stream.is_stale else self._plan.connected(url, now)):
             return None
         self._replace_stream(stream)
+        stream.start_acknowledger(self._store.wanted_revision)
         self._expires = hello.expires
         self._heard(stream, hello, is_hello=True)
-        log(logging.INFO, "Connected to %s", url)
+        log_under_lock(logging.INFO, "Connected to %s", url)
         has_advanced = ruleset is not None and ruleset.event_id != stream.last_event_id
         floor = ruleset.revision if ruleset and has_advanced else 0
         return Receiver(
@@ -245,34 +286,46 @@ class Connection:
                 self._store.report("expiry", ExpiringError(f"the token expires in less than {days + 1} day(s); issue a new one"))
 
     def _publish(self, stream: Stream, update: Update) -> None:
-        ruleset, state = self._store.view
+        ruleset, state, _ = self._store.view
         if ruleset and not update.is_snapshot and len(ruleset.flags) + len(ruleset.segments) > _DEFINITIONS_MAX:
             raise ProtocolError(f"there are more than {_DEFINITIONS_MAX} flags and segments")
-        if self._store.publish(update, State.STALE if stream.is_stale else State.LIVE) and self._cache:
-            self._cache.schedule_save()
+        contact = None if stream.is_stale else self._contact(stream)
+        if self._store.publish(update, State.LIVE if contact else State.STALE, contact):
+            self._end_quiet()
+            if self._cache:
+                self._cache.schedule_save()
         self._snapshots += update.is_snapshot
         self._needs_snapshot &= not update.is_snapshot
         stream.has_published = True
         if stream.is_stale:
-            self._has_stale_source = True
             self._failed(stream.node.url, _CUT_OFF)
         else:
-            stream.acknowledge(update)
-            self._mark_current(state)
+            if stream.acknowledger:
+                stream.acknowledger.published(update, self._plan.quiet_until)
+            self._mark_current(stream, state)
 
-    def _mark_current(self, state_before: State) -> None:
+    def _end_quiet(self) -> None:
+        if self._plan.quiet_until != -math.inf:
+            self._plan.quiet_until = -math.inf
+            self._condition.notify()
+
+    def _contact(self, stream: Stream) -> Contact:
+        return Contact(stream.heard_at, self._settings.stale_after, is_streaming=True)
+
+    def _mark_current(self, stream: Stream, state_before: State) -> None:
         """An up-to-date node has sent an event, and the client has its flags."""
-        self._heard_at = time.monotonic()
-        has_recovered = False
+        self._store.set_state(State.LIVE, self._contact(stream))
+        now, has_recovered = time.monotonic(), False
+        if state_before is not State.LIVE:
+            self._condition.notify()
         if self._live_since == math.inf:
-            self._live_since, self._stale_at = self._heard_at, math.inf
-            self._trouble, self._has_stale_source = Trouble(), False
-            self._store.explain_absence("", None)
-            self._store.set_state(State.LIVE)
+            self._live_since, self._trouble = now, Trouble()
+            self._store.explain(Absence())
+            self._standby.schedule()
             has_recovered = self._store.resolve("connection")
         # A node can send the same malformed event after every reconnection.
         if self._malformed_after is not None and (
-            self._store.view.revision != self._malformed_after or self._heard_at - self._live_since >= BACKOFF_MAX
+            self._store.view.revision != self._malformed_after or now - self._live_since >= BACKOFF_MAX
         ):
             self._malformed_after = None
             has_recovered |= self._store.resolve("protocol")
@@ -281,12 +334,14 @@ class Connection:
 
     def _mark_interrupted(self) -> None:
         """No up-to-date node is sending changes."""
-        if self._live_since != math.inf:
-            self._live_since, self._stale_at = math.inf, time.monotonic() + self._settings.stale_after
+        self._live_since = math.inf
+        self._store.lose_stream()
 
     def _replace_stream(self, stream: Stream | None) -> None:
-        previous, self._stream = self._stream, stream
-        self._mark_interrupted()
+        """In a move, the flags stay current: the new stream has answered while the old one was open."""
+        previous, self._stream, self._live_since = self._stream, stream, math.inf
+        if stream is None:
+            self._mark_interrupted()
         if previous is not None:
             previous.interrupt()
 
@@ -295,7 +350,7 @@ class Connection:
         if not stream.has_answered:
             self._plan.failed(url, now, stream.retry_after)
         elif stream is self._stream:
-            log(logging.INFO, "The stream of %s has ended: %s", url, str(cause))
+            log_under_lock(logging.INFO, "The stream of %s has ended: %s", url, str(cause))
             self._plan.disconnected(now)
             self._replace_stream(None)
         else:
@@ -307,16 +362,19 @@ class Connection:
         elif stream.id is not None and isinstance(cause.__cause__, TimeoutError):
             self._store.report("connection", UnavailableError(f"{url}: the node has stopped responding"))
         if not stream.has_published:
-            self._failed(url, cause)
+            self._failed(url, cause, stream.dialed_at)
+            if stream.dialed_at < self._hurried_at:
+                self._plan.hurry()
 
-    def _failed(self, url: str, cause: Error) -> None:
+    def _failed(self, url: str, cause: Error, began_at: float | None = None) -> None:
         """An attempt gave no current flags. That is no problem while another stream does."""
         if self._live_since != math.inf:
             return
         trouble, urls = self._trouble, self.urls()
-        trouble.add(url, cause)
+        trouble.add(url, cause, began_at or time.monotonic())
         problem = trouble.problem(urls)
-        is_hopeless = trouble.have_all_failed(urls) and (trouble.refusal is not None or self._has_stale_source)
-        self._store.explain_absence(trouble.causes, problem if is_hopeless else None)
+        if trouble.is_token_refused(urls) and self._store.view.announced is State.LIVE:
+            self._store.set_state(State.STALE)
+        self._store.explain(trouble.absence(urls))
         if problem is not None and (trouble.refusal is not None or self._malformed_after is None):
             self._store.report("connection", problem)

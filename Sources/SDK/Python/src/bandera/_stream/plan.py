@@ -14,6 +14,8 @@ from .candidates import Candidate, Topology
 _CANDIDATES_MAX = 256
 _DIALS_MAX = 4
 _RACE_DELAY = 0.25
+# A program can wait for flags in each of its requests.
+_HURRIED_PAUSE = 0.25
 _HOME_PROBE_INTERVAL = 1.0
 _TOPOLOGY_INTERVAL = 30.0
 _REMEASURE_INTERVAL = 300.0
@@ -71,11 +73,25 @@ class Plan:
         self._move: str | None = None
         self._probing: str | None = None
         self._next_race = self._next_home_probe = self._next_topology = -math.inf
+        self.quiet_until = -math.inf
+        """The time until which a connected client starts no probe."""
 
     @property
     def nodes(self) -> list[Node]:
         """All known nodes: the connected one, and then the best first."""
         return [each.node for each in sorted(self._candidates.values(), key=lambda c: (c is not self._current, self._rank(c)))]
+
+    def standby_choices(self) -> list[str]:
+        """Returns the URLs of the other healthy nodes, the best first, while one node is connected."""
+        if (current := self._current) is None:
+            return []
+        others = (each for each in self._candidates.values() if each is not current and each.health == "healthy")
+        return [each.node.url for each in sorted(others, key=self._rank)]
+
+    def hurry(self) -> None:
+        """The program waits for a connection, so the pauses after failures are cut short."""
+        for candidate in self._candidates.values():
+            candidate.not_before = min(candidate.not_before, candidate.retry_at)
 
     def identified(self, node: Node) -> None:
         """The node at a URL said who it is."""
@@ -148,10 +164,12 @@ class Plan:
             if not (url in listed or candidate.is_configured or candidate is self._current or url in self._dialing):
                 del self._candidates[url]
 
-    def next(self, now: float) -> Dial | Probe | Wait:
-        """Returns the next action. Ask again until it is `Wait`."""
+    def next(self, now: float, standby: str | None = None) -> Dial | Probe | Wait:
+        """Returns the next action. Ask again until it is `Wait`. The URL `standby` needs no handshake, and comes first."""
         if self._current is None:
-            return self._next_dial(now)
+            return self._next_dial(now, standby)
+        if now < self.quiet_until:
+            return Wait(self.quiet_until)
         if self._dialing or self._probing:
             return Wait(math.inf)
         if better := self._better_than(self._current, now):
@@ -169,7 +187,7 @@ class Plan:
         self._probing = candidate.node.url
         return Probe(self._probing)
 
-    def _next_dial(self, now: float) -> Dial | Wait:
+    def _next_dial(self, now: float, standby: str | None) -> Dial | Wait:
         idle = [candidate for url, candidate in self._candidates.items() if url not in self._dialing]
         if not idle or len(self._dialing) >= _DIALS_MAX:
             return Wait(math.inf)
@@ -179,7 +197,7 @@ class Plan:
         # A node that never answers takes long to fail. It must not keep the slots from nodes that were tried less often.
         is_crowded = len(self._dialing) == _DIALS_MAX - 1
         due = (candidate for candidate in idle if candidate.not_before <= now)
-        url = min(due, key=lambda each: (each.failures if is_crowded else 0, self._rank(each))).node.url
+        url = min(due, key=lambda each: (each.node.url != standby, each.failures if is_crowded else 0, self._rank(each))).node.url
         self._dialing.add(url)
         self._next_race = now + _RACE_DELAY
         return Dial(url)
@@ -241,6 +259,7 @@ class Plan:
 
     def _punish(self, candidate: Candidate, now: float, retry_after: float = 0) -> None:
         candidate.failures += 1
+        candidate.retry_at = max(candidate.retry_at, now + max(retry_after, _HURRIED_PAUSE))
         candidate.healthy_since = None
         candidate.distance.add(None)
         candidate.not_before = max(candidate.not_before, now + backoff(candidate.failures, self._random, retry_after))

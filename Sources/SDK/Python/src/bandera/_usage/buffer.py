@@ -7,6 +7,7 @@ from collections import Counter
 from .._evaluation.phases import Observation
 from .._evaluation.scope import Fields
 from .._evaluation.values import exceeds
+from .._types import ErrorCode
 
 OTHERS = "(others)"
 
@@ -23,6 +24,8 @@ _USAGE_ROWS_MAX = 20_000
 _USER_KEYS_MAX = 200_000
 _OBSERVATIONS_MAX = 200_000
 _CHARACTERS_MAX = 16 << 20
+# A report has 200 rows of failures, among them one of `(others)` for each code.
+_FAILURES_MAX = 200 - len(ErrorCode)
 
 
 def is_reportable(text: str) -> bool:
@@ -60,6 +63,7 @@ class Buffer:
         self.observations: dict[ObservationKey, tuple[int, int, int]] = {}
         """The earliest time, the count and the sum of each row."""
         self.dropped_observations: Counter[tuple[str, int]] = Counter()
+        self.failures: Counter[tuple[str, ErrorCode]] = Counter()
         self._user_keys = 0
         self._characters = 0
         self._usage_rows_max = int(_USAGE_ROWS_MAX * scale)
@@ -87,6 +91,13 @@ class Buffer:
         if user is not None and user not in self.users.get((flag, variant), ()):
             self._add_user(flag, variant, user)
         return counts
+
+    def add_failure(self, flag: str, code: ErrorCode, now: int) -> None:
+        """Counts an evaluation that returned the caller's default."""
+        has_room = len(self.failures) < _FAILURES_MAX or (flag, code) in self.failures
+        self.failures[flag if has_room else OTHERS, code] += 1
+        if self.start is None:
+            self.start = now
 
     def observe(self, observation: Observation, thousandths: int, now: int, labels: Labels = ()) -> None:
         """Adds an exposure, a bypass or an outcome."""

@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
-from typing import Any
 
 from .._evaluation.scope import Fields
-from .._evaluation.values import child_of, member_names, plain
+from .._evaluation.values import json_form
 from .buffer import OTHERS, is_reportable, reportable
 
 # Name, flag, variant, revision and phase.
@@ -75,22 +73,10 @@ def encode_metadata(metadata: object) -> bytes:
     if metadata is None:
         return b""
     try:
-        text = json.dumps(_json_form(metadata, 0), separators=(",", ":"), ensure_ascii=False, allow_nan=False).encode()
+        text = json.dumps(
+            json_form(metadata, _METADATA_DEPTH_MAX), separators=(",", ":"), ensure_ascii=False, allow_nan=False
+        ).encode()
     except Exception:
         # Values can run the caller's code.
         return b""
     return text if text.startswith(b"{") and len(text) <= _METADATA_BYTES_MAX else b""
-
-
-def _json_form(native: object, depth: int) -> Any:
-    """Converts a value as in a context."""
-    value = plain(native)
-    if value is None or type(value) in (str, bool, int, float):
-        return value
-    if depth == _METADATA_DEPTH_MAX:
-        raise ValueError("the metadata is too deep")
-    if type(value) is list:
-        return [_json_form(element, depth + 1) for element in value]
-    if not (names := member_names(value)) and not isinstance(value, Mapping):
-        raise ValueError("a value has no JSON form")
-    return {str(plain(name)): _json_form(child_of(value, name), depth + 1) for name in names}

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import threading
 from collections.abc import Callable, Iterable, Mapping
 
 from .._evaluation.phases import Observation
 from .._evaluation.scope import Fields
+from .._threads import new_lock
+from .._types import ErrorCode
 from .buffer import Buffer
 from .raw_events import RawEvents, Subject
 
@@ -16,7 +17,7 @@ class Recorder:
 
     def __init__(self) -> None:
         # Reentrant, because a signal handler or a finalizer can evaluate a flag in the middle of an evaluation.
-        self._lock = threading.RLock()
+        self._lock = new_lock()
         self._buffer = Buffer()
         self._dropped_earlier = 0
         self.raw: RawEvents | None = RawEvents()
@@ -59,6 +60,11 @@ class Recorder:
                 self._buffer.observe(observation, 0, now)
             if self.raw is not None:
                 self.raw.add(("evaluation", flag, variant, revision, phase), fields, now)
+
+    def count_failure(self, flag: str, code: ErrorCode, now: int) -> None:
+        """Counts an evaluation that returned the caller's default."""
+        with self._lock:
+            self._buffer.add_failure(flag, code, now)
 
     def count_event(self, flag: str, variant: str | None, fields: Fields, amounts: Mapping[str, int], now: int) -> None:
         """Counts a built-in event."""

@@ -6,6 +6,7 @@ import json
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from .._age import Instant
 from .buffer import Buffer
 from .raw_events import RawEvents
 from .tracking import BUILT_IN_EVENTS
@@ -14,7 +15,7 @@ BYTES_MAX = 1 << 20
 ROWS_MAX = 10_000
 KEYS_MAX = 50_000
 
-_HEAD_BYTES_MAX = 512
+_HEAD_BYTES_MAX = 2048
 # Even if each byte of these keys is escaped, their row fits a report.
 _KEYS_PER_ROW = 128
 _USAGE_MEMBERS = ("flag", "variant", "company", "plan", "role", "region")
@@ -30,6 +31,12 @@ class Report(NamedTuple):
     body: bytes
     events: int
     is_raw: bool = False
+    accepted_at: Instant | None = None
+
+    def request_body(self, application: str, *, wait_for_commit: bool) -> bytes:
+        """Returns the body with the members that depend on the client and on the attempt."""
+        name = b',"application":%b' % _encode(application).encode() if application else b""
+        return self.body[:-1] + name + (b',"wait_for_commit":true}' if wait_for_commit else b"}")
 
 
 class _Row(NamedTuple):
@@ -90,6 +97,8 @@ def _rows(buffer: Buffer) -> Iterator[_Row]:
         yield _Row("observations", row | {"sum": total} if total else row)
     for (flag, phase), count in buffer.dropped_observations.items():
         yield _Row("observations", {"flag": flag, "phase": phase, "dropped": count})
+    for (flag, code), count in buffer.failures.items():
+        yield _Row("failures", {"flag": flag, "code": code, "count": count})
     for key, counts in buffer.usage.items():
         members = {name: text for name, text in zip(_USAGE_MEMBERS, key, strict=True) if text is not None}
         yield _Row("usage", {**members, "counts": counts}, sum(counts[name] for name in counts if name not in _SUMS))

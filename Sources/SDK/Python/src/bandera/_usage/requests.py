@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Callable
 from contextlib import suppress
@@ -14,6 +13,7 @@ from .._evaluation.outcomes import Outcome
 from .._evaluation.phases import Observation
 from .._evaluation.ruleset import Ruleset
 from .._evaluation.scope import Attributes, Fields, Scope
+from .._threads import new_lock
 from .buffer import reportable
 from .recorder import Recorder
 from .tracking import BUILT_IN_EVENTS, amount_of
@@ -54,7 +54,7 @@ class Request:
         self._start = time.perf_counter()
         self._timeout: float | None = timeout
         # Reentrant for the same reason as the recorder's.
-        self._lock = threading.RLock()
+        self._lock = new_lock()
         self._reads: dict[_Read, tuple[int, dict[str, list[Observation]]]] = {}
         """The revision of each read, and the outcomes that its events will be."""
         self._is_reported = False
