@@ -12,10 +12,10 @@ export type ValueOf<T> = T extends boolean
   ? Value
   : T;
 
-/** The user that flags are evaluated for. */
+/** The user that flags are evaluated for. A `Set` is a list, a `Map` is an object, and a `bigint` keeps its digits. */
 export interface Context {
   /** A number becomes its text. */
-  targetingKey?: string | number;
+  targetingKey?: string | number | bigint;
   [attribute: string]: unknown;
 }
 
@@ -126,8 +126,31 @@ export function createClient(options: Options): Client;
 /** Fetches the values once, for rendering on a server. Rejects if no node returns them. */
 export function fetchFlags(options: Options): Promise<Bootstrap>;
 
+/** Returns the JSON in which a context is sent, with sorted members. */
+export function serialize(value: unknown): string;
+
 /** Whether both contexts have a `targetingKey`, and the same one and the same `company`. */
 export function isSameUser(one: Options["context"], other: Options["context"]): boolean;
 
 /** Reads a flag from a snapshot without counting an evaluation. */
 export function resolve<T>(state: State, key: string, fallback: T): Details<ValueOf<T>>;
+
+/** @internal A message from the connection to the store and to other tabs. */
+export interface Update {
+  status: State["status"];
+  flags?: Evaluation[];
+  error?: string;
+  id?: string;
+  node?: number;
+}
+
+/** @internal A report of usage that no node has accepted yet. */
+export interface Report<Session> {
+  session: Session;
+  id: number;
+  start: Date;
+  rows: Map<string, any>;
+  events?: any[];
+  node?: number;
+  sending?: Promise<unknown>;
+}

@@ -3,12 +3,18 @@
 /** @typedef {import("./bandera.js").Options} Options */
 /** @typedef {import("./bandera.js").State} State */
 /** @typedef {import("./bandera.js").Evaluation} Evaluation */
-/** @typedef {{status: State["status"], flags?: Evaluation[], error?: string, id?: string, node?: number}} Update */
-/** @typedef {{session: Session, id: number, start: Date, rows: Map<string, any>,
- *   events?: any[], node?: number, sending?: Promise<unknown>}} Report */
+/** @typedef {import("./bandera.js").Update} Update */
+/** @typedef {import("./bandera.js").Report<Session>} Report */
 /** @typedef {ReturnType<typeof createSession>} Session */
 
 const json = JSON.stringify;
+/** @param {unknown} value */
+export const serialize = (value) => json(value, (_, value) => {
+  if (value instanceof Set) return [...value];
+  if (value instanceof Map) value = Object.fromEntries(value);
+  if (typeof value === "bigint") return Math.abs(Number(value)) < 2 ** 53 ? Number(value) : `${value}`;
+  return value?.constructor === Object ? Object.fromEntries(Object.keys(value).sort().map((key) => [key, value[key]])) : value;
+});
 const frozen = (/** @type {unknown} */ value) => JSON.parse(json(value), (_, part) => Object.freeze(part));
 const page = globalThis.document;
 // Nodes send an event every 10 seconds.
@@ -25,8 +31,7 @@ function createSession({ url, environment, token, context, signature, timeout = 
   need(/^[^/]+\/[^/]+$/.test(environment), "environment (organization/name)");
   need(token && /^[!-~]+\s*$/.test(token), "the secret of a token");
   if (page && !token.startsWith("bandera_client_sdk_")) console.warn("Bandera: only a client_sdk token may be public");
-  const sorted = (/** @type {any} */ map) => Object.fromEntries(Object.keys(map).sort().map((key) => [key, map[key]]));
-  const user = json({ context: context ?? {}, signature }, (_, value) => (value?.constructor === Object ? sorted(value) : value));
+  const user = serialize({ context: context ?? {}, signature });
   // FNV-1a, so that the context is not stored.
   let hash = 0xcbf29ce484222325n;
   for (const byte of new TextEncoder().encode(urls + environment + token + user)) {
@@ -63,7 +68,11 @@ async function fetchOnce(session) {
   }
 }
 
-const userOf = (/** @type {Options["context"]} */ context) => json([context?.targetingKey, context?.company]);
+/** @param {Options["context"]} context */
+function userOf(context) {
+  const { targetingKey, company } = JSON.parse(serialize(context ?? {}));
+  return json([targetingKey, company]);
+}
 
 /** @param {Options["context"]} one @param {Options["context"]} other */
 export const isSameUser = (one, other) => !!one?.targetingKey && userOf(one) === userOf(other);

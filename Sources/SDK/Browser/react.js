@@ -2,7 +2,7 @@
 // Bandera's React SDK (Apache-2.0). react.d.ts documents the interface.
 
 import * as React from "react";
-import { createClient, isSameUser, resolve } from "./bandera.js";
+import { createClient, isSameUser, resolve, serialize } from "./bandera.js";
 
 /** @typedef {import("./bandera.js").Client} Client */
 /** @typedef {import("./bandera.js").State} State */
@@ -26,7 +26,7 @@ function GivenClient({ client, children }) {
 /** Creates a client for each context, so that no render combines a user with the values of another.
  * @param {import("./bandera.js").Options & {children?: React.ReactNode}} props */
 function OwnClient({ children, bootstrap, ...options }) {
-  const user = JSON.stringify(options);
+  const user = serialize(options);
   // Bootstrap values belong to the user that they were first passed with.
   const bootstrapUser = React.useMemo(() => user, [bootstrap?.flags]);
   const shown = React.useRef(/** @type {{client: Client, options: typeof options} | null} */ (null));
