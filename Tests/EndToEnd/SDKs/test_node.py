@@ -108,6 +108,48 @@ def test_the_examples(application, variables):
     run("node", "forecasts.test.mjs", cwd=application)
 
 
+def test_an_es_bundle_runs_without_the_package(application, variables, tmp_path):
+    (application / "both.mjs").write_text("""import { classes } from "./required.cjs"; import "./first.mjs";
+        import { Client } from "@bandera/node"; console.log(classes[0] === Client)""")
+    run("esbuild", "both.mjs", "--bundle", "--platform=node", "--format=esm", f"--outfile={tmp_path}/out.mjs", cwd=application)
+    assert run("node", "out.mjs", cwd=tmp_path, env=variables) == "true semantic\ntrue\n"
+
+
+def test_the_edge_example_needs_only_web_globals(application, variables):
+    options = "--bundle --platform=neutral --format=iife --global-name=worker --outfile=worker.js"
+    run("esbuild", "worker.mjs", *options.split(), cwd=application)
+    code = """import { webcrypto as crypto } from "node:crypto"; import fs from "node:fs"; import vm from "node:vm";
+        const web = { AbortController, Response, TextDecoder, TextEncoder, URL, console, crypto, fetch, performance,
+            queueMicrotask, clearTimeout, setTimeout: (...call) => Number(setTimeout(...call)) };
+        vm.runInNewContext(fs.readFileSync("worker.js", "utf8"), web);
+        const request = new Request("http://127.0.0.1/?user=josé"), runtime = { waitUntil() {} };
+        console.log(await (await web.worker.default.fetch(request, process.env, runtime)).text())"""
+    # On a busy machine, the example's refresh can time out.
+    wait_until(lambda: evaluate(application, code, variables) == "semantic\n", PATIENCE)
+
+
+def test_server_and_page_agree_on_native_values_and_their_signature(application, organization, variables):
+    wanted = {"groups": "beta", "/limits/seats": 7, "targetingKey": str(2**53 + 1)}
+    clauses = [{"attribute": name, "operator": "in", "values": [value]} for name, value in wanted.items()]
+    rules = [{"id": "all", "clauses": clauses, "serve": {"variation": "on"}}]
+    revision = organization.create_flag("native", rollout_percentage=0, rules=rules)
+    operator = os.environ | {"BANDERA_ENVIRONMENT": variables["BANDERA_ENVIRONMENT"]}
+    create = "bandera token create signed --role client_sdk --context-key context-key.pem -o json"
+    token = json.loads(run(*create.split(), cwd=application, env=operator))["secret"]
+    settings = {"url": variables["BANDERA_WEB"], "environment": variables["BANDERA_ENVIRONMENT"], "token": token}
+    code = f"""import {{ Client }} from "@bandera/node"; import {{ fetchFlags }} from "@bandera/sdk";
+        import {{ BanderaProvider, FeatureGate }} from "@bandera/sdk/react"; import {{ signatureOf }} from "./sign.mjs";
+        import {{ createElement as h }} from "react"; import {{ renderToString }} from "react-dom/server";
+        const context = {{ targetingKey: 2n ** 53n + 1n, company: 7n, groups: new Set(["beta"]), limits: new Map([["seats", 7n]]) }};
+        const flags = Client.fromEnvironment(), timeout = {PATIENCE * 1000};
+        const options = {{ ...{json.dumps(settings)}, context, timeout, signature: signatureOf(context) }};
+        await flags.waitForRevision({revision}, timeout);
+        for (const bootstrap of [flags.bootstrap(context), await fetchFlags(options)]) {{
+            console.log(renderToString(h(BanderaProvider, {{ ...options, bootstrap }}, h(FeatureGate, {{ feature: "native" }}, "on"))));
+        }}"""
+    assert evaluate(application, code, variables) == "on\non\n"
+
+
 def test_the_first_program_runs_from_a_file(application):
     (application / "flags.json").write_text(code_blocks("Node.md", "json")[0])
     variables = {"PATH": os.environ["PATH"], "BANDERA_FLAG_FILE": "flags.json"}

@@ -3,21 +3,22 @@
 const assert = require("node:assert/strict");
 const { execFile, execFileSync } = require("node:child_process");
 const { once } = require("node:events");
-const { existsSync, readFileSync } = require("node:fs");
+const { existsSync, readFileSync, writeFileSync } = require("node:fs");
 const { createServer } = require("node:http");
 const { connect } = require("node:net");
 const { join } = require("node:path");
 const { test } = require("node:test");
+const { rootCertificates } = require("node:tls");
 const { inspect, promisify } = require("node:util");
 const { FakeNode, TOKEN } = require("./support/fake-node");
 const { PATIENCE, flag, inFolder, next } = require("./support/fixtures");
 const { PACKAGE } = require("./support/sdk");
 
 /** Runs a program that has a client as `flags`. Resolves with its output if it ends by itself. */
-async function runProgram(options, code) {
+async function runProgram(options, code, variables) {
   const program = `import { Client } from "@bandera/node";
     const flags = new Client(${JSON.stringify(options)}); ${code}`;
-  const settings = { cwd: PACKAGE, timeout: PATIENCE };
+  const settings = { cwd: PACKAGE, timeout: PATIENCE, env: { ...process.env, ...variables } };
   return (await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program], settings)).stdout;
 }
 
@@ -28,6 +29,7 @@ test("a program ends by itself, after its last report", () => inFolder((folder) 
     console.log(flags.isEnabled("a"));`;
   assert.equal(await runProgram({ ...node.options, cacheFile }, code), "true\n");
   while (node.reports.length < 2) await once(node, "reports");
+  while (!node.acknowledgements.some(({ leaving }) => leaving)) await once(node, "acknowledgements");
   assert.ok(existsSync(cacheFile));
 })));
 
@@ -68,9 +70,10 @@ test("the flags of a node that is cut off are stale until it recovers", () => Fa
   node.hello.stale = true;
   const client = node.client();
   await next(client, "stale");
-  assert.deepEqual([await client.waitUntilReady(0), client.details("a").reason], ["stale", "STALE"]);
+  assert.deepEqual([await client.waitUntilReady(Infinity), client.details("a").reason], ["stale", "STALE"]);
   node.hello.stale = false;
   node.send("heartbeat", { stale: false });
+  await next(client, "ready");
   assert.equal(await client.waitUntilReady(PATIENCE), "live");
 }));
 
@@ -102,7 +105,7 @@ test("closing ends waits, and leaves the flags as stale ones", () => FakeNode.ru
   assert.deepEqual([client.details("a").reason, client.node, node.reports], ["STALE", undefined, []]);
 }));
 
-test("https goes through the proxy, unless the host is an exception", () => inFolder(async (folder) => {
+test("https follows the settings for the proxy and the authorities", () => inFolder(async (folder) => {
   const caFile = join(folder, "node.pem");
   const request = "req -x509 -newkey ed25519 -nodes -subj /CN=node -addext subjectAltName=IP:127.0.0.1";
   execFileSync("openssl", `${request} -keyout key.pem -out node.pem`.split(" "), { cwd: folder, stdio: "pipe" });
@@ -119,7 +122,26 @@ test("https goes through the proxy, unless the host is an exception", () => inFo
     assert.deepEqual(tunnels, []);
     await runProgram({ ...node.options, caFile, proxy }, `await flags.waitUntilReady(${PATIENCE});`);
     assert.equal(tunnels[0], `Basic ${Buffer.from("shop:secret").toString("base64")}`);
-    const distrust = { code: "unauthorized", message: /certificate/ };
+    const distrust = { code: "unauthorized", message: /certificate.*BANDERA_CA/ };
     await assert.rejects(node.client({ proxy }).waitUntilReady(PATIENCE), distrust);
+
+    await node.client({ extraCaFile: caFile }).waitUntilReady(PATIENCE);
+    const other = join(folder, "other.pem");
+    writeFileSync(other, rootCertificates[0]);
+    const code = `console.log(await flags.waitUntilReady(${PATIENCE}).catch(({ code }) => code));`;
+    const run = (name) => runProgram({ ...node.options, [name]: other }, code, { NODE_EXTRA_CA_CERTS: caFile });
+    assert.deepEqual(await Promise.all(["extraCaFile", "caFile"].map(run)), ["live\n", "unauthorized\n"]);
   }, { key: readFileSync(join(folder, "key.pem")), cert: readFileSync(caFile) });
+}));
+
+test("after a suspend, the first evaluation is stale, and a wait reconnects", (t) => FakeNode.run(async (node) => {
+  node.flags = [flag("a")];
+  const client = node.client();
+  await client.waitUntilReady(PATIENCE);
+  node.send("heartbeat", {});
+  node.flags = [flag("a", { enabled: false })];
+  const { now } = Date;
+  t.mock.method(Date, "now", () => now() + 60_000);
+  assert.equal(client.details("a").reason, "STALE");
+  assert.deepEqual([await client.waitUntilReady(PATIENCE), client.isEnabled("a")], ["live", false]);
 }));

@@ -1,6 +1,7 @@
 "use strict";
 
 const assert = require("node:assert/strict");
+const { createHash } = require("node:crypto");
 const { readFileSync, readdirSync } = require("node:fs");
 const { join } = require("node:path");
 const { test } = require("node:test");
@@ -8,6 +9,7 @@ const { evaluateCase, parseExactly } = require("./support/cases");
 const { load } = require("./support/sdk");
 
 const { Ruleset } = load("./evaluation/ruleset");
+const { sha1Prefix } = load("./evaluation/sha1");
 
 const FOLDER = join(__dirname, "../Conformance/evaluation");
 
@@ -23,3 +25,9 @@ for (const name of readdirSync(FOLDER)) {
     }
   });
 }
+
+test("SHA-1 agrees with that of Node.js at every length of padding", () => {
+  for (let text = ""; text.length < 200; text += text.length === 150 ? "😀" : text.length % 10) {
+    assert.equal(sha1Prefix(text), createHash("sha1").update(text).digest().readBigUInt64BE() >> 4n);
+  }
+});

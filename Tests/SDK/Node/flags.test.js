@@ -78,7 +78,7 @@ test("a bigint keeps its digits", () => {
   const keys = [9007199254740993n, 9007199254740992n, 7n];
   assert.deepEqual(keys.map((targetingKey) => flags.isEnabled("a", { targetingKey })), [true, false, true]);
   assert.ok(flags.isEnabled("b", { seats: [1n, 7n] }));
-  assert.equal(flags.bootstrap({ targetingKey: 7n }).user, '["7",null]');
+  assert.equal(flags.bootstrap({ targetingKey: 7n }).user, "[7,null]");
 });
 
 test("a date is its time, also one of another realm", () => {
@@ -88,8 +88,8 @@ test("a date is its time, also one of another realm", () => {
   assert.deepEqual(dates.map((at) => flags.isEnabled("a", { at })), [true, true, false, false]);
 });
 
-test("no context makes a method throw, and a kind of invalid one is told once", async (t) => {
-  t.mock.method(console, "warn", () => {});
+test("no context makes a method throw, and a kind of invalid one is logged once", async (t) => {
+  const warn = t.mock.method(console, "warn", () => {});
   const flags = new InMemoryFlags().set("a", true, { tags: "x" });
   const errors = [];
   flags.on("error", ({ code }) => errors.push(code));
@@ -107,7 +107,8 @@ test("no context makes a method throw, and a kind of invalid one is told once", 
   }
   for (const key of [undefined, null, 7, Symbol()]) assert.equal(flags.details(key).errorCode, "FLAG_NOT_FOUND");
   await flags.flush();
-  assert.deepEqual(errors, ["invalidContext", "invalidContext"]);
+  const lines = warn.mock.calls.filter((call) => call.arguments[0].includes("INVALID_CONTEXT"));
+  assert.deepEqual([errors, lines.length], [[], 2]);
 });
 
 test("the default context fills in what a call lacks", () => {

@@ -29,7 +29,8 @@ test("the provider resolves each type, and tracks", async () => {
     assert.equal((await resolve("other")).errorCode, "TYPE_MISMATCH");
   }
   provider.track("latency", ANA, { flag: "Boolean", value: 4, page: "/" });
-  assert.deepEqual(flags.events, [{ event: "latency", context: ANA, flagKey: "Boolean", variant: "value", value: 4 }]);
+  const event = { event: "latency", context: ANA, flagKey: "Boolean", variant: "value", value: 4 };
+  assert.deepEqual(flags.events, [{ ...event, metadata: { page: "/" } }]);
 });
 
 test("the provider passes on events from its start to its close", async () => {

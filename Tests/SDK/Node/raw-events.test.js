@@ -1,6 +1,7 @@
 "use strict";
 
 const assert = require("node:assert/strict");
+const { randomUUID } = require("node:crypto");
 const { execFile } = require("node:child_process");
 const { once } = require("node:events");
 const { test } = require("node:test");
@@ -29,7 +30,8 @@ function recording() {
   store.replace(Ruleset.from({ flags: FLAGS }));
   store.setState("live");
   const recorder = new UsageRecorder(store.notifier);
-  const bodies = () => [...toRawReports(recorder.raw.take())].map(({ body }) => body);
+  const identify = () => ({ id: randomUUID() });
+  const bodies = () => [...toRawReports(recorder.raw.take(), identify)].map(({ body }) => body);
   return { flags: new Flags(store, recorder), raw: recorder.raw, bodies, rows: () => JSON.parse(bodies()[0]).events };
 }
 

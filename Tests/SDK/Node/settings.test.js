@@ -5,7 +5,8 @@ const { test } = require("node:test");
 const { load } = require("./support/sdk");
 
 const { bypassesProxy, parseProxyURL } = load("./connection/urls");
-const { checkOptions, clusterSettings, withVariables } = load("./settings");
+const { checkOptions, withVariables } = load("./options");
+const { clusterSettings } = load("./settings");
 
 const VARIABLES = {
   BANDERA_WEB: "http://127.0.0.1:1/, http://127.0.0.1:2/flags/",
@@ -65,4 +66,6 @@ test("proxy settings have the usual forms", () => {
   const bypasses = (host, list) => bypassesProxy({ host, port: 443 }, list);
   assert.deepEqual(hosts.map((host) => bypasses(host, ".ACME.example, [::1],")), [true, true, false, true]);
   assert.deepEqual(["*", "", "a:443", "a:80"].map((list) => bypasses("a", list)), [true, false, true, false]);
+  const addresses = ["10.1.2.3", "11.0.0.1", "fd00::1", "a"];
+  assert.deepEqual(addresses.map((host) => bypasses(host, "10.0.0.0/8,fd00::/8")), [true, false, true, false]);
 });

@@ -106,18 +106,19 @@ test("held edits count with the size of their segments", () => {
   }, /too many events/);
 });
 
-test("an acknowledgement is repeated after 421, and the next covers all routine changes", async () => {
-  const statuses = [421, 421, 204, 204];
+test("a failed acknowledgement is repeated on a new connection, with the latest revision", async () => {
+  const statuses = [421, 503, 429, 204];
   const sent = [];
   const keepAlive = setInterval(() => {}, 1000);
   await new Promise((resolve) => {
-    const acknowledger = new Acknowledger(async ({ revision }) => {
-      if (sent.push(revision) === 1) for (const revision of [2, 3]) acknowledger.applied({ revision, changes: [{}] });
+    const acknowledger = new Acknowledger(async ({ revision }, followsFailure) => {
+      sent.push([revision, followsFailure]);
+      if (sent.length === 1) for (const revision of [2, 3]) acknowledger.applied({ revision, changes: [{}] });
       if (sent.length === 4) resolve();
       return { status: statuses.shift() };
     });
     acknowledger.applied({ revision: 1, changes: [] });
   });
   clearInterval(keepAlive);
-  assert.deepEqual(sent, [1, 1, 1, 3]);
+  assert.deepEqual(sent, [[1, false], [3, true], [3, true], [3, true]]);
 });

@@ -1,6 +1,7 @@
 "use strict";
 
 const assert = require("node:assert/strict");
+const { randomUUID } = require("node:crypto");
 const { test } = require("node:test");
 const { flag, seeded } = require("./support/fixtures");
 const { load } = require("./support/sdk");
@@ -28,7 +29,7 @@ function recording(...definitions) {
   store.replace(Ruleset.from({ flags: definitions }));
   store.setState("live");
   const recorder = new UsageRecorder(store.notifier);
-  const bodies = () => [...toReports(recorder.take())].map(({ body }) => body);
+  const bodies = () => [...toReports(recorder.take(), () => ({ id: randomUUID() }))].map(({ body }) => body);
   return { flags: new Flags(store, recorder), recorder, bodies, report: () => JSON.parse(bodies()[0]) };
 }
 
@@ -155,4 +156,18 @@ test("outcomes of a percentile add up only if two significant digits agree", () 
     [1, undefined], [1, 99], [1, 100], [2, 211], [1, 111], [2, -211], [2, 1_991_000], [1, 1_000_001],
   ]);
   assert.equal(rows.filter(({ flag }) => flag === "b").length, 1);
+});
+
+test("failures add up by flag and code, within the limits of a report", () => {
+  const { flags, report } = recording(flag("a"));
+  for (let count = 0; count < 2; count++) flags.stringValue("a", "");
+  flags.isEnabled(`\ud800${"😀".repeat(40)}`);
+  for (let number = 0; number < 300; number++) flags.isEnabled(`unknown-${number}`);
+  const { failures } = report();
+  assert.deepEqual([failures[0], failures[1], failures.at(-1), failures.length], [
+    { flag: "a", code: "TYPE_MISMATCH", count: 2 },
+    { flag: `\ufffd${"😀".repeat(31)}`, code: "FLAG_NOT_FOUND", count: 1 },
+    { flag: "(others)", code: "FLAG_NOT_FOUND", count: 108 },
+    195,
+  ]);
 });

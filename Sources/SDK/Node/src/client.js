@@ -3,22 +3,30 @@
 const { ClusterClock } = require("./clock");
 const { Connection } = require("./connection/connection");
 const { Transport } = require("./connection/transport");
+const { closed } = require("./errors");
 const { beforeExit } = require("./exit");
 const { CacheFile } = require("./files/cache-file");
 const { watchFlagFile } = require("./files/flag-file");
-const { Flags, TIMEOUT } = require("./flags");
+const { TIMEOUT } = require("./flags");
 const { Notifier } = require("./notifier");
-const { checkOptions, checked, clusterSettings, withVariables } = require("./settings");
+const { checkOptions, checked, withVariables } = require("./options");
+const { ServerFlags } = require("./server-flags");
+const { clusterSettings } = require("./settings");
 const { Store } = require("./store");
+const { after, within } = require("./timers");
 const { UsageRecorder } = require("./usage/recorder");
 const { Reporter } = require("./usage/reporter");
 
 /** @typedef {import("../types").Options} Options */
 
-const LAST_REPORT_TIMEOUT = 1000;
+/** Counts and raw events each wait for a commit. */
+const LAST_REPORT_TIMEOUT = 2000;
+const LEAVING_TIMEOUT = 1000;
+/** Longer than the last work of any client at exit. */
+const REJOIN_DELAY = 3000;
 
 /** Joins the parts of a client, and ends them. `types/index.d.ts` documents its methods. */
-class Client extends Flags {
+class Client extends ServerFlags {
   #store;
   #recorder;
   /** @type {Transport | undefined} */
@@ -33,6 +41,7 @@ class Client extends Flags {
   #stopWatching;
   /** @type {Promise<void> | undefined} */
   #closing;
+  #hasLeft = false;
 
   /** @param {Options} options */
   constructor(options) {
@@ -54,11 +63,9 @@ class Client extends Flags {
     this.#cache?.load();
     this.#transport = new Transport(settings);
     this.#connection = new Connection(settings, this.#transport, store, clock, this.#cache);
-    this.#reporter = recorder && new Reporter(recorder, this.#transport, this.#connection, store.notifier);
-    this.#stopWatching = beforeExit(() => {
-      // Only news counts, so that a report that keeps failing does not keep the process alive.
-      if (this.#cache?.isOutdated || this.#reporter?.hasNews) void this.#finishWork();
-    });
+    this.#reporter = recorder
+      && new Reporter(recorder, this.#transport, this.#connection, store.notifier, settings.application);
+    this.#stopWatching = beforeExit(() => this.#prepareExit());
   }
 
   /** @param {Options} options */
@@ -85,11 +92,27 @@ class Client extends Flags {
   async #shutDown() {
     this.#stopWatching();
     const finished = this.#finishWork();
-    this.#connection?.close();
+    this.#connection?.stop();
     this.#store.close();
+    await this.#leave();
+    this.#connection?.close();
     await finished;
     this.#reporter?.close();
     this.#transport?.close();
+  }
+
+  #prepareExit() {
+    // Only news counts, so that a report that keeps failing does not keep the process alive.
+    if (this.#cache?.isOutdated || this.#reporter?.hasNews) void this.#finishWork();
+    if (this.#hasLeft) return;
+    this.#hasLeft = true;
+    void this.#leave();
+    // Another listener of `beforeExit` can give the process more work.
+    after(REJOIN_DELAY, () => this.#connection?.rejoin());
+  }
+
+  async #leave() {
+    if (this.#connection) await within(LEAVING_TIMEOUT, this.#connection.leave(), closed).catch(() => {});
   }
 
   async #finishWork() {
@@ -97,4 +120,4 @@ class Client extends Flags {
   }
 }
 
-module.exports = { Client };
+module.exports = { Client, LAST_REPORT_TIMEOUT };

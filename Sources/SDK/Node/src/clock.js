@@ -33,4 +33,14 @@ class ClusterClock {
   }
 }
 
-module.exports = { ClusterClock };
+/** Measures an age. The monotonic clock stops while a machine is suspended, and the wall clock can be set back. */
+class Stopwatch {
+  #wall = Date.now();
+  #monotonic = performance.now();
+
+  get elapsed() {
+    return Math.max(Date.now() - this.#wall, performance.now() - this.#monotonic);
+  }
+}
+
+module.exports = { ClusterClock, Stopwatch };

@@ -21,7 +21,11 @@ BanderaError.prototype.name = "BanderaError";
  */
 function messageOf(thrown) {
   // The error of a host name with several addresses has only a code.
-  return String(thrown?.message || thrown?.code || thrown);
+  return String(thrown?.message || thrown?.errorMessage || thrown?.code || thrown);
 }
 
-module.exports = { BanderaError, messageOf };
+function closed() {
+  return new BanderaError("shutDown", "the client is closed");
+}
+
+module.exports = { BanderaError, closed, messageOf };

@@ -1,10 +1,11 @@
 "use strict";
 
-const { AsyncLocalStorage } = require("node:async_hooks");
+const { isPlain, readContext } = require("./evaluation/context");
 const { Evaluation } = require("./evaluation/evaluation");
 const { FAILURES } = require("./evaluation/outcome");
 const { evaluateAll, toBootstrap, toFlagValues } = require("./front-end");
-const { createMiddleware } = require("./middleware");
+const { Mistakes } = require("./mistakes");
+const { checked } = require("./options");
 const { BUILT_IN_EVENTS } = require("./usage/events");
 
 /** @typedef {import("../types").Context} Context */
@@ -17,6 +18,7 @@ const { BUILT_IN_EVENTS } = require("./usage/events");
  *
  * @typedef {object} Recorder
  * @property {(key: string, evaluation: Evaluation, outcome: Outcome) => void} evaluated
+ * @property {(key: string, evaluation: Evaluation, code: string) => void} [failed]
  * @property {(event: TrackedEvent, evaluation: Evaluation) => void} tracked
  */
 /**
@@ -28,6 +30,8 @@ const { BUILT_IN_EVENTS } = require("./usage/events");
  * @property {object} [metadata]
  * @property {Outcome} [outcome] The result of the flag of a built-in event.
  */
+/** @typedef {import("node:async_hooks").AsyncLocalStorage<import("./request-scope").RequestScope>} Scopes */
+/** @typedef {{ scopes?: Scopes }} Requests Has scopes only with a middleware. */
 
 const TIMEOUT = 10_000;
 const NO_METADATA = Object.freeze({});
@@ -42,23 +46,27 @@ const IS = {
   object: (value) => typeof value === "object" && value !== null,
 };
 
-/** The methods that the client and its double share. `types/index.d.ts` documents them. */
+/** The methods that all clients share. `types/index.d.ts` documents them. */
 class Flags {
   #store;
   #recorder;
   #defaults;
-  /** @type {AsyncLocalStorage<import("./request-scope").RequestScope> | undefined} Exists only with a middleware. */
-  #scopes;
+  #requests;
+  #mistakes;
 
   /**
    * @param {import("./store").Store} store
-   * @param {Recorder | undefined} recorder
-   * @param {Context | undefined} defaultContext
+   * @param {Recorder} [recorder]
+   * @param {Context} [defaultContext]
+   * @param {Requests} requests
    */
-  constructor(store, recorder, defaultContext) {
+  constructor(store, recorder, defaultContext, requests = {}) {
     this.#store = store;
     this.#recorder = recorder;
-    this.#defaults = defaultContext && { ...defaultContext };
+    const defaults = defaultContext && checked("defaultContext", () => readContext(defaultContext));
+    this.#defaults = defaults && isPlain(defaults) ? { ...defaults } : defaults;
+    this.#requests = requests;
+    this.#mistakes = new Mistakes(store.notifier);
   }
 
   get state() {
@@ -152,24 +160,10 @@ class Flags {
     const evaluation = this.#begin(context);
     const flagKey = flag ? keyOf(flag) : undefined;
     const outcome = flagKey !== undefined && BUILT_IN_EVENTS.has(name) ? this.#run(flagKey, evaluation) : undefined;
-    const had = outcome && this.#scopes?.getStore()?.variantOf(/** @type {string} */ (flagKey), evaluation);
+    if (outcome?.errorCode) this.#mistakes.failed(flagKey, outcome);
+    const had = outcome && this.#scope?.variantOf(/** @type {string} */ (flagKey), evaluation);
     const event = { name, value, flagKey, variant: variant ?? had ?? outcome?.variant, metadata, outcome };
     this.#recorder?.tracked(event, evaluation);
-  }
-
-  /** @type {import("../types").Flags["middleware"]} */
-  middleware(contextOf, options = {}) {
-    const scopes = (this.#scopes ??= new AsyncLocalStorage());
-    return createMiddleware({ scopes, recorder: this.#recorder, notifier: this.#store.notifier }, contextOf, options);
-  }
-
-  waitUntilReady(timeout = TIMEOUT) {
-    return this.#store.waitUntilReady(timeout);
-  }
-
-  /** @param {number} revision */
-  waitForRevision(revision, timeout = TIMEOUT) {
-    return this.#store.waitForRevision(revision, timeout);
   }
 
   /** @template {keyof Events} Name @param {Name} name @param {import("../types").Listener<Name>} listener */
@@ -192,8 +186,8 @@ class Flags {
 
   /** @type {<T>(flag: FlagKey, defaultValue: T, context: Context | undefined, hasType: TypeCheck) => T} */
   #value(flag, defaultValue, context, hasType) {
-    const { value } = this.#evaluate(keyOf(flag), context);
-    return value !== undefined && hasType(value) ? /** @type {any} */ (value) : defaultValue;
+    const { value } = this.#evaluate(keyOf(flag), defaultValue, context, hasType);
+    return /** @type {any} */ (value === undefined ? fallback(defaultValue, context, hasType) : value);
   }
 
   /**
@@ -203,31 +197,49 @@ class Flags {
    */
   #details(flag, defaultValue, context, hasType) {
     const flagKey = keyOf(flag);
-    const { ruleset, state } = this.#store;
+    const { ruleset, recentState: state } = this.#store;
     const flagMetadata = ruleset.flags.get(flagKey)?.metadata ?? NO_METADATA;
     const { revision } = ruleset;
-    const outcome = this.#evaluate(flagKey, context);
-    if (outcome.errorCode === undefined && hasType(outcome.value)) {
+    const outcome = this.#evaluate(flagKey, defaultValue, context, hasType);
+    if (outcome.errorCode === undefined) {
       const reason = state === "cached" ? "CACHED" : state === "stale" ? "STALE" : outcome.reason;
       const value = /** @type {any} */ (outcome.value);
       return { flagKey, value, variant: outcome.variant, reason, flagMetadata, revision };
     }
-    const { errorCode, errorMessage } = outcome.errorCode === undefined ? FAILURES.typeMismatch : outcome;
-    return { flagKey, value: defaultValue, reason: "ERROR", errorCode, errorMessage, flagMetadata, revision };
+    const { errorCode, errorMessage } = outcome;
+    const value = fallback(defaultValue, context, hasType);
+    return { flagKey, value, reason: "ERROR", errorCode, errorMessage, flagMetadata, revision };
   }
 
-  /** @param {string} key @param {Context | undefined} context */
-  #evaluate(key, context) {
+  /** @type {(key: string, defaultValue: any, context: Context | undefined, hasType: TypeCheck) => Outcome} */
+  #evaluate(key, defaultValue, context, hasType) {
     const evaluation = this.#begin(context);
     const outcome = this.#run(key, evaluation);
-    const isRepeated = this.#scopes?.getStore()?.note(key, evaluation, outcome) === false;
+    const isRepeated = this.#scope?.note(key, evaluation, outcome) === false;
     if (!isRepeated) this.#recorder?.evaluated(key, evaluation, outcome);
-    return outcome;
+    let result = outcome.errorCode !== undefined || hasType(outcome.value) ? outcome : FAILURES.typeMismatch;
+    if (IS.object(defaultValue) && (hasType !== IS.object || "targetingKey" in defaultValue)) {
+      if (result === FAILURES.unreadableContext) result = FAILURES.swappedContext;
+      this.#mistakes.failed(key, FAILURES.swappedContext);
+    }
+    if (evaluation.unusable !== undefined) this.#mistakes.ignored(key, evaluation.unusable);
+    if (result.errorCode === undefined) return result;
+    this.#mistakes.failed(key, result);
+    if (!isRepeated) this.#recorder?.failed?.(key, evaluation, result.errorCode);
+    return result;
   }
 
   /** @param {Context | undefined} context */
   #evaluateAll(context) {
-    return this.#store.hasFlags ? evaluateAll(this.#store.ruleset, () => this.#begin(context)) : undefined;
+    if (!this.#store.hasFlags) return undefined;
+    const outcomes = evaluateAll(this.#store.ruleset, () => this.#begin(context));
+    const invalid = outcomes.find(([, { errorCode }]) => errorCode === "INVALID_CONTEXT");
+    if (invalid) this.#mistakes.failed(...invalid);
+    return outcomes;
+  }
+
+  get #scope() {
+    return this.#requests.scopes?.getStore();
   }
 
   /** @param {Context | undefined} context */
@@ -237,7 +249,7 @@ class Flags {
 
   /** @param {Context | undefined} context */
   #complete(context) {
-    return this.#scopes?.getStore()?.complete(context) ?? context;
+    return this.#scope?.complete(context) ?? context;
   }
 
   /** @param {string} key @param {Evaluation} evaluation */
@@ -252,6 +264,15 @@ class Flags {
 /** @param {FlagKey} flag */
 function keyOf(flag) {
   return typeof flag === "string" ? flag : flag?.key;
+}
+
+/**
+ * Returns the default value. If the caller has swapped it with the context, a truthy object must not enable a feature.
+ *
+ * @type {<T>(defaultValue: T, context: any, hasType: TypeCheck) => T}
+ */
+function fallback(defaultValue, context, hasType) {
+  return hasType !== IS.object && IS.object(defaultValue) && hasType(context) ? context : defaultValue;
 }
 
 /** @type {(defaultValue: unknown) => TypeCheck} */

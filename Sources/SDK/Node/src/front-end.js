@@ -2,6 +2,9 @@
 
 // The values with which a web page starts.
 
+const { readContext } = require("./evaluation/context");
+const { normalize } = require("./evaluation/values");
+
 /** @typedef {[key: string, outcome: import("./evaluation/outcome").Outcome][]} Outcomes */
 
 const UNSAFE_IN_SCRIPT = /[<\u2028\u2029]/g;
@@ -48,8 +51,9 @@ function toBootstrap(outcomes, context) {
  */
 function userOf(context) {
   try {
-    const fields = [context?.targetingKey, context?.company];
-    return JSON.stringify(fields.map((field) => (typeof field === "bigint" ? String(field) : field)));
+    const { targetingKey, company } = readContext(context ?? {});
+    const fields = [targetingKey, company];
+    return JSON.stringify(fields.map((field) => (typeof field === "bigint" ? normalize(field) : field)));
   } catch {
     return "unknown";
   }

@@ -2,6 +2,7 @@
 
 const { Client } = require("./client");
 const { BanderaError } = require("./errors");
+const { ContextSigner } = require("./signer");
 
-// The package is CommonJS, so that `import` and `require` share one copy in every version of Node.js.
-module.exports = { BanderaError, Client };
+// The code is CommonJS, so that `import` and `require` share one copy in every version of Node.js.
+module.exports = { BanderaError, Client, ContextSigner };

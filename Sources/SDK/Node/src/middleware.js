@@ -1,8 +1,8 @@
 "use strict";
 
 const { BanderaError, messageOf } = require("./errors");
+const { checkMiddleware } = require("./options");
 const { RequestScope } = require("./request-scope");
-const { checkMiddleware } = require("./settings");
 const { after } = require("./timers");
 
 /** @typedef {import("node:http").IncomingMessage} Request */

@@ -1,6 +1,6 @@
 "use strict";
 
-const { isObject } = require("./evaluation/values");
+const { isPlain, layered, readContext } = require("./evaluation/context");
 
 /** @typedef {import("../types").Context} Context */
 /** @typedef {import("./evaluation/evaluation").Evaluation} Evaluation */
@@ -32,12 +32,17 @@ class RequestScope {
    */
   complete(context) {
     if (context === undefined || context === null) return this.#context;
+    let suspect = context;
     try {
-      if (!isObject(context) || (context.targetingKey ?? "") !== "") return context;
-      return { ...this.#context, ...context, targetingKey: this.#context?.targetingKey };
+      const own = readContext(context);
+      if ((own.targetingKey ?? "") !== "") return context;
+      const base = readContext((suspect = this.#context ?? {}));
+      const user = /** @type {Context} */ ({ targetingKey: base.targetingKey });
+      suspect = context;
+      return isPlain(own) && isPlain(base) ? { ...base, ...own, ...user } : layered(user, own, base);
     } catch {
-      // The evaluation reports a getter that throws.
-      return context;
+      // The evaluation reports the context that cannot be read.
+      return suspect;
     }
   }
 

@@ -1,6 +1,6 @@
 "use strict";
 
-const { BanderaError } = require("./errors");
+const { BanderaError, closed } = require("./errors");
 const { lacksProgram } = require("./evaluation/clause");
 const { isSupported } = require("./evaluation/compilation");
 const { FAILURES } = require("./evaluation/outcome");
@@ -10,18 +10,30 @@ const { within } = require("./timers");
 /** @typedef {import("../types").State} State */
 /** @typedef {import("./evaluation/outcome").Outcome} Outcome */
 /** @typedef {Iterable<[string, { definition: Parameters<typeof lacksProgram>[0] } | undefined]>} Arrivals */
+/**
+ * The origin of flags that age.
+ *
+ * @typedef {object} Source
+ * @property {() => boolean} assess Sets the state from the flags' age, and returns whether a live stream is open.
+ * @property {() => void} [hurry] Connects now.
+ * @property {() => void} [askForRevision] Called when `wanted` may have changed.
+ */
+/** @typedef {{ causes: string, rejection?: BanderaError, isHopeless?: boolean }} Trouble */
 
 const NAMES_TOLD_MAX = 10;
 
 /** The ruleset that evaluations read, with its state. It announces changes to listeners and to callers that wait. */
 class Store {
   ruleset = new Ruleset();
-  /** @type {State} */
-  state = "not_ready";
-  /** The recent failures to connect, for the message of a timeout. */
-  causes = "";
-  /** @type {BanderaError | undefined} */
-  #rejection;
+  /** @type {Source | undefined} */
+  source;
+  /** @type {State} The state at the last assessment. */
+  lastState = "not_ready";
+  /** @type {Trouble} The recent failures to connect. */
+  #trouble = { causes: "" };
+  /** @type {Set<{ revision: number }>} */
+  #wishes = new Set();
+  #assessedAt = 0;
   #isClosed = false;
   /** @type {Set<() => void>} */
   #waiters = new Set();
@@ -38,7 +50,28 @@ class Store {
   }
 
   get hasFlags() {
-    return this.state !== "not_ready";
+    return this.lastState !== "not_ready";
+  }
+
+  /** The state now. After a freeze, the application can run before any timer. */
+  get state() {
+    this.source?.assess();
+    return this.lastState;
+  }
+
+  /** The state in this millisecond, which costs an evaluation one clock instead of two. */
+  get recentState() {
+    const now = Date.now();
+    if (now === this.#assessedAt) return this.lastState;
+    this.#assessedAt = now;
+    return this.state;
+  }
+
+  /** The lowest missing revision that a caller waits for. */
+  get wanted() {
+    let lowest = Infinity;
+    for (const { revision } of this.#wishes) if (revision > this.ruleset.revision) lowest = Math.min(lowest, revision);
+    return Number.isSafeInteger(lowest) ? lowest : undefined;
   }
 
   /**
@@ -72,54 +105,69 @@ class Store {
 
   /** @param {State} state */
   setState(state) {
-    if (state === this.state) return;
-    this.state = state;
+    if (state === this.lastState) return;
+    this.lastState = state;
     const { revision } = this.ruleset;
     if (state === "live") this.notifier.emit("ready", { revision });
     if (state === "stale") this.notifier.emit("stale", { revision });
     this.#wake();
   }
 
-  /** @param {{ causes: string, rejection?: BanderaError }} trouble With a `rejection`, waiting cannot help. */
-  setTrouble({ causes, rejection }) {
-    this.causes = causes;
-    this.#rejection = rejection;
+  /** @param {Trouble} trouble */
+  setTrouble(trouble) {
+    this.#trouble = trouble;
     this.#wake();
   }
 
   /**
-   * Tells once of a kind of error that only the program's owner can mend.
+   * Tells once of a kind of flag that this SDK cannot evaluate.
    *
    * @param {string} key
    * @param {Outcome} outcome
    */
   complain(key, outcome) {
-    if (outcome.errorCode !== "GENERAL" && outcome.errorCode !== "INVALID_CONTEXT") return;
+    if (outcome.errorCode !== "GENERAL") return;
     if (outcome === FAILURES.missingProgram) return; // That was told when the pattern arrived.
-    const code = outcome.errorCode === "GENERAL" ? "unsupported" : "invalidContext";
-    this.notifier.begin(outcome, () => new BanderaError(code, `cannot evaluate '${key}': ${outcome.errorMessage}`));
+    const describe = () => new BanderaError("unsupported", `cannot evaluate '${key}': ${outcome.errorMessage}`);
+    this.notifier.begin(outcome, describe);
   }
 
   close() {
     this.#isClosed = true;
-    if (this.hasFlags) this.state = "stale";
+    this.source = undefined;
+    if (this.hasFlags) this.lastState = "stale";
     this.#wake();
   }
 
   /** @param {number} timeout */
   async waitUntilReady(timeout) {
+    const isLive = () => this.source?.assess() ?? this.lastState === "live";
+    const isFutile = () => (this.hasFlags
+      ? this.lastState !== "live" && this.#trouble.isHopeless === true
+      : this.#trouble.rejection !== undefined);
+    if (isLive()) return "live";
+    this.source?.hurry?.();
     try {
-      await this.#waitFor("flags", timeout, () => this.state === "live" || this.#rejection !== undefined);
+      await this.#waitFor("flags", timeout, () => isLive() || isFutile());
     } catch (error) {
       if (this.#isClosed || !this.hasFlags) throw error;
     }
-    if (this.state === "not_ready") throw this.#rejection ?? this.#timedOut("flags", timeout);
-    return this.state;
+    const { state } = this;
+    if (state === "not_ready") throw this.#trouble.rejection ?? this.#timedOut("flags", timeout);
+    return state;
   }
 
   /** @param {number} revision @param {number} timeout */
-  waitForRevision(revision, timeout) {
-    return this.#waitFor(`revision ${revision}`, timeout, () => this.hasFlags && this.ruleset.revision >= revision);
+  async waitForRevision(revision, timeout) {
+    const wish = { revision };
+    const isDone = () => this.hasFlags && this.ruleset.revision >= revision;
+    this.#wishes.add(wish);
+    if (!isDone()) this.source?.hurry?.();
+    this.source?.askForRevision?.();
+    await this.#waitFor(`revision ${revision}`, timeout, isDone).finally(() => {
+      this.#wishes.delete(wish);
+      this.source?.askForRevision?.();
+    });
   }
 
   /** @param {string} subject @param {number} timeout @param {() => boolean} isDone */
@@ -128,7 +176,7 @@ class Store {
     /** @type {Promise<void>} */
     const done = new Promise((resolve, reject) => {
       check = () => {
-        if (this.#isClosed) reject(new BanderaError("shutDown", "the client is closed"));
+        if (this.#isClosed) reject(closed());
         else if (isDone()) resolve();
       };
     });
@@ -139,7 +187,8 @@ class Store {
 
   /** @param {string} subject @param {number} timeout */
   #timedOut(subject, timeout) {
-    return new BanderaError("timedOut", `no ${subject} within ${timeout} ms${this.causes && `: ${this.causes}`}`);
+    const { causes } = this.#trouble;
+    return new BanderaError("timedOut", `no ${subject} within ${timeout} ms${causes && `: ${causes}`}`);
   }
 
   /**

@@ -9,9 +9,10 @@ const { isObject, normalize, toText } = require("./evaluation/values");
 const { Variations } = require("./evaluation/variations");
 const { checkFlag, checkSegment, constantFlag } = require("./files/definitions");
 const { readFlagFile } = require("./files/flag-file");
-const { Flags, keyOf } = require("./flags");
+const { keyOf } = require("./flags");
 const { Notifier } = require("./notifier");
-const { checkOptions, checked } = require("./settings");
+const { checkOptions, checked } = require("./options");
+const { ServerFlags } = require("./server-flags");
 const { Store } = require("./store");
 
 /** @typedef {import("../types").FlagKey} FlagKey */
@@ -19,7 +20,7 @@ const { Store } = require("./store");
 /** @typedef {import("./evaluation/ruleset").Change} Change */
 
 /** `types/testing.d.ts` documents this class. */
-class InMemoryFlags extends Flags {
+class InMemoryFlags extends ServerFlags {
   /** @type {import("../types/testing").RecordedEvaluation[]} */
   evaluations = [];
   /** @type {import("../types/testing").RecordedEvent[]} */
@@ -28,11 +29,11 @@ class InMemoryFlags extends Flags {
   time;
   #store;
 
-  /** @param {Pick<import("../types").Options, "flagFile" | "environment" | "defaultContext">} options */
+  /** @param {Pick<import("../types").Options, "flagFile" | "environment" | "defaultContext" | "logger">} options */
   constructor(options = {}) {
     checkOptions(options);
-    const { flagFile, environment, defaultContext } = options;
-    const store = new Store(new Notifier(console), { now: () => this.time?.getTime() ?? Date.now() });
+    const { flagFile, environment, defaultContext, logger = console } = options;
+    const store = new Store(new Notifier(logger), { now: () => this.time?.getTime() ?? Date.now() });
     /** @type {import("./flags").Recorder} */
     const recorder = {
       evaluated: (flagKey, { context }, { value, variant, reason, errorCode }) => {

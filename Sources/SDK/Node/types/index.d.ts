@@ -17,8 +17,8 @@ export type Field = string | number | bigint | boolean | { toJSON(): unknown } |
 /**
  * The user that a flag is evaluated for: five built-in fields, and attributes of your own.
  *
- * Only own properties count. A value means what its JSON form means, so `toJSON` applies. A `Set` is a list, a `Map` is
- * an object, and a `bigint` keeps its digits.
+ * It can be a plain object, a `Map`, or a model with getters or `toJSON`. A value means what its JSON form means.
+ * A `Set` is a list, a `Map` is an object, and a `bigint` keeps its digits.
  */
 export interface Context {
   readonly targetingKey?: Field;
@@ -26,6 +26,8 @@ export interface Context {
   readonly plan?: Field;
   readonly role?: Field;
   readonly region?: Field;
+  /** A promise is not a context: await it first. */
+  readonly then?: Field;
   // Unlike `unknown`, `any` also admits interfaces that have no index signature.
   readonly [attribute: string]: any;
 }
@@ -83,8 +85,8 @@ export interface Bootstrap {
 
 /**
  * - `not_ready`: there are no flags yet.
- * - `live`: the client is connected, or was so less than `staleAfter` ago.
- * - `cached`: the flags come from the last-known-good file.
+ * - `live`: an up-to-date node is connected, or was last heard less than `staleAfter` ago.
+ * - `cached`: the flags come from the last-known-good file, or from the last refresh of an edge client.
  * - `stale`: the flags may be out of date.
  */
 export type State = "not_ready" | "live" | "cached" | "stale";
@@ -141,12 +143,8 @@ export interface MiddlewareOptions<Request> {
 /** A middleware for Express, Connect and `node:http`. It calls `next` at once, and passes on its result or error. */
 export type Middleware<Request, Response> = <T>(request: Request, response: Response, next: () => T) => T;
 
-/**
- * The methods that `Client` and `InMemoryFlags` share. Write your code against this type.
- *
- * Evaluations read memory: they never throw, wait or call out.
- */
-export interface Flags {
+/** The methods that all clients share. Evaluations read memory: they never throw, wait or call out. */
+export interface Evaluator {
   readonly state: State;
   /** The revision that evaluations include, or 0 without flags. */
   readonly revision: number;
@@ -189,6 +187,17 @@ export interface Flags {
 
   /** Counts a built-in event of `options.flag`, or a custom event for all experiments that measure it. Never throws. */
   track(event: BuiltInEvent | (string & {}), context?: Context, options?: TrackOptions): void;
+
+  /** Adds a listener. Unlike in an `EventEmitter`, `error` needs none. */
+  on<Name extends keyof Events>(name: Name, listener: Listener<Name>): this;
+  /** Adds a listener for the next event only. */
+  once<Name extends keyof Events>(name: Name, listener: Listener<Name>): this;
+  /** Removes a listener. */
+  off<Name extends keyof Events>(name: Name, listener: Listener<Name>): this;
+}
+
+/** The methods that `Client` and `InMemoryFlags` share. Write your code against this type. */
+export interface Flags extends Evaluator {
   /**
    * Returns a middleware that reports the latency and the failure of each request, for every flag that it reads.
    * Repeated reads of a flag with the same user and variant count as one evaluation.
@@ -202,7 +211,8 @@ export interface Flags {
   ): Middleware<Request, Response>;
 
   /**
-   * Waits until the flags are live. The wait ends early if the cluster rejects the client.
+   * Waits for an open stream from an up-to-date node, and connects now if there is none. The wait ends early if every
+   * node is stale or rejects the client.
    *
    * @param timeout Milliseconds. The default is 10,000.
    * @returns `live`, or the state of older flags if the wait ends without live ones.
@@ -217,21 +227,14 @@ export interface Flags {
    */
   waitForRevision(revision: number, timeout?: number): Promise<void>;
 
-  /** Adds a listener. Unlike in an `EventEmitter`, `error` needs none. */
-  on<Name extends keyof Events>(name: Name, listener: Listener<Name>): this;
-  /** Adds a listener for the next event only. */
-  once<Name extends keyof Events>(name: Name, listener: Listener<Name>): this;
-  /** Removes a listener. */
-  off<Name extends keyof Events>(name: Name, listener: Listener<Name>): this;
-
   /**
-   * Sends everything that was counted so far.
+   * Sends everything that was counted so far, and waits until the cluster has committed it.
    *
    * @param timeout Milliseconds. The default is 10,000.
    * @throws {BanderaError} `timedOut`, after which the client keeps trying, or the cluster's rejection.
    */
   flush(timeout?: number): Promise<void>;
-  /** Sends the last report, for at most a second, and disconnects. Evaluations go on as `STALE`. Never rejects. */
+  /** Sends the last report, for at most 2 seconds, and unsubscribes. Evaluations go on as `STALE`. Never rejects. */
   close(): Promise<void>;
 }
 
@@ -245,15 +248,19 @@ export interface Options {
   token?: string | (() => string | Promise<string>);
   /** A file with the token, which the client reads for each connection. */
   tokenFile?: string;
+  /** The name in the list of subscribers. The default is `BANDERA_APPLICATION`, or else `OTEL_SERVICE_NAME`. */
+  application?: string;
   /** The region whose nodes the client prefers. */
   region?: string;
   /** `false` connects only to `urls`, and not to the other nodes of the cluster. */
   discover?: boolean;
   /** A PEM file with the authorities that replace the system's for `https` addresses. */
   caFile?: string;
+  /** A PEM file with authorities that add to the system's, as in `BANDERA_CA`. `caFile` has priority. */
+  extraCaFile?: string;
   /** The URL of an HTTP proxy that tunnels connections to `https` addresses. */
   proxy?: string;
-  /** The hosts that bypass the proxy, with commas between them, as in `NO_PROXY`. */
+  /** The hosts and CIDR ranges that bypass the proxy, with commas between them, as in `NO_PROXY`. */
   noProxy?: string;
   /** The last-known-good file, from which the client starts while no node is reachable. */
   cacheFile?: string;
@@ -263,7 +270,7 @@ export interface Options {
   defaultContext?: Context;
   /** `false` counts and reports nothing. */
   usage?: boolean;
-  /** Milliseconds without a connection after which the flags are stale. The default is 15,000. */
+  /** Milliseconds after the last event of a lost stream until the flags are stale. The default is 15,000. */
   staleAfter?: number;
   /** Milliseconds that a node of `region` must be healthy before the client returns to it. The default is 5,000. */
   homeStableFor?: number;
@@ -309,6 +316,23 @@ export class Client {
   /** The node that the client is connected to. */
   readonly node: ClusterNode | undefined;
   readonly usage: UsageStatistics;
+}
+
+/** Signs contexts for a token that requires it, so that a visitor cannot request the values of another user. */
+export class ContextSigner {
+  /**
+   * @param key The content of the PEM file that `bandera token create --context-key` writes.
+   * @throws {BanderaError} `invalidConfiguration`.
+   */
+  constructor(key: string | Uint8Array);
+
+  /**
+   * Returns the signature of an environment, such as `acme/production`, and of the five built-in fields.
+   *
+   * @param options With `unsignedAttributes`, which can be empty, the signature also covers all other attributes.
+   * @throws {BanderaError} `invalidContext`, as for a field with a line break, or `invalidConfiguration`.
+   */
+  sign(context: Context, environment: string, options?: { unsignedAttributes?: readonly string[] }): string;
 }
 
 /** A failure of a client. Evaluations have an `errorCode` instead. */

@@ -1,4 +1,4 @@
-import type { Context, Flags } from "./index.js";
+import type { Context, Flags, Options } from "./index.js";
 
 /** OpenFeature's `ResolutionDetails`. Its error codes are an enum of that package, which only `any` can stand for. */
 export interface Resolution<T> {
@@ -23,18 +23,21 @@ export interface ProviderEvents {
 /** A provider for `@openfeature/server-sdk`. */
 export class BanderaProvider {
   /**
-   * @param client The provider does not close it.
+   * @param source A client, which the provider does not close, or the options of `Client.fromEnvironment` for its own.
    * @param options `timeout` is that of `waitUntilReady`.
    */
-  constructor(client: Flags, options?: { timeout?: number });
+  constructor(source?: Flags | Options, options?: { timeout?: number });
 
   readonly metadata: { readonly name: string };
   readonly runsOn: "server";
   readonly events: ProviderEvents;
 
-  /** Waits for the client's flags, and rejects if there are none. The provider recovers when they arrive. */
+  /**
+   * Waits for the client's flags, and rejects if there are none: with the code `PROVIDER_FATAL` for a refused token.
+   * The provider recovers when flags arrive.
+   */
   initialize(): Promise<void>;
-  /** Stops the events, and sends the client's counts. */
+  /** Stops the events, and closes its own client or flushes a given one. `initialize` can follow. */
   onClose(): Promise<void>;
 
   resolveBooleanEvaluation(key: string, defaultValue: boolean, context?: Context): Promise<Resolution<boolean>>;
@@ -42,6 +45,6 @@ export class BanderaProvider {
   resolveNumberEvaluation(key: string, defaultValue: number, context?: Context): Promise<Resolution<number>>;
   resolveObjectEvaluation<T>(key: string, defaultValue: T, context?: Context): Promise<Resolution<T>>;
 
-  /** Tracks an event. `details` has the options of the client's `track`: `flag`, `value` and `variant`. */
+  /** Tracks an event. `details` has the options of the client's `track`. Other fields become metadata. */
   track(event: string, context?: Context, details?: Record<string, unknown>): void;
 }

@@ -1,5 +1,5 @@
 import type {
-  Context, ErrorCode, FlagDefinition, FlagKey, Flags, JSONValue, Reason, SegmentDefinition, State,
+  Context, ErrorCode, FlagDefinition, FlagKey, Flags, JSONValue, Options, Reason, SegmentDefinition, State,
 } from "./index.js";
 
 /** The users whose fields and attributes all have the given value, or one of the given values. Objects can nest. */
@@ -31,7 +31,7 @@ export interface InMemoryFlags extends Flags {}
 /** A replacement for `Client` in tests. It has the same evaluator, and needs no cluster. */
 export class InMemoryFlags {
   /** @throws {BanderaError} If `flagFile` is invalid. */
-  constructor(options?: { flagFile?: string; environment?: string; defaultContext?: Context });
+  constructor(options?: Pick<Options, "flagFile" | "environment" | "defaultContext" | "logger">);
 
   /** The evaluations so far. */
   readonly evaluations: RecordedEvaluation[];

@@ -2,15 +2,20 @@
 
 // The driver that Tests/SDK/Conformance/README.md describes.
 
+const { readFileSync } = require("node:fs");
 const { createInterface } = require("node:readline");
 const { evaluateCase, parseExactly } = require("./cases");
 const { load } = require("./sdk");
 
-const { Client } = load("@bandera/node");
+const { Client, ContextSigner } = load("@bandera/node");
+const { BanderaProvider } = load("@bandera/node/openfeature");
 const { Ruleset } = load("./evaluation/ruleset");
 
 let ruleset;
 let client;
+let provider;
+/** The status that OpenFeature would have. */
+let status;
 let events = [];
 
 const commands = {
@@ -22,19 +27,7 @@ const commands = {
   async start(command) {
     await client?.close();
     const heard = (events = []);
-    client = new Client({
-      urls: command.urls,
-      environment: command.environment,
-      token: command.token,
-      tokenFile: command.token_file,
-      flagFile: command.flag_file,
-      region: command.region,
-      cacheFile: command.cache,
-      caFile: command.ca,
-      discover: command.discover,
-      staleAfter: command.stale_after_ms,
-      homeStableFor: command.home_stable_ms,
-    });
+    client = new Client(optionsOf(command));
     for (const kind of ["ready", "changed", "stale", "error"]) {
       client.on(kind, ({ flags, revision, code, message }) => {
         heard.push({ kind, flags, revision, code, message, time_ns: wallClock() * 1e6 });
@@ -63,8 +56,56 @@ const commands = {
     } while (performance.now() - start < seconds * 1000);
     return { nanoseconds: ((performance.now() - start) * 1e6) / count };
   },
-  close: () => client?.close(),
+  sign({ key_file, environment, context, unsigned }) {
+    const signer = new ContextSigner(readFileSync(key_file));
+    return { signature: signer.sign(context, environment, { unsignedAttributes: unsigned }) };
+  },
+  async provider({ settings, timeout_ms }) {
+    await commands.provider_shutdown();
+    provider = new BanderaProvider(settings ? optionsOf(settings) : client, { timeout: timeout_ms });
+    for (const name of ["READY", "STALE", "ERROR"]) {
+      provider.events.addHandler(`PROVIDER_${name}`, ({ errorCode }) => (status = errorCode ? "FATAL" : name));
+    }
+  },
+  async provider_initialize() {
+    await provider.initialize().catch((error) => {
+      status = error.code === "PROVIDER_FATAL" ? "FATAL" : "ERROR";
+      throw error;
+    });
+    status = "READY";
+  },
+  async provider_shutdown() {
+    await provider?.onClose();
+    status = "NOT_READY";
+  },
+  provider_status: () => ({ status }),
+  async provider_details({ flag, context, default: fallback }) {
+    const { value, variant, reason, errorCode } = await provider.resolveStringEvaluation(flag, fallback, context);
+    return { value, variant, reason, error: errorCode };
+  },
+  provider_track: ({ event, context, value, fields }) => provider.track(event, context, { value, ...fields }),
+  async close() {
+    await commands.provider_shutdown();
+    await client?.close();
+  },
 };
+
+function optionsOf(command) {
+  return {
+    urls: command.urls,
+    environment: command.environment,
+    token: command.token,
+    tokenFile: command.token_file,
+    flagFile: command.flag_file,
+    application: command.application,
+    region: command.region,
+    cacheFile: command.cache,
+    caFile: command.ca,
+    discover: command.discover,
+    staleAfter: command.stale_after_ms,
+    homeStableFor: command.home_stable_ms,
+  };
+}
 
 /** Milliseconds since 1970, with fractions. */
 function wallClock() {
@@ -84,7 +125,7 @@ async function main() {
   for await (const line of createInterface({ input: process.stdin })) {
     process.stdout.write(`${JSON.stringify(await answer(line))}\n`);
   }
-  await client?.close();
+  await commands.close();
 }
 
 main();

@@ -20,6 +20,9 @@ class FakeNode extends EventEmitter {
   rawStatus = 200;
   receipt = {};
   reports = [];
+  acknowledgements = [];
+  /** The headers of a topology. */
+  headers = {};
   #clients = [];
 
   /** Runs a test with a node, and closes the node and its clients afterwards. */
@@ -69,9 +72,10 @@ class FakeNode extends EventEmitter {
       const status = body.events ? this.rawStatus : this.reportStatus;
       if (status) response.writeHead(status).end(JSON.stringify(this.receipt));
     } else {
-      response.end(JSON.stringify(this.topology));
+      if (resource === "acknowledgements") this.acknowledgements.push(body);
+      response.writeHead(200, this.headers).end(JSON.stringify(this.topology));
     }
-    this.emit(resource, body, request.headers);
+    this.emit(resource, body, request.headers, request.socket);
   }
 }
 

@@ -1,9 +1,11 @@
 // Fails to compile if the package's declarations differ from its code, or accept calls that they should reject.
 
+import * as edge from "../../../../Sources/SDK/Node/src/edge/index";
 import * as index from "../../../../Sources/SDK/Node/src/index";
 import * as openfeature from "../../../../Sources/SDK/Node/src/openfeature";
 import * as testing from "../../../../Sources/SDK/Node/src/testing";
 import type * as Browser from "../../../../Sources/SDK/Browser/bandera";
+import type * as Edge from "../../../../Sources/SDK/Node/types/edge";
 import type * as Index from "../../../../Sources/SDK/Node/types/index";
 import type * as OpenFeature from "../../../../Sources/SDK/Node/types/openfeature";
 import type * as Testing from "../../../../Sources/SDK/Node/types/testing";
@@ -13,6 +15,8 @@ declare function declares<Declared>(): <Code extends Declared>(
   code: Code & Record<Exclude<keyof Code, keyof Declared>, never>,
 ) => void;
 
+declares<typeof Edge>()(edge);
+declares<Edge.EdgeClient>()(edge.EdgeClient.prototype);
 declares<typeof Index>()(index);
 declares<typeof OpenFeature>()(openfeature);
 declares<typeof Testing>()(testing);
@@ -35,6 +39,9 @@ export function use(flags: Index.Flags, account: Account): ["light" | "dark", nu
   flags.stringValue("theme", false);
   // @ts-expect-error: a key has no default.
   flags.value("theme");
+  // @ts-expect-error: the context lacks an await.
+  flags.isEnabled("a", Promise.resolve(account));
+  flags.isEnabled("a", new Map([["plan", "PRO"]]));
   // @ts-expect-error: a field is no object.
   flags.isEnabled("a", { company: { id: 1 } });
   // @ts-expect-error: the flag is no Boolean.

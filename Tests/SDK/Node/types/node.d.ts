@@ -1,20 +1,17 @@
 // The part of Node.js 18 that the SDK uses. Only some packages of Node.js come with @types/node.
 
 interface Buffer extends Uint8Array {
-  readBigUInt64BE(): bigint;
   subarray(start?: number, end?: number): Buffer;
-  toString(encoding?: "utf8" | "base64", start?: number, end?: number): string;
+  toString(encoding?: "utf8" | "base64" | "base64url" | "hex", start?: number, end?: number): string;
 }
 declare const Buffer: {
   alloc(size: number): Buffer;
   byteLength(text: string): number;
-  concat(list: Uint8Array[]): Buffer;
   from(text: string): Buffer;
 };
 
 declare namespace NodeJS {
   interface Timeout {
-    refresh(): this;
     unref(): this;
   }
 }
@@ -26,6 +23,8 @@ declare function setImmediate(callback: () => void): unknown;
 declare function queueMicrotask(callback: () => void): void;
 
 declare const console: { warn(message: string): void };
+declare const crypto: { randomUUID(): string };
+declare const fetch: (url: string, init: object) => Promise<any>;
 declare const performance: { now(): number };
 declare const process: {
   env: Record<string, string | undefined>;
@@ -43,8 +42,11 @@ declare class AbortController {
   readonly signal: AbortSignal;
   abort(reason?: unknown): void;
 }
+declare class TextEncoder {
+  encode(text: string): Uint8Array;
+}
 declare class TextDecoder {
-  constructor(encoding: string, options: { fatal: boolean });
+  constructor(encoding?: string, options?: { fatal: boolean });
   decode(bytes: Uint8Array, options?: { stream: boolean }): string;
 }
 declare const URL: new (text: string) => Record<
@@ -66,6 +68,9 @@ declare module "node:crypto" {
     digest(encoding: "hex"): string;
   }
   function createHash(algorithm: string): Hash;
+  function createPrivateKey(key: string | Uint8Array): { asymmetricKeyType: string };
+  function sign(algorithm: null, data: Buffer, key: object): Buffer;
+  function randomBytes(size: number): Buffer;
   function randomUUID(): string;
 }
 
@@ -73,6 +78,7 @@ declare module "node:fs" {
   interface Stats extends Record<"ino" | "mode" | "size" | "ctimeMs" | "mtimeMs", number> {
     isFile(): boolean;
   }
+  function existsSync(path: string): boolean;
   function readFileSync(path: string): Buffer;
   function readFileSync(path: string, encoding: "utf8"): string;
   function statSync(path: string): Stats;
@@ -103,6 +109,7 @@ declare module "node:http" {
   }
   class Agent {
     constructor(options: AgentOptions);
+    freeSockets: Record<string, Socket[]>;
     destroy(): void;
   }
   interface IncomingMessage extends Readable {
@@ -146,10 +153,15 @@ declare module "node:net" {
   interface Socket {
     errored: Error | null;
     readableEnded: boolean;
+    once(event: "close", listener: () => void): this;
     setNoDelay(): this;
     unref(): this;
     destroy(): this;
   }
+}
+
+declare module "node:os" {
+  function hostname(): string;
 }
 
 declare module "node:path" {
@@ -171,17 +183,10 @@ declare module "node:stream" {
 declare module "node:tls" {
   import { Socket } from "node:net";
 
-  interface TLSSocket extends Socket {}
-  function connect(options: { host: string; port: number; ca?: Buffer; socket?: Socket }): TLSSocket;
-}
-
-declare module "node:util" {
-  const types: {
-    isBoxedPrimitive(value: unknown): boolean;
-    isDate(value: unknown): value is Date;
-    isMap(value: unknown): value is Map<unknown, unknown>;
-    isSet(value: unknown): value is Set<unknown>;
-  };
+  const rootCertificates: string[];
+  const getCACertificates: (() => string[]) | undefined;
+  function createSecureContext(options: { ca: string[] }): object;
+  function connect(options: { host: string; port: number; secureContext?: object; socket?: Socket }): Socket;
 }
 
 declare module "node:zlib" {

@@ -3,6 +3,9 @@
 const { backoff } = require("./backoff");
 const { Distance } = require("./distance");
 
+/** An application can wait in every request, and must not flood a node that fails. */
+const HURRIED_PAUSE = 250;
+
 /** An address of a node, and the client's experience with it. */
 class Candidate {
   /** @type {number | undefined} */
@@ -18,6 +21,8 @@ class Candidate {
   /** Failures in a row. */
   failures = 0;
   notBefore = -Infinity;
+  /** The end of that pause while the application waits. */
+  earliest = -Infinity;
   /** @type {number | undefined} Since when every probe has succeeded. A node that never failed needs no probation. */
   healthySince = -Infinity;
   lastProbe = -Infinity;
@@ -34,6 +39,7 @@ class Candidate {
   failed(now, random, retryAfter) {
     this.suspect();
     this.notBefore = now + backoff(++this.failures, random, retryAfter);
+    this.earliest = retryAfter > 0 ? this.notBefore : Math.min(this.notBefore, now + HURRIED_PAUSE);
   }
 
   suspect() {

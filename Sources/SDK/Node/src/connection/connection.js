@@ -1,21 +1,32 @@
 "use strict";
 
+const { Stopwatch } = require("../clock");
 const { BanderaError } = require("../errors");
 const { Acknowledger } = require("../stream/acknowledger");
 const { UnusableEdit } = require("../stream/receiver");
-const { Stream } = require("../stream/stream");
+const { Abandoned, SILENCE_MAX, Stream } = require("../stream/stream");
 const { after } = require("../timers");
+const { jittered } = require("./backoff");
 const { ConnectionPlan } = require("./plan");
+const { Busy, toBanderaError } = require("./protocol");
+const { Standby } = require("./standby");
 const { parseTopology } = require("./topology");
-const { Busy, toBanderaError } = require("./transport");
-const { Trouble } = require("./trouble");
+const { CutOff, Trouble } = require("./trouble");
 
 /** @typedef {import("../stream/receiver").Message} Message */
-/** @typedef {{ stream: Stream, hasUpdate: boolean, hello?: Record<string, any>, acknowledger?: Acknowledger }} Link */
+/**
+ * @typedef {object} Link The current stream.
+ * @property {Stream} stream
+ * @property {boolean} hasUpdate
+ * @property {boolean} isMove Whether it has replaced a live one.
+ * @property {Record<string, any>} [hello]
+ * @property {Acknowledger} [acknowledger]
+ */
 
 const DAY = 86_400_000;
 const EXPIRY_NOTICE = 14 * DAY;
 const DEFINITIONS_MAX = 250_000;
+const QUIET_AFTER_FAILOVER = [3000, 8000];
 
 /** Keeps a store current: carries out the connection plan, and publishes the updates of the stream that it chose. */
 class Connection {
@@ -25,6 +36,7 @@ class Connection {
   #clock;
   #cache;
   #plan;
+  #standby;
   #trouble = new Trouble();
   /** @type {Set<Stream>} The current stream, and those that have not answered yet. */
   #streams = new Set();
@@ -32,8 +44,12 @@ class Connection {
   #link;
   /** @type {NodeJS.Timeout | undefined} */
   #planTimer;
-  /** @type {NodeJS.Timeout | undefined} Runs while no node confirms the flags. */
+  /** @type {NodeJS.Timeout | undefined} Only tells listeners in time: the age decides the state. */
   #staleTimer;
+  /** The age of the flags. Those of the last-known-good file count from the start. */
+  #confirmed = new Stopwatch();
+  /** Whether the previous stream has ended before an urgent change was acknowledged. */
+  #isAwaited = false;
   #expiryToldAt = -Infinity;
   /** Set from an unusable edit until the next snapshot. */
   #needsSnapshot = false;
@@ -54,7 +70,9 @@ class Connection {
     this.#cache = cache;
     this.#plan = new ConnectionPlan(settings);
     this.#plan.recall(cache?.nodes ?? []);
-    this.#updateState();
+    this.#standby = new Standby(transport, () => this.#plan.nextChoice);
+    store.source = this;
+    this.assess();
     this.#advance();
   }
 
@@ -70,10 +88,68 @@ class Connection {
     return current && !isCutOff ? [...new Set([current.url, ...preference])] : preference;
   }
 
-  close() {
+  /** Whether routine requests should wait, because the node is taking over the clients of another. */
+  get isQuiet() {
+    return performance.now() < this.#plan.quietUntil;
+  }
+
+  /** Sets the state from the age of the flags, and returns whether a live stream is open. */
+  assess() {
+    const store = this.#store;
+    if (this.#link?.stream.check() && this.#isLive) {
+      store.setState("live");
+      return true;
+    }
+    if (store.lastState === "stale" || !(store.hasFlags || this.#link?.hasUpdate)) return false;
+    // A short `staleAfter` must not end between the first two events of a move.
+    const limit = Math.max(this.#settings.staleAfter, this.#link?.isMove && !this.#link.hasUpdate ? SILENCE_MAX : 0);
+    const left = store.hasFlags && !this.#trouble.isLockedOut ? limit - this.#confirmed.elapsed : 0;
+    if (left > 0) {
+      this.#staleTimer ??= after(left, () => {
+        this.#staleTimer = undefined;
+        this.assess();
+      });
+    } else {
+      const { causes } = this.#trouble;
+      store.notifier.warn(`the flags may be out of date${causes && `: ${causes}`}`);
+      store.setState("stale");
+    }
+    return false;
+  }
+
+  /** Connects now, unless a live stream is open. */
+  hurry() {
+    this.#endQuiet();
+    if (this.assess()) return;
+    this.#trouble.retry(this.#plan.current?.url);
+    this.#plan.hurry();
+    this.#advance();
+  }
+
+  askForRevision() {
+    this.#link?.acknowledger?.want(this.#store.wanted);
+  }
+
+  /** Tells the cluster that rollbacks need not wait for this client. Never rejects. */
+  async leave() {
+    await this.#link?.acknowledger?.leave();
+  }
+
+  /** Replaces the stream, which makes a client that has left a subscriber again. */
+  rejoin() {
+    this.#link?.stream.abandon();
+  }
+
+  /** Ends all updates. The stream stays open for `leave`. */
+  stop() {
     this.#isClosed = true;
     clearTimeout(this.#planTimer);
     clearTimeout(this.#staleTimer);
+    this.#standby.stop();
+  }
+
+  close() {
+    this.stop();
     this.#closeStreams();
   }
 
@@ -81,7 +157,7 @@ class Connection {
     clearTimeout(this.#planTimer);
     while (!this.#isClosed) {
       const now = performance.now();
-      const action = this.#plan.next(now);
+      const action = this.#plan.next(now, this.#standby.url);
       if (action.type === "wait") {
         this.#planTimer = after(action.until - now, () => this.#advance());
         return;
@@ -92,7 +168,7 @@ class Connection {
 
   /** @param {string} url */
   async #dial(url) {
-    const stream = new Stream(url);
+    const stream = new Stream(url, this.#standby.take(url));
     this.#streams.add(stream);
     let failure;
     try {
@@ -103,14 +179,21 @@ class Connection {
       failure = toBanderaError(error);
     }
     // A stream that the client has closed itself is no longer in the set.
-    if (!this.#streams.delete(stream)) return;
+    if (!this.#streams.delete(stream) || this.#isClosed) return;
     const wasLive = this.#isLive;
     const wasCurrent = stream === this.#link?.stream;
     if (wasCurrent) this.#unlink();
-    this.#plan.failed(url, performance.now(), failure instanceof Busy ? failure.retryAfter : 0);
-    // Streams end when nodes restart, and a move that fails loses nothing.
-    if (!wasLive || (wasCurrent && failure)) this.#complain(url, failure ?? unavailable("the stream has ended"));
-    this.#updateState();
+    if (failure instanceof Abandoned) {
+      // The other connections of a process that was frozen may be dead too.
+      this.#standby.stop();
+      this.#transport.closeIdleConnections();
+      this.#plan.abandoned(url);
+    } else {
+      this.#plan.failed(url, performance.now(), failure instanceof Busy ? failure.retryAfter : 0);
+      // Streams end when nodes restart, and a move that fails loses nothing.
+      if (!wasLive || (wasCurrent && failure)) this.#complain(url, failure ?? ended());
+    }
+    this.assess();
     this.#advance();
   }
 
@@ -130,10 +213,17 @@ class Connection {
 
   /** @param {Stream} stream @param {Message} message */
   #receive(stream, message) {
+    if (this.#isClosed) return;
+    const wasLive = this.#isLive && this.#link?.stream === stream;
     const link = this.#link?.stream === stream ? this.#link : this.#adopt(stream, message);
     if (message.type === "update") this.#publish(link, message);
     else this.#hear(link, message);
-    this.#updateState();
+    if (this.#isLive) this.#confirmed = stream.heard;
+    if (this.#isLive && !wasLive) {
+      this.#standby.start();
+      this.#store.setTrouble((this.#trouble = new Trouble()));
+    }
+    this.assess();
   }
 
   /**
@@ -142,11 +232,15 @@ class Connection {
    * @param {Stream} stream @param {Message} message
    */
   #adopt(stream, message) {
-    if (this.#link && message.type !== "update" && message.data.stale) throw cutOff();
+    if (this.#link && message.type !== "update" && message.data.stale) throw new CutOff();
+    const isMove = this.#isLive;
+    const isFailover = stream.isOnStandby && !isMove;
     this.#closeStreams(stream);
+    this.#standby.stop();
     this.#plan.connected(stream.url, performance.now());
+    if (isFailover && !this.#isAwaited) this.#plan.quietUntil = performance.now() + jittered(QUIET_AFTER_FAILOVER);
     queueMicrotask(() => this.#advance());
-    return (this.#link = /** @type {Link} */ ({ stream, hasUpdate: false }));
+    return (this.#link = /** @type {Link} */ ({ stream, hasUpdate: false, isMove }));
   }
 
   /** @param {Link} link @param {import("../stream/receiver").Status} status */
@@ -155,16 +249,20 @@ class Connection {
     if (type === "hello") {
       this.#plan.identified(stream.url, { id: data.node, region: data.region });
       link.hello = data;
-      link.acknowledger ??= new Acknowledger((acknowledgement) => {
+      link.acknowledger ??= new Acknowledger((acknowledgement, followsFailure) => {
+        // A load balancer may choose another node for a new connection.
+        if (followsFailure) this.#transport.closeIdleConnections();
         const body = JSON.stringify({ stream: data.stream, ...acknowledgement });
         return this.#transport.post(stream.url, "acknowledgements", body, stream.token);
       });
+      link.acknowledger.postpone(this.#plan.quietUntil);
+      this.askForRevision();
     }
     this.#clock.correct(data.time_ms, type === "hello");
     if (link.hello?.expires_ms) this.#warnOfExpiry(link.hello.expires_ms);
     if (this.#plan.isCutOff === (data.stale === true)) return;
     this.#plan.isCutOff = data.stale === true;
-    if (this.#plan.isCutOff) this.#complain(stream.url, cutOff());
+    if (this.#plan.isCutOff) this.#complain(stream.url, new CutOff());
     this.#advance();
   }
 
@@ -172,7 +270,7 @@ class Connection {
   #publish(link, update) {
     const store = this.#store;
     const { id, revision, snapshot, changes } = update;
-    if (snapshot && this.#plan.isCutOff && store.hasFlags) throw cutOff();
+    if (snapshot && this.#plan.isCutOff && store.hasFlags) throw new CutOff();
     if (store.ruleset.flags.size + store.ruleset.segments.size > DEFINITIONS_MAX && !snapshot) {
       throw new BanderaError("protocolViolation", `there are more than ${DEFINITIONS_MAX} flags and segments`);
     }
@@ -186,30 +284,18 @@ class Connection {
     if (snapshot) this.#needsSnapshot = false;
     link.hasUpdate = true;
     link.acknowledger?.applied(update);
+    if (snapshot || changes.length > 0) this.#endQuiet();
+  }
+
+  #endQuiet() {
+    if (!this.isQuiet) return;
+    this.#link?.acknowledger?.postpone(-Infinity);
+    this.#plan.quietUntil = -Infinity;
+    this.#advance();
   }
 
   get #isLive() {
     return this.#link?.hasUpdate === true && !this.#plan.isCutOff;
-  }
-
-  #updateState() {
-    const store = this.#store;
-    if (this.#isLive) {
-      clearTimeout(this.#staleTimer);
-      this.#staleTimer = undefined;
-      if (store.causes) store.setTrouble((this.#trouble = new Trouble()));
-      store.setState("live");
-    } else if (store.hasFlags && store.state !== "stale") {
-      this.#staleTimer ??= after(this.#settings.staleAfter, () => this.#becomeStale());
-    } else if (this.#link?.hasUpdate && !store.hasFlags) {
-      this.#becomeStale();
-    }
-  }
-
-  #becomeStale() {
-    const { notifier, causes } = this.#store;
-    notifier.warn(`the flags may be out of date${causes && `: ${causes}`}`);
-    this.#store.setState("stale");
   }
 
   /** @param {string} url @param {BanderaError} failure */
@@ -239,18 +325,15 @@ class Connection {
   }
 
   #unlink() {
+    if (this.#link?.hasUpdate) this.#isAwaited = this.#link.acknowledger?.isAwaited === true;
+    if (this.#link && this.#isLive) this.#confirmed = this.#link.stream.heard;
     this.#link?.acknowledger?.close();
     this.#link = undefined;
   }
 }
 
-/** @param {string} message */
-function unavailable(message) {
-  return new BanderaError("unavailable", message);
-}
-
-function cutOff() {
-  return unavailable("the node is cut off from its cluster");
+function ended() {
+  return new BanderaError("unavailable", "the stream has ended");
 }
 
 module.exports = { Connection };

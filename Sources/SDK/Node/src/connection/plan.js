@@ -3,12 +3,14 @@
 const { BACKOFF_MAX, BACKOFF_MIN } = require("./backoff");
 const { Candidate } = require("./candidate");
 const { isSameRegion } = require("./topology");
+const { NODES_MAX } = require("./urls");
 
 /** @typedef {{ type: "dial" | "probe", url: string } | { type: "wait", until: number }} Action */
 
-const NODES_MAX = 256;
 const DIALS_MAX = 4;
 const RACE_DELAY = 250;
+/** A node that takes over thousands of clients answers late, and a race would add their handshakes. */
+const STANDBY_RACE_DELAY = 1000;
 const PROBE_INTERVAL = 1000;
 const TOPOLOGY_INTERVAL = 30_000;
 const REMEASURE_INTERVAL = 300_000;
@@ -25,6 +27,8 @@ class ConnectionPlan {
   current;
   /** Whether that node has lost its cluster, so that any other is better. */
   isCutOff = false;
+  /** The time before which the client avoids handshakes, after a failover on its standby. */
+  quietUntil = -Infinity;
 
   /** @type {Map<string, Candidate>} In the configured order. */
   #candidates;
@@ -55,6 +59,25 @@ class ConnectionPlan {
     return this.#ranked().map(({ url }) => url);
   }
 
+  /** The address of the node to keep a standby to. */
+  get nextChoice() {
+    const { current } = this;
+    const others = this.#ranked().filter((one) => one !== current && (one.id === undefined || one.id !== current?.id));
+    const healthy = others.filter(({ health }) => health === "healthy");
+    return (healthy.find(({ healthySince }) => healthySince !== undefined) ?? healthy[0] ?? others[0])?.url;
+  }
+
+  /** Shortens the pauses after failures, because the application waits. */
+  hurry() {
+    for (const candidate of this.#candidates.values()) candidate.notBefore = candidate.earliest;
+  }
+
+  /** @param {string} url Its stream has ended through no fault of the node. */
+  abandoned(url) {
+    if (url === this.current?.url) this.current = undefined;
+    this.#dials.delete(this.#get(url));
+  }
+
   /** @param {string[]} urls Nodes that an earlier client has discovered. The next topology replaces them. */
   recall(urls) {
     for (const url of urls) {
@@ -72,6 +95,7 @@ class ConnectionPlan {
     this.current = this.#get(url);
     this.current.lastProbe = -Infinity;
     this.isCutOff = false;
+    this.quietUntil = -Infinity;
     this.#connectedAt = now;
     this.#dials.clear();
     this.#stragglers.clear();
@@ -141,9 +165,12 @@ class ConnectionPlan {
     }
   }
 
-  /** @type {(now: number) => Action} */
-  next(now) {
+  /** @type {(now: number, standby?: string) => Action} `standby` is the address of an idle connection. */
+  next(now, standby = "") {
     const { current } = this;
+    const ready = !current || this.isCutOff ? this.#candidates.get(standby) : undefined;
+    if (ready && ready !== current && !this.#dials.has(ready)) return this.#dial(ready, now, STANDBY_RACE_DELAY);
+    if (current && !this.isCutOff && now < this.quietUntil) return wait(this.quietUntil);
     if (current && !this.isCutOff && this.#dials.size === 0) {
       const better = this.#betterThan(current, now);
       if (better) return this.#dial(better, now);
@@ -164,10 +191,10 @@ class ConnectionPlan {
     return wait(Math.max(this.#nextDial, Math.min(...idle.map(({ notBefore }) => notBefore))));
   }
 
-  /** @type {(candidate: Candidate, now: number) => Action} */
-  #dial(candidate, now) {
+  /** @type {(candidate: Candidate, now: number, lead?: number) => Action} */
+  #dial(candidate, now, lead = RACE_DELAY) {
     this.#dials.set(candidate, now);
-    this.#nextDial = now + RACE_DELAY;
+    this.#nextDial = now + lead;
     return { type: "dial", url: candidate.url };
   }
 
@@ -260,4 +287,4 @@ function compareRanks(one, other) {
   return index < 0 ? 0 : one[index] - other[index];
 }
 
-module.exports = { ConnectionPlan, NODES_MAX };
+module.exports = { ConnectionPlan };

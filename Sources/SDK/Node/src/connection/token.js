@@ -1,7 +1,6 @@
 "use strict";
 
 const { BanderaError, messageOf } = require("../errors");
-const { readText } = require("../files/read");
 const { unlessAborted } = require("../timers");
 
 const TOKEN = /^[\x21-\x7e]{1,8192}$/;
@@ -13,15 +12,6 @@ function parseToken(text) {
   return token;
 }
 
-/** @param {string} path No error has it, because it can be a token in the wrong variable. */
-function readTokenFile(path) {
-  try {
-    return readText(path);
-  } catch (error) {
-    throw new Error(messageOf(error).replace(/, \w+ '.*/s, ""));
-  }
-}
-
 /** The client's token, which can change while the program runs. */
 class TokenSource {
   /** @type {() => unknown} */
@@ -29,10 +19,9 @@ class TokenSource {
   /** @type {string | undefined} */
   #latest;
 
-  /** @param {Pick<import("../../types").Options, "token" | "tokenFile">} options */
-  constructor({ token, tokenFile }) {
-    if (tokenFile !== undefined) this.#read = () => readTokenFile(tokenFile);
-    else this.#read = typeof token === "function" ? token : () => token;
+  /** @param {import("../../types").Options["token"]} token */
+  constructor(token) {
+    this.#read = typeof token === "function" ? token : () => token;
   }
 
   /** @param {AbortSignal} signal */
@@ -55,4 +44,4 @@ class TokenSource {
   }
 }
 
-module.exports = { TokenSource, parseToken, readTokenFile };
+module.exports = { TokenSource, parseToken };

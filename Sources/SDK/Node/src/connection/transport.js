@@ -1,36 +1,33 @@
 "use strict";
 
-const http = require("node:http");
-const https = require("node:https");
-const { version } = require("../../package.json");
-const { BanderaError, messageOf } = require("../errors");
-const { LEVEL } = require("../evaluation/outcome");
+const { randomBytes } = require("../builtins").crypto;
+const { http, https } = require("../builtins");
+const { hostname } = require("../builtins").os;
+const { BanderaError, closed } = require("../errors");
+const { NAME_BYTES_MAX } = require("../options");
 const { after, unlessAborted } = require("../timers");
+const { truncate } = require("../utf8");
+const { Authorities } = require("./authorities");
+const { commonHeaders, errorOf, readJSON, retryAfterOf } = require("./protocol");
 const { SecureAgent } = require("./secure-agent");
 const { TokenSource } = require("./token");
 
-/** @typedef {{ status: number, json: any, roundTrip: number, token: string, retryAfter: number }} Answer */
+/** @typedef {import("node:http").Agent} Agent */
+/** @typedef {import("node:http").IncomingMessage} Response */
+/** @typedef {import("./protocol").Answer & { roundTrip: number, headers: Response["headers"] }} Answer */
+/** @typedef {{ headers: Record<string, string>, body?: string, token?: string, agent?: Agent }} Call */
 
 const CALL_TIMEOUT = 5000;
-const RETRY_AFTER_MAX = 30_000;
-const ANSWER_BYTES_MAX = 2 ** 20;
-/** Nodes close idle connections after 75 seconds. */
-const AGENT_OPTIONS = { keepAlive: true, timeout: 20_000 };
-const UNTRUSTED = /CERT|SELF_SIGNED|UNABLE_TO_VERIFY/;
-
-/** An answer after which the same request can succeed later. */
-class Busy extends BanderaError {
-  /** @param {string} message @param {number} retryAfter The milliseconds that the node has asked to wait, or 0. */
-  constructor(message, retryAfter) {
-    super("unavailable", message);
-    this.retryAfter = retryAfter;
-  }
-}
+/** Nodes close idle connections after 75 seconds. Acknowledgements come at least every 30. */
+const AGENT_OPTIONS = { keepAlive: true, timeout: 40_000 };
 
 /** The HTTP requests of a client. They follow no redirects, and do not keep the process alive. */
 class Transport {
   #plain = new http.Agent(AGENT_OPTIONS);
   #secure;
+  #settings;
+  #authorities;
+  #names;
   #isClosed = false;
   /** Lists the nodes, and the relays of the client's region. */
   #topologyPath = "/api/v1/cluster/topology";
@@ -40,25 +37,28 @@ class Transport {
     this.environment = settings.environment;
     const [environment, region] = [settings.environment, settings.region ?? ""].map(encodeURIComponent);
     if (region) this.#topologyPath += `?environment=${environment}&region=${region}`;
-    this.tokens = new TokenSource(settings);
-    this.#secure = new SecureAgent(AGENT_OPTIONS, settings);
+    this.tokens = new TokenSource(settings.token);
+    this.#settings = settings;
+    this.#names = namesOf(settings);
+    this.#authorities = new Authorities(settings);
+    this.#secure = new SecureAgent(AGENT_OPTIONS, settings, this.#authorities);
   }
 
   /**
    * Resolves with a response whose body has server-sent events.
    *
    * @param {string} url
-   * @param {{ token: string, eventId?: string, signal: AbortSignal }} options
+   * @param {{ token: string, eventId?: string, signal: AbortSignal, agent?: Agent }} options
    */
-  async openEvents(url, { token, eventId, signal }) {
+  async openEvents(url, { token, eventId, signal, agent }) {
     /** @type {Record<string, string>} */
-    const headers = { "accept": "text/event-stream", "accept-encoding": "gzip", "bandera-edits": "1" };
+    const headers = { ...this.#names, "accept": "text/event-stream", "accept-encoding": "gzip", "bandera-edits": "1" };
     if (eventId !== undefined) headers["last-event-id"] = eventId;
-    const { response } = await this.#request(this.#inEnvironment(url, "events"), { token, headers, signal });
+    const { response } = await this.#request(this.#inEnvironment(url, "events"), { token, headers, signal, agent });
     const status = response.statusCode ?? 0;
     if (status !== 200) {
       const json = await readJSON(response).catch(() => undefined);
-      throw errorOf({ status, json, token, retryAfter: retryAfterOf(response) });
+      throw errorOf({ status, json, token, retryAfter: retryAfterOf(response.headers["retry-after"]) });
     }
     if (!response.headers["content-type"]?.startsWith("text/event-stream")) {
       throw new BanderaError("protocolViolation", "the answer is not a stream of events");
@@ -85,6 +85,33 @@ class Transport {
     return this.#call(this.#inEnvironment(url, resource), { headers, body, token });
   }
 
+  /**
+   * Creates an agent outside the pool, whose idle connection stays open. The caller destroys it.
+   *
+   * @param {string} url
+   */
+  createAgent(url) {
+    const options = { keepAlive: true };
+    return url.startsWith("https:")
+      ? new SecureAgent(options, this.#settings, this.#authorities)
+      : new http.Agent(options);
+  }
+
+  /**
+   * Asks a node to leave the agent's connection open. Resolves with the seconds that it grants, or 0.
+   *
+   * @param {string} url @param {Agent} agent
+   */
+  async standBy(url, agent) {
+    const { headers } = await this.#call(url + this.#topologyPath, { headers: { "bandera-standby": "1" }, agent });
+    return Number(headers["bandera-standby"]) || 0;
+  }
+
+  /** Makes the next request open a new connection. */
+  closeIdleConnections() {
+    for (const socket of [this.#plain, this.#secure].flatMap(idleSocketsOf)) socket.destroy();
+  }
+
   close() {
     this.#isClosed = true;
     this.#plain.destroy();
@@ -98,23 +125,21 @@ class Transport {
 
   /**
    * @param {string} url
-   * @param {{ headers: Record<string, string>, body?: string, token?: string }} options
+   * @param {Call} options
    * @returns {Promise<Answer>}
    */
-  async #call(url, { headers, body, token }) {
+  async #call(url, { token, ...call }) {
     const abort = new AbortController();
     const { signal } = abort;
     const timer = after(CALL_TIMEOUT, () => abort.abort(new Error(`no answer within ${CALL_TIMEOUT} ms`)));
     try {
       token ??= await this.tokens.current(signal);
-      const { response, roundTrip } = await this.#request(url, { token, headers, body, signal });
+      const { response, roundTrip } = await this.#request(url, { ...call, token, signal });
       const status = response.statusCode ?? 0;
-      const answer = { status, roundTrip, token, retryAfter: retryAfterOf(response) };
+      const { headers } = response;
       if (status === 401) this.tokens.forget();
-      if (status !== 421) return { ...answer, json: await readJSON(response) };
-      // A load balancer may choose another node for a new connection.
-      response.destroy();
-      return { ...answer, json: undefined };
+      const json = await readJSON(response);
+      return { status, headers, json, roundTrip, token, retryAfter: retryAfterOf(headers["retry-after"]) };
     } finally {
       clearTimeout(timer);
     }
@@ -122,22 +147,17 @@ class Transport {
 
   /**
    * @param {string} url
-   * @param {{ token: string, headers: Record<string, string>, body?: string, signal: AbortSignal }} options
-   * @returns {Promise<{ response: http.IncomingMessage, roundTrip: number }>} The round trip has no handshake in it.
+   * @param {Call & { token: string, signal: AbortSignal }} options
+   * @returns {Promise<{ response: Response, roundTrip: number }>} The round trip has no handshake in it.
    */
-  #request(url, { token, headers, body, signal }) {
+  #request(url, { token, headers, body, signal, agent }) {
     return unlessAborted(signal, new Promise((resolve, reject) => {
-      if (this.#isClosed || signal.aborted) throw new BanderaError("shutDown", "the client is closed");
+      if (this.#isClosed || signal.aborted) throw closed();
       const isSecure = url.startsWith("https:");
       const request = (isSecure ? https : http).request(url, {
         method: body === undefined ? "GET" : "POST",
-        agent: isSecure ? this.#secure : this.#plain,
-        headers: {
-          ...headers,
-          "authorization": `Bearer ${token}`,
-          "bandera-level": LEVEL,
-          "bandera-sdk": `node/${version}`,
-        },
+        agent: agent ?? (isSecure ? this.#secure : this.#plain),
+        headers: { ...headers, ...commonHeaders("node", token) },
       });
       let sentAt = performance.now();
       signal.addEventListener("abort", () => request.destroy(), { once: true });
@@ -155,56 +175,24 @@ class Transport {
 }
 
 /**
- * Resolves with `undefined` if the body is not JSON.
+ * Returns the headers that name a new subscriber.
  *
- * @param {http.IncomingMessage} response
+ * @param {import("../settings").ClusterSettings} settings
  */
-async function readJSON(response) {
-  const chunks = [];
-  let size = 0;
-  for await (const chunk of response) {
-    if ((size += chunk.length) > ANSWER_BYTES_MAX) return undefined;
-    chunks.push(chunk);
+function namesOf({ application, region }) {
+  const id = randomBytes(8);
+  id[0] ||= 1; // Nodes read 0 as no ID.
+  /** @type {Record<string, string>} */
+  const headers = { "bandera-subscriber": id.toString("hex") };
+  for (const [name, text] of Object.entries({ application, host: hostname(), region })) {
+    if (text) headers[`bandera-${name}`] = encodeURIComponent(truncate(text, NAME_BYTES_MAX));
   }
-  try {
-    return JSON.parse(Buffer.concat(chunks).toString());
-  } catch {
-    return undefined;
-  }
+  return headers;
 }
 
-/** @param {http.IncomingMessage} response */
-function retryAfterOf({ headers }) {
-  const seconds = String(headers["retry-after"]);
-  return /^[0-9]+$/.test(seconds) ? Math.min(Number(seconds) * 1000, RETRY_AFTER_MAX) : 0;
+/** @param {Agent} agent */
+function idleSocketsOf(agent) {
+  return Object.values(agent.freeSockets).flat();
 }
 
-/**
- * Describes an answer that is no success.
- *
- * @param {Pick<Answer, "status" | "json" | "token" | "retryAfter">} answer
- */
-function errorOf({ status, json, token, retryAfter }) {
-  const detail = typeof json?.detail === "string" ? `: ${json.detail.replaceAll(token, "…").slice(0, 500)}` : "";
-  const message = `status ${status}${detail}`;
-  if (status === 401 || status === 403) return new BanderaError("unauthorized", message);
-  if (status === 404) return new BanderaError("notFound", message);
-  if (status >= 500 || [408, 409, 429].includes(status)) return new Busy(message, retryAfter);
-  return new BanderaError("refused", message);
-}
-
-/**
- * Describes anything that a request has thrown.
- *
- * @param {any} error
- */
-function toBanderaError(error) {
-  if (error instanceof BanderaError) return error;
-  const code = String(error?.code);
-  if (UNTRUSTED.test(code)) {
-    return new BanderaError("unauthorized", `cannot trust the node's certificate: ${messageOf(error)}`);
-  }
-  return new BanderaError(code.startsWith("Z_") ? "protocolViolation" : "unavailable", messageOf(error));
-}
-
-module.exports = { Busy, Transport, errorOf, toBanderaError };
+module.exports = { Transport, idleSocketsOf };

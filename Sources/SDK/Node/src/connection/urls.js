@@ -2,6 +2,10 @@
 
 // These errors never quote a URL, since it can contain a password.
 
+const { isInNetwork, toAddress, toNetwork } = require("../evaluation/address");
+
+const NODES_MAX = 256;
+
 /**
  * Returns the base URL of a node, without a final slash.
  *
@@ -31,13 +35,16 @@ function parseProxyURL(text) {
 }
 
 /**
- * Whether `NO_PROXY` names a host: by `*`, by its address, or by its domain or a parent of that. A port is optional.
+ * Whether `NO_PROXY` names a host: by `*`, its address or CIDR range, or its domain or a parent. A port is optional.
  *
  * @param {{ host: string, port: number }} node
  * @param {string} noProxy
  */
 function bypassesProxy({ host, port }, noProxy) {
+  const address = toAddress(host);
   return noProxy.toLowerCase().split(/[\s,]+/).some((entry) => {
+    const network = toNetwork(entry);
+    if (address && network) return isInNetwork(address, network);
     const name = withoutBrackets(entry.replace(/^\*?\.+/, "").replace(new RegExp(`:${port}$`), ""));
     return name === "*" || (name !== "" && (host === name || host.endsWith(`.${name}`)));
   });
@@ -57,4 +64,4 @@ function withoutBrackets(host) {
   return host.replace(/^\[(.*)\]$/, "$1");
 }
 
-module.exports = { bypassesProxy, parseNodeURL, parseProxyURL };
+module.exports = { NODES_MAX, bypassesProxy, parseNodeURL, parseProxyURL };

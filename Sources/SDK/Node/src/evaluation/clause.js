@@ -3,7 +3,7 @@
 const { isSupported } = require("./compilation");
 const { OPERATORS } = require("./operators");
 const { compileReference } = require("./reference");
-const { normalize, normalizeTime } = require("./values");
+const { normalize, normalizeNumber, normalizeTime } = require("./values");
 const { FAILS, HOLDS, UNDECIDED, UNKNOWN, anyOf } = require("./verdict");
 
 /** @typedef {import("../../types").Clause} Clause */
@@ -29,16 +29,24 @@ function compileClause(clause) {
 /** @type {(clause: Clause) => Test | undefined} */
 function compileComparison(clause) {
   if (clause.operator === "segment") return compileMembership(segmentsOf(clause));
-  const convert = clause.operator === "before" || clause.operator === "after" ? normalizeTime : normalize;
+  const convert = conversionFor(String(clause.operator));
   const read = compileReference(clause.attribute, convert);
   if (clause.operator === "exists") return (evaluation) => (read(evaluation) === undefined ? FAILS : HOLDS);
   const compare = OPERATORS.get(clause.operator)?.(clause);
   return compare && ((evaluation) => {
     const value = read(evaluation);
     if (value === undefined) return UNDECIDED;
-    if (!Array.isArray(value)) return compare(value, evaluation);
-    return anyOf(value, (element) => compare(convert(element), evaluation));
+    if (typeof value !== "object") return compare(value, evaluation);
+    const verdict = Array.isArray(value) ? anyOf(value, (element) => compare(convert(element), evaluation)) : UNDECIDED;
+    if (verdict === UNDECIDED) evaluation.unusable = clause.attribute;
+    return verdict;
   });
+}
+
+/** @param {string} operator */
+function conversionFor(operator) {
+  if (operator === "before" || operator === "after") return normalizeTime;
+  return operator.startsWith("number_") ? normalizeNumber : normalize;
 }
 
 /** @type {(keys: string[]) => Test | undefined} */

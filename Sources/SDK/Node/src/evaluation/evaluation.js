@@ -1,7 +1,8 @@
 "use strict";
 
+const { isPlain, readContext } = require("./context");
 const { FAILURES, Outcome } = require("./outcome");
-const { isObject, member, normalize, toText } = require("./values");
+const { isMember, member, normalize, toText } = require("./values");
 
 /** @typedef {import("./flag").Flag} Flag */
 /** @typedef {import("./ruleset").Ruleset} Ruleset */
@@ -22,7 +23,10 @@ class Evaluation {
   /** @type {string | undefined} */ plan;
   /** @type {string | undefined} */ role;
   /** @type {string | undefined} */ region;
+  /** @type {string | undefined} The name of a field or an attribute whose value is an object of no use. */
+  unusable;
 
+  #attributes = EMPTY;
   #steps = STEPS_MAX;
   /** @type {number | undefined} */
   #time;
@@ -55,7 +59,7 @@ class Evaluation {
   /** Copies the context, which its owner may change before a later event. Never throws. */
   detach() {
     try {
-      this.context = { ...this.context };
+      if (isPlain(this.context)) this.#attributes = this.context = { ...this.context };
     } catch {
       // A getter threw. The flag does not need it, or has failed already.
     }
@@ -80,8 +84,7 @@ class Evaluation {
 
   /** Copies the five fields for counting, and throws if it cannot. A flag checks the Unicode of those that it reads. */
   readFields() {
-    const { context } = this;
-    if (!isObject(context)) throw FAILURES.unreadableContext;
+    const context = (this.#attributes = readContext(this.context));
     this.targetingKey = this.#field("targetingKey", context.targetingKey);
     this.company = this.#field("company", context.company);
     this.plan = this.#field("plan", context.plan);
@@ -91,7 +94,7 @@ class Evaluation {
 
   /** @param {string} name The result is not normalized. */
   attribute(name) {
-    return member(this.context, name) ?? (this.#defaults && member(this.#defaults, name));
+    return member(this.#attributes, name) ?? (this.#defaults && member(this.#defaults, name));
   }
 
   /**
@@ -107,7 +110,8 @@ class Evaluation {
 
   /** @param {string} name @param {unknown} value */
   #field(name, value) {
-    const own = value !== undefined && Object.hasOwn(this.context, name) ? toField(value) : undefined;
+    const own = value !== undefined && isMember(this.#attributes, name, value) ? toField(value) : undefined;
+    if (own === undefined && typeof value === "object" && value !== null) this.unusable = name;
     return own ?? (this.#defaults && toField(member(this.#defaults, name)));
   }
 }
@@ -117,4 +121,4 @@ function toField(value) {
   return (typeof value === "string" ? value : toText(normalize(value))) || undefined;
 }
 
-module.exports = { Evaluation };
+module.exports = { Evaluation, toField };

@@ -1,7 +1,8 @@
 "use strict";
 
-const { createHash } = require("node:crypto");
+const { byteLength } = require("../utf8");
 const { Murmur3 } = require("./murmur3");
+const { sha1Prefix } = require("./sha1");
 
 /** @typedef {import("../../types").Hashing} Hashing */
 /** @typedef {(unit: string) => number} Hash */
@@ -72,7 +73,7 @@ function compilePosition(hashing, positions) {
 
 /** @param {Murmur3} hash @param {string} text */
 function addCBOR(hash, text) {
-  return hash.addBytes(textHeader(Buffer.byteLength(text))).addText(text);
+  return hash.addBytes(textHeader(byteLength(text))).addText(text);
 }
 
 /**
@@ -85,15 +86,6 @@ function textHeader(length) {
   if (length < 2 ** 8) return [0x78, length];
   if (length < 2 ** 16) return [0x79, length >>> 8, length & 0xff];
   return [0x7a, length >>> 24, (length >>> 16) & 0xff, (length >>> 8) & 0xff, length & 0xff];
-}
-
-/**
- * Returns the first 60 bits of SHA-1.
- *
- * @param {string} text
- */
-function sha1Prefix(text) {
-  return createHash("sha1").update(text).digest().readBigUInt64BE() >> 4n;
 }
 
 /** @param {string} text */

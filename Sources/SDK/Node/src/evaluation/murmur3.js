@@ -1,5 +1,7 @@
 "use strict";
 
+const { toBytes } = require("../utf8");
+
 /** An incremental MurmurHash3 x86_32, so that a flag hashes its salt only once. */
 class Murmur3 {
   #hash;
@@ -35,7 +37,7 @@ class Murmur3 {
   addText(text) {
     for (let index = 0; index < text.length; index++) {
       const code = text.charCodeAt(index);
-      if (code >= 0x80) return this.addBytes(Buffer.from(text.slice(index)));
+      if (code >= 0x80) return this.addBytes(toBytes(text.slice(index)));
       this.addByte(code);
     }
     return this;
@@ -66,4 +68,4 @@ function rotate(word, bits) {
   return (word << bits) | (word >>> (32 - bits));
 }
 
-module.exports = { Murmur3 };
+module.exports = { Murmur3, rotate };

@@ -1,5 +1,6 @@
 "use strict";
 
+const { byteLength } = require("../utf8");
 const { isInNetwork, toAddress, toNetwork } = require("./address");
 const { foldCase } = require("./case-folding");
 const { compileHashing, toBuckets } = require("./hashing");
@@ -121,7 +122,7 @@ function matches(clause) {
   return (value, evaluation) => {
     const text = convert(value);
     if (text === undefined) return UNDECIDED;
-    const bytes = Buffer.byteLength(text);
+    const bytes = byteLength(text);
     const isTooLong = bytes > TEXT_BYTES_MAX;
     for (const pattern of patterns) {
       if (pattern === null) throw FAILURES.missingProgram;

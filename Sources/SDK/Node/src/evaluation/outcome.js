@@ -35,6 +35,8 @@ const FAILURES = {
   typeMismatch: failure("TYPE_MISMATCH", "the flag's value has another type"),
   missingUnit: failure("TARGETING_KEY_MISSING", "the context lacks the attribute that the percentage is computed from"),
   unreadableContext: failure("INVALID_CONTEXT", "the context is not an object, or one of its getters threw"),
+  promisedContext: failure("INVALID_CONTEXT", "the context is a promise"),
+  swappedContext: failure("INVALID_CONTEXT", "the context is in the place of the default value"),
   invalidUnicode: failure("INVALID_CONTEXT", "a string of the context is not valid Unicode"),
   missingVariation: failure("GENERAL", "the flag serves a variation that it does not have"),
   malformed: failure("GENERAL", "the flag or one of its segments is malformed"),

@@ -27,7 +27,10 @@ function compileReference(reference, convert = normalize) {
   if (rest.length === 0) return compileName(first, convert);
   return (evaluation) => {
     let value = evaluation.attribute(first);
-    for (const step of rest) value = child(normalize(value), step);
+    for (const step of rest) {
+      if (value instanceof Promise) evaluation.unusable = reference;
+      value = child(normalize(value), step);
+    }
     return convert(value);
   };
 }

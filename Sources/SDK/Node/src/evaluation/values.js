@@ -1,10 +1,12 @@
 "use strict";
 
-const { isBoxedPrimitive, isDate, isMap, isSet } = require("node:util").types;
+const { byteLength } = require("../utf8");
 const { FAILURES } = require("./outcome");
 
 const LONG = 2 ** 53;
 const LONG_NUMBER = /^-?[1-9][0-9]{15,308}$/;
+const DECIMAL = /^-?[0-9]+(\.[0-9]+)?(e[+-]?[0-9]+)?$/i;
+const BOXES = new Set(["String", "Number", "Boolean", "BigInt"]);
 const HALF_SURROGATE = /\p{Surrogate}/u;
 
 /** @type {(text: string) => boolean} Node.js 18 lacks the method, which is much faster. */
@@ -35,13 +37,30 @@ function normalizeObject(object) {
   const value = typeof object.toJSON === "function" ? object.toJSON() : object;
   if (!isObject(value)) return normalize(value);
   if (value.constructor === Object) return value;
-  if (isSet(value)) return [...value];
-  return isBoxedPrimitive(value) ? normalize(value.valueOf()) : value;
+  const kind = kindOf(value);
+  if (kind === "Set" || ArrayBuffer.isView(value)) return Array.from(/** @type {any} */ (value));
+  return BOXES.has(kind) ? normalize(value.valueOf()) : value;
+}
+
+/** @type {(value: unknown) => string} Names a built-in class, such as `Map`, also of another realm. */
+function kindOf(value) {
+  return Object.prototype.toString.call(value).slice("[object ".length, -1);
+}
+
+/** @param {unknown} value @returns {value is Map<unknown, unknown>} */
+function isMap(value) {
+  return kindOf(value) === "Map";
+}
+
+/** @type {(value: any) => unknown} For operators that read a number. The JSON form of a decimal type is a string. */
+function normalizeNumber(value) {
+  const normal = normalize(value);
+  return typeof normal === "string" && value.toJSON && DECIMAL.test(normal) ? Number(normal) : normal;
 }
 
 /** @type {(value: unknown) => unknown} For operators that read a time. It saves writing and parsing that of a date. */
 function normalizeTime(value) {
-  return typeof value === "object" && isDate(value) ? value.getTime() : normalize(value);
+  return value instanceof Date ? value.getTime() : normalize(value);
 }
 
 /**
@@ -53,14 +72,20 @@ function isObject(value) {
 }
 
 /**
- * Reads an own property, so that names such as `constructor` are ordinary text.
+ * Reads an own property, or a getter of a class. Names such as `constructor` are ordinary text.
  *
  * @param {Record<string, unknown>} object
  * @param {string} name
  */
 function member(object, name) {
   const value = object[name];
-  return value !== undefined && Object.hasOwn(object, name) ? value : undefined;
+  return value !== undefined && isMember(object, name, value) ? value : undefined;
+}
+
+/** @type {(object: object, name: string, value: unknown) => boolean} Whether a property is data of its object. */
+function isMember(object, name, value) {
+  return Object.hasOwn(object, name)
+    || (object.constructor !== Object && typeof value !== "function" && !(name in Object.prototype));
 }
 
 /** @type {(value: unknown, name: string) => unknown} Takes one step of a path, from a normalized value. */
@@ -131,9 +156,10 @@ function containsScalar(units, value) {
  * @param {number} bytes
  */
 function exceeds(text, bytes) {
-  return text.length > bytes || (text.length * 3 > bytes && Buffer.byteLength(text) > bytes);
+  return text.length > bytes || (text.length * 3 > bytes && byteLength(text) > bytes);
 }
 
 module.exports = {
-  child, containsUnit, exceeds, isObject, isWellFormed, member, normalize, normalizeTime, toNumber, toText, toUnit,
+  child, containsUnit, exceeds, isMap, isMember, isObject, isWellFormed, kindOf, member, normalize, normalizeNumber,
+  normalizeTime, toNumber, toText, toUnit,
 };

@@ -1,9 +1,9 @@
 "use strict";
 
-const { randomUUID } = require("node:crypto");
-const { statSync } = require("node:fs");
-const { open, realpath, rename, rm, stat, writeFile } = require("node:fs/promises");
-const { resolve } = require("node:path");
+const { randomUUID } = require("../builtins").crypto;
+const { statSync } = require("../builtins").fs;
+const { open, realpath, rename, rm, stat, writeFile } = require("../builtins").fsPromises;
+const { resolve } = require("../builtins").path;
 const { parseNodeURL } = require("../connection/urls");
 const { BanderaError, messageOf } = require("../errors");
 const { after } = require("../timers");

@@ -2,7 +2,7 @@
 
 // The last-known-good file of the SDK specification. Its first line says whose it is, and its last has a checksum.
 
-const { createHash } = require("node:crypto");
+const { createHash } = require("../builtins").crypto;
 const { Ruleset } = require("../evaluation/ruleset");
 
 /** @typedef {{ urls: string[], nodes: string[] }} Addresses Those that were configured, and those discovered. */

@@ -1,6 +1,6 @@
 "use strict";
 
-const { statSync } = require("node:fs");
+const { statSync } = require("../builtins").fs;
 const { BanderaError, messageOf } = require("../errors");
 const { Ruleset } = require("../evaluation/ruleset");
 const { isObject } = require("../evaluation/values");

@@ -1,6 +1,6 @@
 "use strict";
 
-const { readFileSync, statSync } = require("node:fs");
+const { readFileSync, statSync } = require("../builtins").fs;
 
 const MEBIBYTES_MAX = 256;
 

@@ -1,7 +1,8 @@
 "use strict";
 
-const { PassThrough } = require("node:stream");
-const { constants, createGunzip } = require("node:zlib");
+const { PassThrough } = require("../builtins").stream;
+const { constants, createGunzip } = require("../builtins").zlib;
+const { Stopwatch } = require("../clock");
 const { BanderaError } = require("../errors");
 const { after } = require("../timers");
 const { EventParser } = require("./parser");
@@ -12,18 +13,42 @@ const SILENCE_MAX = 5000;
 /** Nodes that send no `hello` and no heartbeats send a comment every 10 to 20 seconds. */
 const SILENCE_MAX_WITHOUT_HEARTBEATS = 25_000;
 
+/** The end of a stream through no fault of its node. */
+class Abandoned extends BanderaError {}
+
 /** One request for the events of a node. */
 class Stream {
   /** The token that opened the stream. Its acknowledgements need the same one. */
   token = "";
+  /** The age of the last sign of life. */
+  heard = new Stopwatch();
+  #silenceMax = SILENCE_MAX;
+  /** Until the first update, bytes count as life, because a snapshot can be slow. */
+  #needsEvents = false;
   #abort = new AbortController();
   /** @type {NodeJS.Timeout | undefined} */
   #watchdog;
-  #chunks = 0;
+  #agent;
+  #isClosed = false;
 
-  /** @param {string} url */
-  constructor(url) {
+  /** @param {string} url @param {import("node:http").Agent} [agent] A standby, which ends with the stream. */
+  constructor(url, agent) {
     this.url = url;
+    this.#agent = agent;
+  }
+
+  get isOnStandby() {
+    return this.#agent !== undefined;
+  }
+
+  /** Closes the stream if it was silent for too long, and returns whether it is open. */
+  check() {
+    if (this.#isClosed) return false;
+    const { elapsed } = this.heard;
+    // Only a process that did not run notices so late.
+    if (elapsed >= this.#silenceMax + SILENCE_MAX) this.abandon();
+    else if (elapsed >= this.#silenceMax) this.close(new BanderaError("timedOut", `silent for ${this.#silenceMax} ms`));
+    return !this.#isClosed;
   }
 
   /**
@@ -42,10 +67,12 @@ class Stream {
     try {
       for await (const bytes of await this.#open(transport, eventId)) {
         for (const event of parser.parse(bytes)) {
+          this.#hear();
           if (signal.aborted) throw signal.reason;
-          if (isFirst && event.name !== "hello") this.#expectBytes(SILENCE_MAX_WITHOUT_HEARTBEATS);
+          if (isFirst && event.name !== "hello") this.#silenceMax = SILENCE_MAX_WITHOUT_HEARTBEATS;
           isFirst = false;
           const message = receiver.receive(event);
+          this.#needsEvents ||= message?.type === "update" && this.#silenceMax === SILENCE_MAX;
           if (message) onMessage(message);
         }
       }
@@ -55,8 +82,14 @@ class Stream {
   }
 
   close(reason = new BanderaError("shutDown", "the stream is closed")) {
+    this.#isClosed = true;
     clearTimeout(this.#watchdog);
     this.#abort.abort(reason);
+    this.#agent?.destroy();
+  }
+
+  abandon() {
+    this.close(new Abandoned("unavailable", "the client has given up the stream"));
   }
 
   /**
@@ -66,35 +99,32 @@ class Stream {
   async #open(transport, eventId) {
     const { signal } = this.#abort;
     const timedOut = () => this.close(new BanderaError("unavailable", `no answer within ${CONNECT_TIMEOUT} ms`));
-    this.#watchdog = after(CONNECT_TIMEOUT, timedOut);
+    this.#watchdog = after(CONNECT_TIMEOUT, () => this.check() && timedOut());
     this.token = await transport.tokens.renew(signal);
-    const response = await transport.openEvents(this.url, { token: this.token, eventId, signal });
-    this.#expectBytes(SILENCE_MAX);
+    const response = await transport.openEvents(this.url, { token: this.token, eventId, signal, agent: this.#agent });
+    this.#hear();
+    this.#watch();
+    if (signal.aborted) throw signal.reason;
 
     const isCompressed = response.headers["content-encoding"] === "gzip";
     const body = isCompressed ? createGunzip({ finishFlush: constants.Z_SYNC_FLUSH }) : new PassThrough();
     // Unlike `pipeline`, this delivers the events that arrived before the connection broke.
     response.pipe(body, { end: false });
     response.on("close", () => body.end());
-    response.on("data", () => {
-      this.#chunks++;
-      this.#watchdog?.refresh();
-    });
+    response.on("data", () => this.#needsEvents || this.#hear());
     signal.addEventListener("abort", () => body.on("error", () => {}).destroy(signal.reason), { once: true });
     return body;
   }
 
-  /** @param {number} silenceMax */
-  #expectBytes(silenceMax) {
+  /** Bytes that have waited in the socket of a frozen process prove nothing, so they cannot end a silence. */
+  #hear() {
+    if (this.check()) this.heard = new Stopwatch();
+  }
+
+  #watch() {
     clearTimeout(this.#watchdog);
-    this.#watchdog = after(silenceMax, () => {
-      // If the program has blocked the event loop, bytes may be waiting. An immediate runs after they were read.
-      const chunks = this.#chunks;
-      setImmediate(() => {
-        if (this.#chunks === chunks) this.close(new BanderaError("timedOut", `silent for ${silenceMax} ms`));
-      });
-    });
+    if (this.check()) this.#watchdog = after(this.#silenceMax - this.heard.elapsed, () => this.#watch());
   }
 }
 
-module.exports = { Stream };
+module.exports = { Abandoned, SILENCE_MAX, Stream };

@@ -1,7 +1,8 @@
 "use strict";
 
-const { isMap } = require("node:util").types;
-const { exceeds, normalize } = require("../evaluation/values");
+const { toJSON } = require("../evaluation/context");
+const { exceeds } = require("../evaluation/values");
+const { byteLength } = require("../utf8");
 const { isReportable, shorten } = require("./counts");
 
 /** @typedef {import("../evaluation/evaluation").Evaluation} Evaluation */
@@ -66,7 +67,7 @@ class RawEvents {
     }
     if (batch.rows.size + this.#taken.rows >= ROWS_MAX) return void batch.dropped++;
     const head = JSON.stringify(members).slice(0, -1) + (metadata === undefined ? "" : metadataMember(metadata));
-    const bytes = batch.bytes + Buffer.byteLength(head) + TAIL_BYTES;
+    const bytes = batch.bytes + byteLength(head) + TAIL_BYTES;
     if (bytes + this.#taken.bytes > BYTES_MAX) return void batch.dropped++;
     batch.rows.set(key, { head, time, count: 1 });
     batch.bytes = bytes;
@@ -110,21 +111,11 @@ function part(text) {
 /** @type {(metadata: unknown) => string} Returns no text for metadata that a node would not keep. */
 function metadataMember(metadata) {
   try {
-    const text = JSON.stringify(toJSON(metadata, 0));
+    const text = JSON.stringify(toJSON(metadata, METADATA_DEPTH_MAX));
     return text.startsWith("{") && !exceeds(text, METADATA_BYTES_MAX) ? `,"metadata":${text}` : "";
   } catch {
     return "";
   }
-}
-
-/** @type {(native: unknown, depth: number) => unknown} Converts a value as in a context, or throws. */
-function toJSON(native, depth) {
-  const value = native === null ? null : normalize(native);
-  if (typeof value !== "object" || value === null) return value;
-  if (depth === METADATA_DEPTH_MAX) throw new RangeError("the metadata is too deep");
-  if (Array.isArray(value)) return value.map((element) => toJSON(element, depth + 1));
-  const members = isMap(value) ? [...value] : Object.entries(value);
-  return Object.fromEntries(members.map(([name, member]) => [normalize(String(name)), toJSON(member, depth + 1)]));
 }
 
 module.exports = { RawEvents };

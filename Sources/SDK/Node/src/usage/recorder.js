@@ -3,6 +3,7 @@
 const { BanderaError } = require("../errors");
 const { UsageCounts, isReportable } = require("./counts");
 const { BUILT_IN_EVENTS, toThousandths } = require("./events");
+const { Failures } = require("./failures");
 const { Observations } = require("./observations");
 const { RawEvents } = require("./raw-events");
 
@@ -10,7 +11,14 @@ const { RawEvents } = require("./raw-events");
 /** @typedef {import("../evaluation/outcome").Outcome} Outcome */
 /** @typedef {import("../evaluation/phase").Phase} Phase */
 /** @typedef {import("../flags").TrackedEvent} TrackedEvent */
-/** @typedef {{ start?: number, dropped: number, usage: UsageCounts, observations: Observations }} Batch */
+/**
+ * @typedef {object} Batch
+ * @property {number} [start]
+ * @property {number} dropped
+ * @property {UsageCounts} usage
+ * @property {Observations} observations
+ * @property {Failures} failures
+ */
 
 /** An error of a user who takes part in the phase. */
 const ELIGIBLE_ERROR = "$eligible_error";
@@ -53,6 +61,12 @@ class UsageRecorder {
     if (!this.raw.isCollecting) return;
     const phase = exposure?.arm === undefined ? undefined : flag.phase?.id;
     this.raw.add({ name: "evaluation", flag: flag.key, variant: outcome.variant, phase }, evaluation);
+  }
+
+  /** @param {string} key @param {Evaluation} evaluation @param {string} code */
+  failed(key, evaluation, code) {
+    this.batch.start ??= evaluation.time;
+    this.batch.failures.add(key, code);
   }
 
   /** @param {TrackedEvent} event @param {Evaluation} evaluation */
@@ -146,7 +160,9 @@ class UsageRecorder {
 
 /** @returns {Batch} */
 function newBatch() {
-  return { start: undefined, dropped: 0, usage: new UsageCounts(), observations: new Observations() };
+  return {
+    start: undefined, dropped: 0, usage: new UsageCounts(), observations: new Observations(), failures: new Failures(),
+  };
 }
 
 module.exports = { UsageRecorder };

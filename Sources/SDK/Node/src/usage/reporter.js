@@ -1,14 +1,17 @@
 "use strict";
 
+const { randomUUID } = require("../builtins").crypto;
 const { backoff } = require("../connection/backoff");
-const { errorOf, toBanderaError } = require("../connection/transport");
-const { BanderaError } = require("../errors");
+const { errorOf, isTransient, toBanderaError } = require("../connection/protocol");
+const { BanderaError, closed } = require("../errors");
 const { after, within } = require("../timers");
 const { Lane } = require("./lane");
-const { toRawReports, toReports } = require("./reports");
+const { committing, toRawReports, toReports } = require("./reports");
+const { Uncommitted } = require("./uncommitted");
 
 const TICK = 500;
 const INTERVAL = 5000;
+const REPETITIONS_IN_FLIGHT = 4;
 
 /**
  * Sends the recorder's batches, one report at a time.
@@ -23,9 +26,14 @@ class Reporter {
   #transport;
   #connection;
   #notifier;
+  #identify;
   #timer;
-  #counts = new Lane(() => !this.#recorder.isEmpty, () => this.#send(toReports(this.#recorder.take())));
+  #counts = new Lane(() => !this.#recorder.isEmpty, () => this.#send(toReports(this.#recorder.take(), this.#identify)));
   #raw = new Lane(() => this.#recorder.raw.isSendable, () => this.#sendRaw());
+  #uncommitted = new Uncommitted();
+  #repetitions = new Lane(() => !this.#uncommitted.isEmpty, () => this.#repeat());
+  /** The number of flushes that are not done. Meanwhile, reports wait for their commit. */
+  #flushes = 0;
   #hasAnswer = false;
   /** Whether a flush has timed out since the last report was delivered. */
   #isStuck = false;
@@ -37,20 +45,22 @@ class Reporter {
   /**
    * @param {import("./recorder").UsageRecorder} recorder
    * @param {Pick<import("../connection/transport").Transport, "post">} transport
-   * @param {{ urls: string[] }} connection
+   * @param {{ urls: string[], isQuiet: boolean }} connection
    * @param {import("../notifier").Notifier} notifier
+   * @param {string | undefined} application
    */
-  constructor(recorder, transport, connection, notifier) {
+  constructor(recorder, transport, connection, notifier, application) {
     this.#recorder = recorder;
     this.#transport = transport;
     this.#connection = connection;
     this.#notifier = notifier;
+    this.#identify = () => ({ id: randomUUID(), application });
     this.#timer = setInterval(() => this.#tick(), TICK).unref();
   }
 
-  /** Whether something is unsent, and no flush has waited for it in vain. */
+  /** Whether something is unsent or uncommitted, and no flush has waited for it in vain. */
   get hasNews() {
-    return !this.#isStuck && (this.#counts.hasNews || this.#raw.hasNews);
+    return !this.#isStuck && (this.#counts.hasNews || this.#raw.hasNews || this.#repetitions.hasNews);
   }
 
   /** @param {number} timeout */
@@ -78,19 +88,30 @@ class Reporter {
     const { batch: { observations, usage }, raw } = this.#recorder;
     // Raw events wait for the first response.
     const isUrgent = !observations.isEmpty || usage.isHalfFull || (raw.isFilling && !this.#hasAnswer);
-    this.#counts.sendAfter(isUrgent ? 0 : INTERVAL);
-    this.#raw.sendAfter(raw.isFilling ? 0 : INTERVAL);
+    const interval = this.#connection.isQuiet ? Infinity : INTERVAL;
+    this.#counts.sendAfter(isUrgent ? 0 : interval);
+    this.#raw.sendAfter(raw.isFilling ? 0 : interval);
+    this.#uncommitted.prune();
   }
 
-  /** The response to the counts says whether to send the raw events. */
+  /** The response to the counts says whether to send the raw events. Either can have a periodic report in flight. */
   async #sendAll() {
-    const rejection = await this.#counts.sendAll();
-    return (await this.#raw.sendAll()) ?? rejection;
+    this.#flushes++;
+    // These must not grow too old while the others look for a node.
+    const early = this.#repetitions.sendAll();
+    const rejections = [await this.#counts.sendAll(), await this.#raw.sendAll(), await this.#repetitions.sendAll()];
+    this.#flushes--;
+    return rejections.find(Boolean) ?? early;
+  }
+
+  async #repeat() {
+    const queue = this.#uncommitted.take().values();
+    return (await Promise.all(Array.from({ length: REPETITIONS_IN_FLIGHT }, () => this.#send(queue)))).find(Boolean);
   }
 
   #sendRaw() {
     const { raw } = this.#recorder;
-    return this.#send(toRawReports(raw.take())).finally(() => raw.release());
+    return this.#send(toRawReports(raw.take(), this.#identify)).finally(() => raw.release());
   }
 
   /** @param {Iterable<import("./reports").Report>} reports */
@@ -104,7 +125,7 @@ class Reporter {
   }
 
   /**
-   * Sends a report, unchanged and to each node in turn, until one accepts or rejects it.
+   * Sends a report, with the same ID and to each node in turn, until one accepts or rejects it.
    *
    * @param {import("./reports").Report} report
    */
@@ -113,8 +134,14 @@ class Reporter {
       if (report.isRaw && !this.#recorder.raw.isKept) return undefined;
       const { urls } = this.#connection;
       const url = urls[failures % urls.length];
-      const answer = await this.#transport.post(url, "reports", report.body).catch(toBanderaError);
-      if (!(answer instanceof BanderaError) && !isTransient(answer.status)) return this.#settle(report, url, answer);
+      const commits = this.#flushes > 0;
+      const body = commits ? committing(report) : report.body;
+      const answer = await this.#transport.post(url, "reports", body).catch(toBanderaError);
+      if (!(answer instanceof BanderaError) && !isTransient(answer.status)) {
+        const rejection = this.#settle(report, url, answer);
+        if (!rejection && !commits) this.#uncommitted.add({ ...report, events: 0, isAccepted: true });
+        return rejection;
+      }
       this.#cause = `: ${url}: ${(answer instanceof BanderaError ? answer : errorOf(answer)).message}`;
       // The wish of one node does not delay the attempt at the next.
       const isRoundOver = (failures + 1) % urls.length === 0;
@@ -133,12 +160,13 @@ class Reporter {
    * @param {string} url
    * @param {import("../connection/transport").Answer} answer
    */
-  #settle({ events, isRaw }, url, answer) {
+  #settle({ events, isRaw, isAccepted }, url, answer) {
     const problem = isRaw ? "rejected raw events" : "rejected report";
     this.#hasAnswer = true;
     this.#isStuck = false;
     this.#cause = "";
     if (answer.status >= 200 && answer.status < 300) {
+      if (isAccepted) return undefined;
       this.#recorder.raw.setKept(answer.json?.keep_events === true);
       const dropped = !isRaw && Number.isSafeInteger(answer.json?.dropped) ? Math.max(answer.json.dropped, 0) : 0;
       this.#recorder.dropped += dropped;
@@ -152,15 +180,6 @@ class Reporter {
     this.#notifier.begin(problem, () => error);
     return error;
   }
-}
-
-/** @param {number} status */
-function isTransient(status) {
-  return status === 401 || status === 408 || status === 429 || status >= 500;
-}
-
-function closed() {
-  return new BanderaError("shutDown", "the client is closed");
 }
 
 module.exports = { Reporter };

@@ -1,6 +1,6 @@
 "use strict";
 
-const { randomUUID } = require("node:crypto");
+const { byteLength } = require("../utf8");
 const { BUILT_IN_EVENTS } = require("./events");
 
 /**
@@ -8,8 +8,10 @@ const { BUILT_IN_EVENTS } = require("./events");
  * @property {string} body
  * @property {number} events The number of evaluations and events in its usage.
  * @property {boolean} [isRaw] Whether it has raw events, and nothing else.
+ * @property {boolean} [isAccepted] Whether a node has accepted it before.
  */
-/** @typedef {"usage" | "users" | "observations"} Member */
+/** @typedef {"usage" | "users" | "observations" | "failures"} Member */
+/** @typedef {() => { id: string, application?: string }} Identify Returns the first members of a new report. */
 
 /** The members that are not lists need less than the last KiB. */
 const BYTES_MAX = 2 ** 20 - 1024;
@@ -22,15 +24,15 @@ const COUNTS = ["evaluations", ...[...BUILT_IN_EVENTS.values()].map(({ count }) 
 /**
  * Yields the reports of a batch. Each is serialized when it is asked for, so the event loop is never held for long.
  *
- * @param {import("./recorder").Batch} batch
+ * @param {import("./recorder").Batch} batch @param {Identify} identify
  * @returns {Generator<Report>}
  */
-function* toReports(batch) {
-  let draft = new Draft(batch.start, batch.dropped);
+function* toReports(batch, identify) {
+  let draft = new Draft({ ...identify(), start: batch.start, dropped: batch.dropped });
   for (const [member, row] of rowsOf(batch)) {
     if (draft.add(member, row)) continue;
     yield draft.finish();
-    draft = new Draft(batch.start, 0);
+    draft = new Draft({ ...identify(), start: batch.start, dropped: 0 });
     draft.add(member, row);
   }
   yield draft.finish();
@@ -39,21 +41,21 @@ function* toReports(batch) {
 /**
  * Yields the reports of raw events.
  *
- * @param {import("./raw-events").RawBatch} batch
+ * @param {import("./raw-events").RawBatch} batch @param {Identify} identify
  * @returns {Generator<Report>}
  */
-function* toRawReports({ rows, dropped }) {
+function* toRawReports({ rows, dropped }, identify) {
   /** @type {string[]} */
   let texts = [];
   let bytes = 0;
   const finish = () => {
-    const body = `{"id":"${randomUUID()}","events_dropped":${dropped},"events":[${texts.join()}]}`;
+    const body = `${JSON.stringify(identify()).slice(0, -1)},"events_dropped":${dropped},"events":[${texts.join()}]}`;
     [texts, bytes, dropped] = [[], 0, 0];
     return { body, events: 0, isRaw: true };
   };
   for (const { head, time, count } of rows.values()) {
     const text = `${head},"time":${time},"count":${count}}`;
-    const size = Buffer.byteLength(text) + 1;
+    const size = byteLength(text) + 1;
     if (bytes + size > BYTES_MAX || texts.length === ROWS_MAX) yield finish();
     texts.push(text);
     bytes += size;
@@ -67,9 +69,10 @@ function* toRawReports({ rows, dropped }) {
  * @param {import("./recorder").Batch} batch
  * @returns {Generator<[Member, object]>}
  */
-function* rowsOf({ usage, observations }) {
+function* rowsOf({ usage, observations, failures }) {
   for (const row of observations.losses) yield ["observations", row];
   for (const row of observations.rows) yield ["observations", row];
+  for (const row of failures.rows) yield ["failures", row];
   for (const row of usage.rows) yield ["usage", row];
   for (const { flag, variant, keys } of usage.variants) {
     const all = [...keys];
@@ -82,16 +85,16 @@ function* rowsOf({ usage, observations }) {
 /** A report that is being filled. */
 class Draft {
   /** @type {Record<Member, string[]>} */
-  #lists = { usage: [], users: [], observations: [] };
+  #lists = { usage: [], users: [], observations: [], failures: [] };
   #head;
   #bytes = 0;
   #rows = 0;
   #keys = 0;
   #events = 0;
 
-  /** @param {number | undefined} start @param {number} dropped */
-  constructor(start, dropped) {
-    this.#head = JSON.stringify({ id: randomUUID(), start, dropped });
+  /** @param {object} head The members that are not lists. */
+  constructor(head) {
+    this.#head = JSON.stringify(head);
   }
 
   /**
@@ -101,7 +104,7 @@ class Draft {
    */
   add(member, row) {
     const text = JSON.stringify(row);
-    const bytes = this.#bytes + Buffer.byteLength(text) + 1;
+    const bytes = this.#bytes + byteLength(text) + 1;
     const keys = this.#keys + (row.keys?.length ?? 0);
     if (bytes > BYTES_MAX || keys > KEYS_MAX || this.#rows === ROWS_MAX) return false;
     this.#lists[member].push(text);
@@ -119,4 +122,9 @@ class Draft {
   }
 }
 
-module.exports = { toRawReports, toReports };
+/** @type {(report: Report) => string} Returns a body that a node answers only when the report is committed. */
+function committing({ body }) {
+  return `${body.slice(0, -1)},"wait_for_commit":true}`;
+}
+
+module.exports = { committing, toRawReports, toReports };

@@ -1,0 +1,6 @@
+"use strict";
+
+const { BanderaError } = require("../errors");
+const { EdgeClient } = require("./client");
+
+module.exports = { BanderaError, EdgeClient };
