@@ -59,10 +59,11 @@ type view struct {
 	calmUntil    time.Time     // Routine requests wait so long after a failover.
 
 	node     Node
-	urls     []string // The best first.
-	causes   string   // Why no node has answered.
-	refusal  *Error   // Why waiting for a node cannot help, or nil.
-	isCutOff bool     // Whether all nodes were tried, and the best one is cut off.
+	urls     []string  // The best first.
+	causes   string    // Why no node has answered.
+	refusal  *Error    // Why waiting for a node cannot help, or nil.
+	isCutOff bool      // Whether all nodes were tried, and the best one is cut off.
+	triedAt  time.Time // Of the oldest failure that refusal and isCutOff rest on, or zero.
 	isClosed bool
 
 	superseded chan struct{} // Closed when there is a newer view.
@@ -100,8 +101,11 @@ func (v *view) isCurrent() bool {
 	return v.state == StateLive && (v.staleAfter == 0 || v.isInSync && transport.Age(v.heardAt) < transport.SilenceMax)
 }
 
-// isHopeless reports whether the nodes' responses rule out live flags for now.
-func (v *view) isHopeless() bool {
+// isHopeless reports whether the nodes' responses since a time rule out live flags for now.
+func (v *view) isHopeless(since time.Time) bool {
+	if !v.triedAt.IsZero() && v.triedAt.Before(since) {
+		return false
+	}
 	return !v.isClosed && v.stateNow() != StateLive && (v.refusal != nil || v.isCutOff && v.ruleset != nil)
 }
 

@@ -2,8 +2,10 @@ package bandera
 
 import (
 	"errors"
+	"net/http"
 	"sort"
 	"strings"
+	"time"
 
 	"bandera.example/sdk/internal/transport"
 )
@@ -14,6 +16,7 @@ const causesMax = 3
 // no I/O.
 type trouble struct {
 	failures map[string]*Error // By URL.
+	failedAt map[string]time.Time
 	// answer is the last failure in which a node has answered. It says more than any other.
 	answer *Error
 }
@@ -22,9 +25,9 @@ type trouble struct {
 // at once, and that no node is reachable after all were tried.
 func (t *trouble) add(url string, failure *Error, urls []string) *Error {
 	if t.failures == nil {
-		t.failures = map[string]*Error{}
+		t.failures, t.failedAt = map[string]*Error{}, map[string]time.Time{}
 	}
-	t.failures[url] = failure
+	t.failures[url], t.failedAt[url] = failure, time.Now()
 	switch {
 	case failure.Code != ErrUnavailable:
 		t.answer = failure
@@ -54,14 +57,26 @@ func (t *trouble) isTokenRefused(urls []string) bool {
 	return true
 }
 
-// isCutOff reports whether all URLs were tried, and one is cut off.
+// isCutOff reports whether all URLs were tried, and one is cut off. Such a node says so in its
+// stream, or refuses to resume one with 503.
 func (t *trouble) isCutOff(urls []string) bool {
 	for _, url := range urls {
-		if failure := t.failures[url]; failure != nil && errors.Is(failure, errCutOff) {
+		failure := t.failures[url]
+		if failure != nil && (errors.Is(failure, errCutOff) || transport.StatusOf(failure) == http.StatusServiceUnavailable) {
 			return t.hasTried(urls)
 		}
 	}
 	return false
+}
+
+// oldestFailure returns the earliest of the URLs' last failures, or zero.
+func (t *trouble) oldestFailure(urls []string) (oldest time.Time) {
+	for _, url := range urls {
+		if at, ok := t.failedAt[url]; ok && (oldest.IsZero() || at.Before(oldest)) {
+			oldest = at
+		}
+	}
+	return oldest
 }
 
 func (t *trouble) causes() string {

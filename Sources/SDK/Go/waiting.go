@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 )
 
 // WaitUntilReady waits until the client is live on a stream that was heard within five seconds, for
@@ -17,12 +18,13 @@ func (c *Client) WaitUntilReady(ctx context.Context) (State, error) {
 	if c.view.Load().isCurrent() {
 		return StateLive, nil
 	}
+	began := time.Now()
 	c.hurry(ctx)
-	v, err := c.wait(ctx, "the client has no flags", func(v *view) bool { return v.isCurrent() || v.isHopeless() })
+	v, err := c.wait(ctx, "the client has no flags", func(v *view) bool { return v.isCurrent() || v.isHopeless(began) })
 	switch {
 	case v.ruleset != nil && (err == nil || errors.Is(err, context.DeadlineExceeded)):
 		return v.stateNow(), nil
-	case err == nil:
+	case err == nil, v.refusal != nil && errors.Is(err, context.DeadlineExceeded):
 		return v.stateNow(), v.refusal
 	default:
 		return v.stateNow(), err

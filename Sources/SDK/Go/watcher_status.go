@@ -16,11 +16,12 @@ func (w *watcher) describe(v *view) {
 	v.urls, v.causes, v.refusal = urls, w.trouble.causes(), w.trouble.refusal(urls)
 	if s == nil {
 		v.node, v.acknowledger, v.isInSync, v.isCutOff = Node{}, nil, false, w.trouble.isCutOff(urls)
+		v.triedAt = w.trouble.oldestFailure(urls)
 	} else {
 		// A move stays in sync while its new stream catches up.
 		v.isInSync = (v.isInSync || s.receiver.HasCommitted()) && !s.isCutOff
 		v.isCutOff = s.isCutOff && s.isProbed && w.trouble.hasTried(urls[1:])
-		v.refusal = nil
+		v.refusal, v.triedAt = nil, w.trouble.oldestFailure(urls[1:])
 	}
 	switch {
 	case w.isInSync():

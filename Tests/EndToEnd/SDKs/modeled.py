@@ -127,6 +127,8 @@ class ModeledHandler(Handler):
     def status(self, setting):
         """Waits while the server holds such requests."""
         with self.cluster.lock:
+            if self.settings[setting] == "hold":
+                self.record("held")
             self.cluster.lock.wait_for(lambda: self.settings[setting] != "hold")
             return self.settings[setting]
 

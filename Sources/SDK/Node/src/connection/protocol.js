@@ -14,10 +14,15 @@ const UNTRUSTED = /CERT|SELF_SIGNED|UNABLE_TO_VERIFY/;
 
 /** An answer after which the same request can succeed later. */
 class Busy extends BanderaError {
-  /** @param {string} message @param {number} retryAfter The milliseconds that the node has asked to wait, or 0. */
-  constructor(message, retryAfter) {
+  /**
+   * @param {string} message
+   * @param {number} retryAfter The milliseconds that the node has asked to wait, or 0.
+   * @param {number} status
+   */
+  constructor(message, retryAfter, status) {
     super("unavailable", message);
     this.retryAfter = retryAfter;
+    this.status = status;
   }
 }
 
@@ -70,7 +75,7 @@ function errorOf({ status, json, token, retryAfter }) {
   const message = `status ${status}${detail}`;
   if (status === 401 || status === 403) return new TokenRefused(message);
   if (status === 404) return new BanderaError("notFound", message);
-  if (status >= 500 || [408, 409, 429].includes(status)) return new Busy(message, retryAfter);
+  if (status >= 500 || [408, 409, 429].includes(status)) return new Busy(message, retryAfter, status);
   return new BanderaError("refused", message);
 }
 

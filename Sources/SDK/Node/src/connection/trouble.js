@@ -1,7 +1,7 @@
 "use strict";
 
 const { BanderaError } = require("../errors");
-const { TokenRefused } = require("./protocol");
+const { Busy, TokenRefused } = require("./protocol");
 
 /** The codes of failures that the same attempt would have again. */
 const REJECTIONS = new Set(["unauthorized", "refused", "notFound"]);
@@ -15,11 +15,20 @@ class CutOff extends BanderaError {
   }
 }
 
+/**
+ * A node that is cut off says so in its stream, or refuses to resume one with 503.
+ *
+ * @param {BanderaError} failure
+ */
+function isCutOff(failure) {
+  return failure instanceof CutOff || (failure instanceof Busy && failure.status === 503);
+}
+
 /** The failures since the client was last live. Decides which of them to tell. Performs no I/O. */
 class Trouble {
   /** @type {BanderaError | undefined} Set when all nodes were tried, and one has rejected the client. */
   rejection;
-  /** Whether all nodes were tried, and each is stale or refuses the client. */
+  /** Whether all nodes were tried, and one is stale or refuses the client. */
   isHopeless = false;
   /** Whether all nodes refuse the token. */
   isLockedOut = false;
@@ -50,7 +59,7 @@ class Trouble {
     const round = known.map((other) => this.#round.get(other));
     const areAllTried = !round.includes(undefined);
     this.rejection = areAllTried ? [...this.#failures.values()].find((one) => REJECTIONS.has(one.code)) : undefined;
-    this.isHopeless = round.every((one) => one && (REJECTIONS.has(one.code) || one instanceof CutOff));
+    this.isHopeless = areAllTried && round.some((one) => one && (REJECTIONS.has(one.code) || isCutOff(one)));
     this.isLockedOut = round.every((one) => one instanceof TokenRefused);
 
     const isNews = REJECTIONS.has(code)

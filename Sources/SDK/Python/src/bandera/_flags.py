@@ -39,7 +39,7 @@ class Flags(Getters):
         """Waits for current flags, and returns the state.
 
         Without an open stream that is up to date, the client connects now. If it has older flags, it returns their state at
-        the timeout, or as soon as every node is stale or refuses it.
+        the timeout, or as soon as every node was tried and one is stale or refuses it.
 
         Raises:
             TimedOutError: No node could be reached. The client keeps trying.

@@ -59,8 +59,8 @@ class Absence(NamedTuple):
     causes: str = ""
     refusal: Error | None = None
     """Set if every node has failed, and one of them refuses the client."""
-    have_all_answered: bool = False
-    """Whether every node is stale or refuses the client."""
+    is_hopeless: bool = False
+    """Whether every node has failed, and one of them is stale or refuses the client."""
     tried_at: float = -math.inf
     """The monotonic time since which every node was tried."""
 
@@ -236,7 +236,7 @@ class Store:
             raise ClosedError("the client is closed")
         if view.ruleset is not None:
             state = view.state
-            is_hopeless = is_final and absence.have_all_answered and state is not State.LIVE
+            is_hopeless = is_final and absence.is_hopeless and state is not State.LIVE
             return state if view.is_current or is_hopeless or is_late else None
         if absence.refusal and (is_final or is_late):
             # Raising one instance many times would grow its traceback.

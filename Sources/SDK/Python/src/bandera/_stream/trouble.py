@@ -54,7 +54,7 @@ class Trouble:
         return Absence(
             self._causes(),
             refusal=next((error for error in errors if isinstance(error, _REFUSALS)), None),
-            have_all_answered=all(isinstance(error, (CutOffError, *_REFUSALS)) for error in errors),
+            is_hopeless=any(isinstance(error, (CutOffError, *_REFUSALS)) for error in errors),
             tried_at=min(self._tried_at[url] for url in urls),
         )
 
