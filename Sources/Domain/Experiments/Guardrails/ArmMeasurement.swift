@@ -9,6 +9,9 @@ struct ArmMeasurement {
     private static let evaluationsForControl = 200
     /// The share of failed evaluations that counts as a mass failure, and their least number if all fail.
     private static let massFailure = (share: 0.2, errors: 5.0)
+    /// What a slice needs to explain a breach: its own p-value, the alpha at which the rest is well, and how many
+    /// times the rest's excess it has.
+    private static let explaining = (pValue: 0.001, restAlpha: 0.02, excessFactor: 10.0)
 
     let guardrail: Guardrail
     let position: Int
@@ -195,9 +198,12 @@ struct ArmMeasurement {
                 return result
             }
             // A breach in a part can leave everybody well without any slice.
-            guard breach.slice == nil || result.inputs?.pValue ?? 1 <= 0.001, excess(result) > 0,
-                !self.failing.contains(slice), case let rest = rest(0.02), rest.units > 0,
-                rest.status != .breached, 10 * excess(rest) <= excess(result)
+            guard breach.slice == nil || result.inputs?.pValue ?? 1 <= Self.explaining.pValue,
+                excess(result) > 0,
+                !self.failing.contains(slice), case let rest = rest(Self.explaining.restAlpha),
+                rest.units > 0,
+                rest.status != .breached,
+                Self.explaining.excessFactor * excess(rest) <= excess(result)
             else { continue }
             if result.status != .breached { result.proof = breach.inputs }
             return result.saying(.breached, nil)
