@@ -467,6 +467,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             Replica Service
             """
         ),
+        tests("SubscribersTests", "BanderaClientProtocol BanderaWire Flags Service Subscribers"),
         tests(
             "OperationsTests",
             """
@@ -520,7 +521,10 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             VirtualCluster
             """
         ),
-        tests("RelayTests", "BanderaCrypto ClusterTestKit Flags LocalCluster VirtualCluster"),
+        tests(
+            "RelayTests",
+            "BanderaCrypto ClusterTestKit Flags LocalCluster PropertyTestKit VirtualCluster"
+        ),
     ],
     "Tools": [
         tests(

@@ -22,7 +22,7 @@ check_shell_syntax() {
     local script
     for script in cluster/{up,test,build,fuzz,package,npm-package} cluster/lib/{*.sh,swiftc} \
         cluster/packaging/{setup,debian/p*} cluster/container/*.sh .ci/run proto/generate Tests/EndToEnd/*/{run,*.sh} \
-        Tests/SDK/*/{check,driver,service}; do
+        Tests/EndToEnd/SDKs/failover Tests/SDK/*/{check,driver,service} Tests/SDK/Go/crowd; do
         bash -n "$script"
     done
 }

@@ -22,13 +22,8 @@ extension SubscriberRoster {
             key.heardAt = Timestamp(milliseconds: 0)
             if groups[key] == nil, groups.count >= SubscriberLimits.groupRowsMax {
                 (row.application, row.sdk, row.token, row.region) = (UsageRow.others, "", "", "")
-                key = SubscriberStatus(
-                    application: "",
-                    isRelay: row.isRelay,
-                    state: row.state,
-                    heardAt: key.heardAt,
-                    count: 0
-                )
+                key = row
+                (key.heardAt, key.revision) = (Timestamp(milliseconds: 0), .zero)
             }
             // The first of a group has its lowest revision.
             if let group = groups[key] {

@@ -80,6 +80,7 @@ package final class Subscription: Sendable {
             sdk: self.identity.sdk,
             token: self.token,
             region: self.identity.region,
+            server: "",
             isRelay: self.isRelay.load(ordering: .relaxed),
             state: self.isLeaving.load(ordering: .relaxed)
                 ? .stopped : isSilent ? .silent : .connected,

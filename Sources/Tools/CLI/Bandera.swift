@@ -33,7 +33,8 @@ struct Bandera: AsyncParsableCommand {
                 name: "Measure",
                 subcommands: [
                     MetricsCommand.self, ExperimentCommand.self, EventsCommand.self,
-                    MetricCommand.self, UsageCommand.self, AlertCommand.self, OverviewCommand.self,
+                    MetricCommand.self, UsageCommand.self, AlertCommand.self,
+                    SubscriberCommand.self, OverviewCommand.self,
                     AuditCommand.self, HistoryCommand.self,
                 ]
             ),

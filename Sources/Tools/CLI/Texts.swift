@@ -4,6 +4,11 @@ internal import Declarative
 ///
 /// Messages of a single place are written there.
 enum Texts {
+    static func unreachableDuringRollback(_ node: UInt64, in region: String) -> String {
+        "node \(node) (\(Table.printable(region))) is unreachable; if it runs, "
+            + "clients that reach no other node still have the feature"
+    }
+
     /// The beginning of an error, such as `cannot create flag new_search`.
     static func cannot(_ action: String, _ object: String) -> String {
         "cannot \(action) \(object)"

@@ -226,6 +226,11 @@ extension VirtualCluster {
         self.ports.listeners[Self.host(of: id)] = try self.node(id).acceptor(on: self.runtime.loop)
     }
 
+    /// Deletes the data folder of a stopped node.
+    package func eraseDisk(of id: UInt64) throws {
+        try FileManager.default.removeItem(atPath: self.loadConfiguration(of: id).data)
+    }
+
     private func loadConfiguration(of id: UInt64) throws -> NodeConfiguration {
         try NodeConfiguration.load(
             path: "\(self.folder.path)/node-\(id).json",

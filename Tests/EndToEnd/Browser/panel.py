@@ -16,7 +16,7 @@ AWKWARD = "=1+1 \"'></textarea><img src=x data-injected> &amp;"
 SECTIONS = [
     "", "flags", "new-flag", "releases", "releases/new", "approvals", "alerts", "emergency", "plans", "companies", "segments",
     "playground", "analytics", "cluster", "report", "people", "audit", "branding", "organizations", "settings",
-    "experiments", "notifications", "platform", "events", "events/breakdown", "events/metrics",
+    "experiments", "notifications", "platform", "events", "events/breakdown", "events/metrics", "subscribers",
 ]
 # With the pages of objects that `cluster/up` creates.
 EXAMPLE_PAGES = [path for path in SECTIONS if path != "playground"] + [

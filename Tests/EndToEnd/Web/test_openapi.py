@@ -140,7 +140,7 @@ def visit_usage(call):
     sdk.read("reportUsage", "reportObservations", "publish", **staging)
     sdk("report", {"id": "first", "usage": [{"flag": "new_menu", "variant": "on", "counts": {"evaluations": 1}}]}, **staging)
     sdk("reportUsage", {"flags": [{"key": "new_menu", "counts": {"views": 1}}], "wait_for_commit": True}, **staging)
-    call.read("experiments", "metrics", **staging)
+    call.read("experiments", "metrics", "subscribers", "flagReads", **staging)
     call("queryUsage", resolution="hour", **{"from": START, "to": END}, **staging)
     call("breakdown", experiment=experiment, by="plan", **staging)
     call("stopExperiment", {}, **staging)

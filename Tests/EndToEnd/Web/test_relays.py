@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from cluster import wait_until
+from cluster import NodeClient, wait_until
 from events import Stream
 from keeping import Keeper
 from relayed import Relay, cluster_for_relays
@@ -95,10 +95,43 @@ def test_a_rollback_waits_for_every_subscriber_behind_a_chain(cluster, shop):
             assert sum(each["acknowledged"] for each in deliveries) == 3
             shop.create_flag("silent")
             wait_until(lambda: len(listed(shop)) == 2)
-            error = shop.run("flag emergency-rollback silent --wait 30s", status=5).stderr
+            error = shop.run("flag emergency-rollback silent --wait 5s", status=5).stderr
             assert "did not acknowledge" in error and first.name in error and second.name in error
             shop.create_flag("hurried")
-            assert f"{first.name} (PE)" in shop.run("flag emergency-rollback hurried --wait 1s", status=5).stderr
+            missed = json.loads(shop.run("flag emergency-rollback hurried --wait 1s -o json", status=5).stdout)["missed"]
+            assert sorted(each["region"] for each in missed if not each["relay"]) == ["CL", "CL", "PE"]
+
+
+@pytest.mark.parametrize("has_moved", [True, False])
+def test_a_renewed_token_costs_no_request(cluster, shop, has_moved):
+    def tokens():
+        return [each["token"] for each in shop.json("subscriber list")["subscribers"] if each["state"] == "connected"]
+
+    def evaluate_until(condition):
+        def step():
+            assert relay.evaluate().status_code == 200
+            return condition()
+
+        wait_until(step, 60)
+
+    with Relay(cluster, shop, 1) as relay:
+        token = {"id": "renewed", "role": "server_sdk", "environment": "production"}
+        (relay.folder / "next").write_text(shop.operator.change("POST", f"{shop.path}/tokens", token)["secret"])
+        (relay.folder / "next").replace(relay.folder / "token")
+        evaluate_until(lambda: not has_moved or tokens() == ["renewed"])
+        shop.operator.delete(f"{shop.path}/tokens/{relay.token_id}").raise_for_status()
+        evaluate_until(lambda: tokens() == ["renewed"])
+        shop.change_flag("shop", enabled=False)
+        evaluate_until(lambda: relay.evaluate().json()["value"] is False)
+        assert "refuses the relay" not in (relay.folder / "log").read_text()
+
+
+def test_a_new_token_works_at_once_behind_a_chain(cluster, shop):
+    with Relay(cluster, shop, 1, "PE") as first, Relay(cluster, shop, 2, upstream=[first]) as second:
+        for number in range(20):
+            token = {"id": f"new-{number}", "role": "server_sdk", "environment": "production"}
+            client = NodeClient(shop.operator.change("POST", f"{shop.path}/tokens", token)["secret"], second.web)
+            assert second.evaluate(client=client).status_code == 200
 
 
 @pytest.mark.parametrize(

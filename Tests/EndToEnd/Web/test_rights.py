@@ -28,6 +28,8 @@ LEAST = {
     "Flags/Watch": "server_sdk",
     "Flags/History": "viewer",
     "Relays/List": "viewer",
+    "Subscribers/List": "viewer",
+    "Subscribers/Exchange": None,
     "Events/List": "viewer",
     "Events/Export": "viewer",
     "Events/Breakdown": "viewer",

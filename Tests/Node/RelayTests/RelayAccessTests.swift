@@ -66,6 +66,18 @@ import VirtualCluster
         #expect(try app.evaluate().status == 503)
     }
 
+    @Test func theRefusalOfAnotherClusterIsNoRevocation() throws {
+        let shop = try Shop()
+        let relay = try shop.sidecar()
+        try shop.cluster.stop(1)
+        try shop.cluster.eraseDisk(of: 1)
+        try shop.cluster.start(1)
+        shop.cluster.advance(by: .seconds(20))
+        #expect(try shop.app.evaluate().status == 401)
+        #expect(try shop.app.via(relay).evaluate().status == 200)
+        #expect(try relay.readiness() == "stale")
+    }
+
     @Test func aRelayDeletesTheFlagsOfARemovedOrganization() throws {
         let shop = try Shop()
         let relay = try shop.sidecar()

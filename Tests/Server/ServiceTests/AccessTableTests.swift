@@ -22,7 +22,8 @@ struct AccessTableTests {
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
             .compareEnvironments, .changeSets, .inbox, .exportFile, .clusterHealth, .previewRelease,
             .rawEvents, .exportEvents, .breakdown, .eventSettings, .savedMetrics, .budget,
-            .relays, .syncRelay, .forwardUsage,
+            .relays, .syncRelay, .forwardUsage, .subscribers, .flagReads, .reportRoster,
+            .forwardAcknowledgement,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
         let developer = viewer.union([
@@ -40,7 +41,8 @@ struct AccessTableTests {
             .serverSDK: everybody.union(
                 [
                     .getFlag, .listFlags, .staleFlags, .segments, .rules, .watch, .reportUsage,
-                    .compareEnvironments, .exportFile, .syncRelay, .forwardUsage,
+                    .compareEnvironments, .exportFile, .syncRelay, .forwardUsage, .reportRoster,
+                    .forwardAcknowledgement,
                 ]
             ),
             .viewer: viewer,
@@ -312,6 +314,28 @@ struct AccessTableTests {
         case .topology: TopologyRequest().encode()
         case .relays: RelaysRequest(organization: organization).encode()
         case .syncRelay: RelaySyncRequest(environment: environment).encode()
+        case .subscribers: SubscribersRequest(environment: environment).encode()
+        case .flagReads: FlagReadsRequest(environment: environment).encode()
+        case .reportRoster:
+            SubscriberRoster(
+                environment: environment,
+                id: "1",
+                sequence: 1,
+                membership: 1,
+                node: 0,
+                server: "",
+                revision: .zero,
+                madeAt: Timestamp(milliseconds: 0)
+            ).encode()
+        case .forwardAcknowledgement:
+            StreamAcknowledgement(
+                environment: environment,
+                server: 1,
+                stream: 1,
+                owner: 1,
+                progress: WatchAcknowledgement(revision: .zero)
+            ).encode()
+        case .exchangeRosters: RosterExchange().encode()
         case .forwardUsage:
             RelayedUsage(environment: environment, sender: "token/acme/app").encode()
         case .administer: AdministerRequest(command: .transfer(to: nil)).encode()

@@ -219,6 +219,8 @@ struct RoleTableSamples {
                 )
             ]
         },
+        "subscriber list": { [.subscribers(SubscribersRequest(environment: $0))] },
+        "subscriber reads": { [.flagReads(FlagReadsRequest(environment: $0))] },
         "metrics": { [.metrics(MetricsRequest(environment: $0))] },
         "cluster top": { _ in [.status(StatusRequest())] },
         "overview": { [.overview(OverviewRequest(organization: $0.organization))] },

@@ -8,6 +8,7 @@ internal import Logging
 internal import Measurement
 internal import NIOCore
 internal import NIOPosix
+internal import PeerProtocol
 internal import Raft
 internal import RaftStorage
 internal import Relaying

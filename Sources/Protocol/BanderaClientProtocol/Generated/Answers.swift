@@ -806,16 +806,16 @@ extension SubscribersResponse: JSONAnswer {
 extension SubscriberStatus: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
-        if self.id != "" { json.member("id", self.id) }
+        json.member("id", self.id)
         json.member("application", self.application)
-        if self.host != "" { json.member("host", self.host) }
-        if self.sdk != "" { json.member("sdk", self.sdk) }
-        if self.token != "" { json.member("token", self.token) }
-        if self.region != "" { json.member("region", self.region) }
-        if self.server != "" { json.member("server", self.server) }
-        if self.isRelay { json.member("relay", self.isRelay) }
+        json.member("host", self.host)
+        json.member("sdk", self.sdk)
+        json.member("token", self.token)
+        json.member("region", self.region)
+        json.member("server", self.server)
+        json.member("relay", self.isRelay)
         json.member("state", self.state.rawValue)
-        if self.revision != .zero { json.member("revision", self.revision.rawValue) }
+        json.member("revision", self.revision.rawValue)
         json.member("heard_at", self.heardAt)
         json.member("count", self.count)
         json.endObject()

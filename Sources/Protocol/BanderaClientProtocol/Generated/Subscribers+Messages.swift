@@ -232,16 +232,16 @@ package struct SubscriberStatus: Hashable, Sendable {
     package var count: UInt32
 
     package init(
-        id: String = "",
+        id: String,
         application: String,
-        host: String = "",
-        sdk: String = "",
-        token: String = "",
-        region: String = "",
-        server: String = "",
-        isRelay: Bool = false,
+        host: String,
+        sdk: String,
+        token: String,
+        region: String,
+        server: String,
+        isRelay: Bool,
         state: SubscriberState,
-        revision: Revision = .zero,
+        revision: Revision,
         heardAt: Timestamp,
         count: UInt32
     ) {

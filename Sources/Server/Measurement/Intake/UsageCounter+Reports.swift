@@ -17,6 +17,7 @@ extension UsageCounter {
         // The evaluations of a batch, or parsing a long text, would delay the other calls of the event loop.
         let isLong = report.json?.count ?? 0 > MeasurementLimits.loopParsedBytesMax
         let isBatch = report.units.count + report.events.count > 1 || isLong
+        let isOfSDK = report.json != nil
         let parse = { @Sendable [report] () throws(Status) in
             try report.parsed(in: context.store, now: context.now)
         }
@@ -31,7 +32,15 @@ extension UsageCounter {
             }
             return try await context.compute(for: organization, count)
         }
-        let permit = try context.enter(self.waitingReports, for: organization)
+        guard let permit = try? context.enter(self.waitingReports, for: organization) else {
+            // A program that exits cannot repeat its last report; with an ID, a repetition does no harm.
+            if isOfSDK, report.client != 0 {
+                _ = try await context.compute(for: organization) { () throws(Status) in
+                    try self.add(report, from: sender, context.store, now: context.now)
+                }
+            }
+            throw .tooManyEvents
+        }
         let (results, committed) = AsyncStream.makeStream(of: Result<UsageReceipt, Status>.self)
         // The report counts even if its sender stops waiting.
         _ = try await context.host.runtime.shielded {

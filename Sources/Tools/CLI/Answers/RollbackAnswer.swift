@@ -18,6 +18,7 @@ struct RollbackAnswer: JSONAnswer {
             json.endObject()
         }
         json.member("deliveries", self.summary.deliveries)
+        json.members("missed", self.summary.reach?.subscribers ?? []) { $0.write(to: &$1) }
         json.members("missing", self.summary.missing) { node, json in
             json.beginObject()
             json.member("region", node.region)

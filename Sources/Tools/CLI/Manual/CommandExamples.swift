@@ -75,6 +75,8 @@ enum CommandExamples {
         + bandera flag archive dark_charts
         bandera flag delete dark_charts
         bandera flag emergency-rollback dark_mode --reason 'Text is unreadable'
+        bandera subscriber list
+        bandera subscriber reads new_search
         bandera alert list
         bandera alert acknowledge 42
         bandera flag reopen dark_mode

@@ -56,7 +56,11 @@ enum AlertRendering {
                 }
         )
         let done = WriteRendering.sentence(answer.change) + answer.change.effects.lines
-        return Document(text: "\(done)\n\(table.text)", json: answer)
+        var text = "\(done)\n\(table.text)"
+        if let reach = report.reach, !reach.subscribers.isEmpty {
+            text += "\n\nNot reached:\n" + SubscriberRendering.text(reach, rowsMax: 20)
+        }
+        return Document(text: text, json: answer)
     }
 
     /// The stored message of a failed schedule has its time in UTC.

@@ -94,7 +94,10 @@ enum UsageRendering {
                     one.latencyMilliseconds.map { "\(DecimalText.text($0)) ms" },
                     one.userFeedbackScore.map(DecimalText.text),
                 ]
-                let names = [flag.flag.rawValue, one.variation, String(one.evaluations)]
+                let names = [
+                    flag.flag.rawValue, one.variation.isEmpty ? "(failed)" : one.variation,
+                    String(one.evaluations),
+                ]
                 rows.append(names + figures.map { $0 ?? "" } + adoption)
                 // They are of the flag, so they stand once.
                 adoption = ["", ""]

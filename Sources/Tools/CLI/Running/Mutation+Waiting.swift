@@ -1,12 +1,13 @@
 internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Flags
 
 extension Mutation {
-    /// Makes a rollback and waits until every node confirms that its clients received it.
+    /// Makes a rollback and waits until every subscriber has received it.
     ///
-    /// - Throws: if a node does not confirm within `limit`, after printing the answer.
+    /// - Throws: if a node or a subscriber does not confirm within `limit`, after printing the answer.
     func run(
         in session: ClusterSession,
         on terms: WriteTerms,
@@ -29,7 +30,7 @@ extension Mutation {
                 AlertRendering.document(RollbackAnswer(change: change, summary: summary))
             )
         }
-        var summary: DeliverySummary
+        let summary: DeliverySummary
         do throws(BanderaError) {
             summary = try await self.deliveries(
                 of: revision,
@@ -46,12 +47,8 @@ extension Mutation {
             return
         }
         answer(summary)
-        if !summary.isComplete || summary.warning != nil {
-            let request = RelaysRequest(
-                organization: environment.organization,
-                environment: environment.environment
-            )
-            summary.relays = (try? await session.client.call(request).relays) ?? []
+        for node in summary.missing where summary.reach?.downNodes.contains(node.id) == true {
+            StandardStreams.warn(Texts.unreachableDuringRollback(node.id, in: node.region))
         }
         if let warning = summary.warning { StandardStreams.warn(warning) }
         if let failure = summary.failure { throw failure }
@@ -72,7 +69,10 @@ extension Mutation {
             includeAcknowledged: true,
             atLeast: revision
         )
-        let end = ContinuousClock.now + limit
+        let lacking = SubscribersRequest(environment: environment, lacking: revision)
+        let start = ContinuousClock.now
+        var reach: SubscribersResponse?
+        var isListed = true
         // A role that can roll back can also read the list of nodes.
         var members: [TopologyNode]?
         var deliveries: [Alert.Delivery] = []
@@ -83,17 +83,35 @@ extension Mutation {
                 let alert = alerts.first { $0.id == revision }
                 deliveries = alert?.deliveries ?? deliveries
                 // The flag was not changed, so there is nothing to confirm.
-                if alert == nil, case .restoreFlag = self.command { members = [] }
+                if alert == nil, case .restoreFlag = self.command {
+                    (members, isListed) = ([], false)
+                }
+                if isListed { reach = try await session.client.call(lacking) }
             } catch {
                 guard error.code != .unauthorized else { throw error }
+                if error.reason == .formatLevel { (reach, isListed) = (nil, false) }
             }
             let summary = DeliverySummary(
                 revision: revision,
                 deliveries: deliveries,
-                members: members
+                members: members,
+                reach: reach
             )
-            guard !summary.isFinal, ContinuousClock.now < end else { return summary }
-            try? await Task.sleep(for: .milliseconds(50))
+            let elapsed = ContinuousClock.now - start
+            // A node that has restarted since never reports its measurement.
+            let isMeasured =
+                summary.isFinal
+                || isListed && elapsed > .milliseconds(Alert.Delivery.waitMilliseconds) * 1.2
+            if isMeasured && (!isListed || reach?.isComplete == true) || elapsed >= limit {
+                // The counts alone would miss the subscribers of a lost relay.
+                return isListed && reach == nil
+                    ? DeliverySummary(revision: revision, deliveries: deliveries, members: nil)
+                    : summary
+            }
+            // Each list asks all nodes.
+            try? await Task.sleep(
+                for: min(max(.milliseconds(50), elapsed / 4), .seconds(1), limit - elapsed)
+            )
         }
     }
 }

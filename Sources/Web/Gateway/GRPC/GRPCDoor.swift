@@ -44,7 +44,7 @@ package final class GRPCDoor {
 
     func received(_ message: GRPCMessage, of call: GRPCCall) throws(Status) {
         if let method = call.method?.served {
-            guard call.hasStarted else { return self.dispatch(message, to: method, of: call) }
+            guard call.hasStarted else { return self.start(message, to: method, of: call) }
             let step = try WatchStep(try message.content(encoding: call.encoding))
             guard case .acknowledgement(let progress) = step else { throw .notOneStart }
             // A watch that still waits for its revision has sent nothing that could be acknowledged.
@@ -82,13 +82,21 @@ package final class GRPCDoor {
         self.dispatch(nil, to: method, of: call)
     }
 
+    private func start(_ message: GRPCMessage, to method: ClientMethod, of call: GRPCCall) {
+        self.host?.collect()
+        guard let host = self.host, host.lacksToken(of: call),
+            message.bytes.count <= GatewayLimits.anonymousMessageBytesMax
+        else { return self.dispatch(message, to: method, of: call) }
+        call.hasStarted = true
+        host.catchUp(for: call) { self.dispatch(message, to: method, of: call) }
+    }
+
     /// - Parameter message: `nil` only to have the host count and refuse a stranger.
     private func dispatch(_ message: GRPCMessage?, to method: ClientMethod, of call: GRPCCall) {
         call.hasStarted = true
         switch self.backend {
         case .absent(let refusal): call.refuse(refusal())
         case .host(let host):
-            host.collect()
             host.dispatch(call, method: method.rawValue) { _ throws(Status) in
                 guard let message else { throw Status(code: .unauthenticated) }
                 let body = try message.content(encoding: call.encoding)

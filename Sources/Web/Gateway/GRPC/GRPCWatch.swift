@@ -26,7 +26,7 @@ final class GRPCWatch: WatchClient {
     var call: any ServiceCall { self.grpc }
     /// A client that has ended its request cannot acknowledge anything.
     var acknowledges: Bool { !self.stream.hasRequestEnded }
-    var sdk: String { self.grpc.request.sdk }
+    var identity: SubscriberIdentity { self.grpc.request.subscriber(at: self.grpc.clientAddress) }
 
     func prepare() throws(Status) {
         guard self.grpc.isOpen else { throw Status(code: .cancelled) }

@@ -5,6 +5,8 @@ internal import Service
 
 /// A door that serves some paths of the HTTP port, on one event loop.
 package protocol WebDoor {
+    /// Whether its callers show bearer tokens of the cluster; by default they do.
+    var takesTokens: Bool { get }
     /// Whether a path belongs to this door.
     func serves(_ path: [String]) -> Bool
     /// Answers a request, at once or later.
@@ -16,6 +18,7 @@ package protocol WebDoor {
 }
 
 extension WebDoor {
+    package var takesTokens: Bool { true }
     package func allowsOrigin(of request: WebRequest) -> Bool { false }
     package func cancelled(_ call: WebCall) {}
 }
@@ -65,7 +68,8 @@ package final class WebRouter: GatewayService {
             let isAllowed = door?.allowsOrigin(of: call.request) ?? false
             call.respond(CrossOrigin.preflight(call.request, isAllowed: isAllowed))
         } else if let door {
-            door.answer(call)
+            guard door.takesTokens, self.host.lacksToken(of: call) else { return door.answer(call) }
+            self.host.catchUp(for: call) { door.answer(call) }
         } else if call.request.address.path.isEmpty, call.request.verb == "GET",
             call.request.header("accept")?.contains("text/html") == true
         {

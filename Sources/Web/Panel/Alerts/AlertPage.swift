@@ -11,6 +11,8 @@ struct AlertPage: PanelPage {
     private let alert: Alert
     /// The nodes that have not reported; `nil` if this node cannot tell.
     private let missing: [TopologyNode]?
+    /// The subscribers that lack a rollback.
+    private let reach: SubscribersResponse?
     private let reason: String
     /// The flag as the rollback left it; `nil` if the history lacks it.
     private let flag: Flag?
@@ -27,6 +29,8 @@ struct AlertPage: PanelPage {
         self.missing = try? await context.ask(TopologyRequest()).nodes.filter {
             !alert.deliveries.map(\.node).contains($0.id)
         }
+        let lacking = SubscribersRequest(environment: alert.environment, lacking: alert.id)
+        self.reach = alert.kind.isRollback ? try? await context.ask(lacking) : nil
         let request = HistoryRequest(
             environment: alert.environment,
             key: alert.flag,
@@ -51,7 +55,7 @@ struct AlertPage: PanelPage {
             <div class="acts">\(if: self.store.flag(self.environment, self.alert.flag) != nil, history)
             \(self.words.acknowledgement)</div></section>
             \(self.notices(self.flag?.definition.inversionWarning.map { [$0] } ?? []))
-            \(if: self.alert.kind.isRollback, self.progress)
+            \(if: self.alert.kind.isRollback, self.progress)\(self.missed)
             """
     }
 
@@ -92,13 +96,22 @@ struct AlertPage: PanelPage {
         self.words.evidence.map { ". \($0)" } ?? "\(if: !self.reason.isEmpty, ": “\(self.reason)”")"
     }
 
+    private var missed: HTML {
+        guard let reach = self.reach, !reach.subscribers.isEmpty else { return "" }
+        let title = self.say("Not reached", "Sin alcanzar")
+        return
+            "<section id=\"missed\"><h2>\(title)</h2>\(SubscriberTable(context: self.context, response: reach).html)</section>"
+    }
+
     private var progress: HTML {
         let deliveries = self.alert.deliveries
         let (confirmed, all) = deliveries.reduce((0, 0)) {
             ($0.0 + Int($1.acknowledged), $0.1 + Int($1.watchers))
         }
         let time = self.format.whole(deliveries.map(\.milliseconds).max() ?? 0)
-        let isComplete = self.missing?.isEmpty == true && confirmed >= all
+        let isComplete =
+            self.missing?.isEmpty == true && confirmed >= all
+            && self.reach?.subscribers.contains(where: \.state.isAwaited) != true
         guard !isComplete || all > 0 else {
             let text = self.say(
                 "Every node has the rollback. Applications get it when they connect or ask.",

@@ -98,6 +98,7 @@ struct Snippet {
             \t"context"
             \t"fmt"
             \t"log"
+            \t"time"
 
             \tbandera "bandera.example/sdk"
             )
@@ -110,7 +111,9 @@ struct Snippet {
             \t\tlog.Fatal(err)
             \t}
             \tdefer flags.Close()
-            \tif _, err := flags.WaitUntilReady(context.Background()); err != nil {
+            \tctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+            \tdefer cancel()
+            \tif _, err := flags.WaitUntilReady(ctx); err != nil {
             \t\tlog.Fatal(err)
             \t}
             \tfmt.Println(flags.\(type)Value(\(self.key), bandera.EvaluationContext{TargetingKey: "user-1"}, \(fallback)))

@@ -7,7 +7,7 @@ enum PanelSection: String, CaseIterable, Sendable {
     case overview = ""
     case flags, releases, alerts, plans, companies, segments, playground, analytics, cluster
     case report, people, audit, branding, organizations, settings, search, emergency, experiments
-    case notifications, events, approvals
+    case notifications, events, approvals, subscribers
     case newFlag = "new-flag"
     /// Answers inputs: see `SuggestionRoute`.
     case suggestions
@@ -21,7 +21,8 @@ enum PanelSection: String, CaseIterable, Sendable {
         .overview, .flags, .releases, .approvals, .experiments, .alerts, .plans, .companies,
         .segments,
         .playground,
-        .analytics, .events, .cluster, .report, .people, .notifications, .audit, .branding,
+        .analytics, .events, .subscribers, .cluster, .report, .people, .notifications, .audit,
+        .branding,
         .organizations,
     ]
 
@@ -58,6 +59,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case (.events, 0): EventsPage.self
         case (.events, 1) where rest[0] == "breakdown": BreakdownPage.self
         case (.events, 1) where rest[0] == "metrics": SavedMetricsPage.self
+        case (.subscribers, 0): SubscribersPage.self
         case (.report, 0): ReportPage.self
         case (.cluster, 0): ClusterPage.self
         case (.cluster, 1): DrillReportPage.self
@@ -92,6 +94,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .releases, .approvals, .alerts: .releases(ReleasesRequest(environment: id))
         case .experiments: .experiments(ExperimentsRequest(environment: id))
         case .segments: .segments(SegmentsRequest(environment: id))
+        case .subscribers: .subscribers(SubscribersRequest(environment: id))
         case .analytics: .metrics(MetricsRequest(environment: id))
         case .events: .rawEvents(RawEventsRequest(environment: id))
         case .plans, .companies, .branding, .organizations:
@@ -126,6 +129,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .playground: (.person, say("Playground", "Simulador"))
         case .analytics: (.chart, say("Analytics", "Analítica"))
         case .events: (.clock, say("Events", "Eventos"))
+        case .subscribers: (.play, say("Subscribers", "Suscriptores"))
         case .cluster: (.nodes, say("Cluster", "Clúster"))
         case .platform: (.drill, say("Platform", "Plataforma"))
         case .report: (.page, say("Report", "Informe"))

@@ -14,6 +14,7 @@ struct FlagPage: PanelPage {
     /// `nil` while the records cannot be read: the controls must work without them.
     private let usage: FlagUsageSection?
     private let history: FlagHistoryPage?
+    private let reads: FlagReadsSection
 
     private static let historyRows = 8
 
@@ -25,6 +26,7 @@ struct FlagPage: PanelPage {
             context.parameter("user").isEmpty
             ? nil : await ExplanationView(context, key: self.flag.key.rawValue)
         self.usage = try? await FlagUsageSection(context, flag: self.flag)
+        self.reads = await FlagReadsSection(context, flag: self.flag.key)
         self.history = try? await FlagHistoryPage(context, limit: Self.historyRows)
     }
 
@@ -47,7 +49,7 @@ struct FlagPage: PanelPage {
             \(FlagLadder(context: self.context, flag: self.flag, decisive: self.why?.decisiveStep).html)
             \(FlagFacts(context: self.context, flag: self.flag).html)</div>
             \(self.question)</div>
-            \(self.usage?.html ?? "")
+            \(self.usage?.html ?? "")\(self.reads.html)
             \(CodeReferencesSection(context: self.context, flag: self.flag).html)
             <section id="past" aria-labelledby="history"><h2 id="history">\(self.say("History", "Historial"))</h2>
             \(self.history?.list ?? "")</section>

@@ -10,7 +10,7 @@ enum NavigationGroup: String, CaseIterable {
             switch section {
             case .overview, .flags, .releases, .approvals, .experiments, .alerts: .daily
             case .plans, .companies, .segments, .playground: .audience
-            case .analytics, .events, .report, .audit: .insights
+            case .analytics, .events, .subscribers, .report, .audit: .insights
             case .platform, .cluster: .operations
             default: .administration
             }

@@ -73,6 +73,7 @@ extension ClusterTests {
             }
             for method in [
                 ClientMethod.administer, .stateHash, .startBackup, .readBackup, .localEvents,
+                .exchangeRosters,
             ] {
                 _ = try await Self.refusal("\(role) \(method)") {
                     try await EveryMethod.call(method, of: Tenants.own, "", by: caller)

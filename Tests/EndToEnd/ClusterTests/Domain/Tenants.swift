@@ -117,6 +117,32 @@ enum EveryMethod {
         case .topology: _ = try await client.topology()
         case .relays: _ = try await client.call(RelaysRequest(organization: owner))
         case .syncRelay: _ = try await client.call(RelaySyncRequest(environment: place))
+        case .subscribers: _ = try await client.call(SubscribersRequest(environment: place))
+        case .flagReads: _ = try await client.call(FlagReadsRequest(environment: place))
+        case .reportRoster:
+            _ = try await client.call(
+                SubscriberRoster(
+                    environment: place,
+                    id: "1",
+                    sequence: 1,
+                    membership: 1,
+                    node: 0,
+                    server: "",
+                    revision: .zero,
+                    madeAt: Timestamp(milliseconds: 0)
+                )
+            )
+        case .forwardAcknowledgement:
+            _ = try await client.call(
+                StreamAcknowledgement(
+                    environment: place,
+                    server: 1,
+                    stream: 1,
+                    owner: 1,
+                    progress: WatchAcknowledgement(revision: .zero)
+                )
+            )
+        case .exchangeRosters: _ = try await client.call(RosterExchange())
         case .forwardUsage:
             _ = try await client.call(RelayedUsage(environment: place, sender: subject))
         case .administer: _ = try await client.administer(.transfer(to: nil))
@@ -302,7 +328,7 @@ enum EveryMethod {
         .whoAmI, .topology, .status, .clusterHealth, .administer, .stateHash, .revocations, .inject,
         .finalizeUpgrade,
         .signInLink,
-        .startBackup, .readBackup, .transfer, .localEvents,
+        .startBackup, .readBackup, .transfer, .localEvents, .exchangeRosters,
     ]
 }
 

@@ -16,15 +16,16 @@ struct FlagEmergencyRollbackCommand: AsyncParsableCommand {
 
               bandera flag emergency-rollback new_search --reason "p1 1234" --wait 5s
 
-            With --wait, the command also shows how long the change took to reach all connected \
-            clients, for each region and node. 'bandera alert list' shows these times later.
+            With --wait, the command names the subscribers that lack the change, and shows how long \
+            it took in each region. 'bandera alert list' shows these times later.
 
-            Exit status 5 means that a node did not confirm the change in time. The flag is rolled \
-            back, but clients of that node may still use the old value.
+            Exit status 5 means that a node, or a connected or lost subscriber, did not confirm the \
+            change in time. The flag is rolled back, but they may still use the old value.
 
             JSON fields: action, kind, environment, key, revision; with --wait also regions \
             (region, watchers, acknowledged, milliseconds), deliveries (region, node, watchers, \
-            acknowledged, milliseconds), missing (region, node) and complete.
+            acknowledged, milliseconds), missed (as in 'bandera subscriber list'), missing (region, \
+            node) and complete.
             """
     )
 
@@ -63,8 +64,7 @@ struct FlagEmergencyRollbackCommand: AsyncParsableCommand {
         let nodes = (try? await session.client.status().nodes) ?? []
         for node in nodes where node.health == .unreachable {
             StandardStreams.warn(
-                "node \(node.id) (\(Table.printable(node.region))) is unreachable; if it runs, "
-                    + "clients that reach no other node still have the feature"
+                Texts.unreachableDuringRollback(node.id, in: node.region)
             )
         }
     }

@@ -36,11 +36,23 @@ struct MetricsCommand: AsyncParsableCommand {
             let found = try await session.client.metrics(
                 MetricsRequest(environment: environment, flag: self.key, from: from, to: to)
             )
+            let reads = FlagReadsRequest(environment: environment, flag: self.key)
+            let failures =
+                session.format != .table
+                ? []
+                : ((try? await session.client.call(reads).reads) ?? []).filter { !$0.error.isEmpty }
             // Nothing was measured, or there is no such flag.
             if found.metrics.isEmpty, !self.key.isEmpty {
                 _ = try await session.client.getFlag(FlagKey(self.key), in: environment)
             }
-            return UsageRendering.document(found)
+            let document = UsageRendering.document(found)
+            guard !failures.isEmpty else { return document }
+            return Document(
+                text:
+                    "\(document.text)\n\nFailed evaluations, which returned the application's default:\n"
+                    + SubscriberRendering.table(failures).text,
+                json: found
+            )
         }
     }
 }

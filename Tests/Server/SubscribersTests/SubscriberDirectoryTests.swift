@@ -1,0 +1,99 @@
+import BanderaClientProtocol
+import BanderaWire
+import Flags
+import Service
+import Subscribers
+import Testing
+
+@Suite struct SubscriberDirectoryTests {
+    private static let environment = EnvironmentID(organization: "acme", environment: "production")
+    private let now = Timestamp(milliseconds: 1_000)
+    private let directory = SubscriberDirectory(node: 1, region: "MX")
+
+    @discardableResult
+    private func subscribe(
+        _ number: Int,
+        name: String,
+        at revision: UInt64,
+        context: EvaluationContext? = nil
+    ) -> Subscription {
+        let subscription = Subscription(
+            WatchRequest(environment: Self.environment, context: context),
+            identity: SubscriberIdentity(
+                id: String(number, radix: 16),
+                application: name,
+                host: name,
+                sdk: name,
+                region: name
+            ),
+            by: Caller(actor: "token/acme/web", authority: .platform, token: "web"),
+            basis: Revision(revision),
+            now: self.now
+        )
+        self.directory.add(subscription)
+        return subscription
+    }
+
+    private var roster: SubscriberRoster {
+        self.directory.roster(of: Self.environment, applied: Revision(9), now: self.now)
+    }
+
+    @Test func aCrowdFitsIntoOneRequestAndItsLaggardKeepsItsName() throws {
+        let long = String(repeating: "x", count: 200)
+        for number in 1...3_000 {
+            self.subscribe(number, name: "\(number)\(long)", at: number == 2_345 ? 8 : 9)
+        }
+        for number in 3_001...4_000 {
+            self.directory.remove(
+                self.subscribe(number, name: long, at: 9),
+                as: .disconnected,
+                now: self.now
+            )
+        }
+        let roster = try SubscriberRoster.decode(self.roster.encode())
+        #expect(roster.isGrouped && roster.encode().count < 900 << 10)
+        #expect(roster.subscribers.filter { $0.state == .connected }.total == 3_000)
+        #expect(
+            roster.subscribers.filter { $0.revision < Revision(9) }.map(\.id) == [
+                String(2_345, radix: 16)
+            ]
+        )
+    }
+
+    @Test func webPagesAreOneRowWithoutTheirTexts() {
+        let pages = (1...3).map {
+            self.subscribe($0, name: "mine", at: 0, context: EvaluationContext(targetingKey: "ana"))
+        }
+        #expect(
+            self.roster.subscribers.map {
+                "\($0.application)|\($0.host)|\($0.count)|\($0.revision)"
+            } == ["web||3|9"]
+        )
+        pages[0].sent(valuesOf: Revision(9))
+        #expect(self.roster.subscribers.filter { $0.revision < Revision(9) }.total == 1)
+    }
+
+    @Test(arguments: [(true, SubscriberState.lost), (false, .disconnected)])
+    func aSubscriberIsLostOnlyIfItCanBeNowhereElse(knowsAll: Bool, state: SubscriberState) {
+        self.subscribe(1, name: "cart", at: 9)
+        #expect(
+            Census([self.roster], running: [:], knowsAll: knowsAll).subscribers.map(\.state) == [
+                state
+            ]
+        )
+    }
+
+    @Test func oneOrganizationCannotUseUpTheRostersOfAnother() {
+        for number in 1...1_000 { self.subscribe(number, name: "cart", at: 9) }
+        let other = SubscriberDirectory(node: 2, region: "CO")
+        var roster = self.roster
+        for number in 1...400 {
+            roster.id = String(number)
+            other.keep(roster, isFed: true)
+        }
+        #expect(other.takeUnshared(of: Self.environment, applied: .zero, now: self.now).count == 59)
+        roster.environment = EnvironmentID(organization: "globex", environment: "production")
+        other.keep(roster, isFed: true)
+        #expect(other.unshared == [roster.environment])
+    }
+}
