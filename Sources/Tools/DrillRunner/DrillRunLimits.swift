@@ -48,6 +48,9 @@ package enum DrillRunLimits {
     static let distanceInterval = Duration.milliseconds(500)
     /// Between two emergency rollbacks: shorter than a stall that they must notice.
     static let rollbackInterval = Duration.milliseconds(25)
+    /// Between two rollbacks whose reach is checked, and the time for each: more than the lease of a lost node.
+    static let reachInterval = Duration.milliseconds(500)
+    static let reachTimeout = Duration.seconds(60)
     /// Beside change sets: the rollbacks in a row, and the longest pause after them.
     static let rollbacksPerBurst = 10
     static let burstPauseMax = Duration.seconds(3)

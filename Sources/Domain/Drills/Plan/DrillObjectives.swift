@@ -34,6 +34,8 @@ package enum DrillMeasure: String, CaseIterable, Codable, Sendable {
     case snapshotsMissing = "snapshots_missing"
     /// The slowest emergency rollback beside a greedy tenant, minus the slowest one before.
     case rollbackDelay = "rollback_delay"
+    /// Rollbacks that the cluster confirmed while an unnamed application lacked them, or never confirmed.
+    case rollbacksMisreported = "rollbacks_misreported"
 
     /// Those that are known while a drill runs, and can stop it.
     static let live: [DrillMeasure] = [.withoutWrites, .writesFailed, .evaluationsFailed]

@@ -7,6 +7,7 @@ package struct DrillFindings: Sendable {
     package var recordsDiffer: Int?
     package var damageUnnoticed = 0
     package var snapshotsMissing = 0
+    package var rollbacksMisreported: Int?
     package var withoutWrites: Double = 0
 
     package init() {}
@@ -39,6 +40,7 @@ extension DrillObjectives {
                 case .damageUnnoticed: Double(findings.damageUnnoticed)
                 case .snapshotsMissing: Double(findings.snapshotsMissing)
                 case .rollbackDelay: recording.rollbackDelay
+                case .rollbacksMisreported: findings.rollbacksMisreported.map { Double($0) }
                 }
             return DrillReport.Objective(measure, limit: limit, value: value)
         }

@@ -39,7 +39,10 @@ final class Applications: Sendable {
                 usage: .off
             )
             configuration.logger.logLevel = .critical
-            return Array(repeating: configuration, count: count)
+            return (0..<count).map { index in
+                configuration.application = "drill-\(region)-\(index + 1)"
+                return configuration
+            }
         }
         self.servers = Dictionary(
             (site.endpoints + relays.all.map(\.endpoint)).map {
@@ -114,6 +117,13 @@ final class Applications: Sendable {
 
     /// Whether every client is connected to a node of its region.
     var areHome: Bool { self.state.withLock { $0.journeys.allSatisfy(\.isHome) } }
+
+    /// The applications that lack a revision.
+    func lacking(_ revision: Revision) -> [(name: String, isLive: Bool)] {
+        zip(self.configurations, self.clients).filter { $1.revision < revision }.map {
+            ($0.application, $1.freshness == .live)
+        }
+    }
 
     /// Where the clients were.
     var journeys: [ClientJourney] { self.state.withLock { $0.journeys } }

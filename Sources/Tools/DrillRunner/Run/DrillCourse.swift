@@ -39,6 +39,15 @@ struct DrillCourse: Sendable {
     private func follow(actor: String) async throws -> DrillReport {
         var result = DrillResult(actor: actor, startedAt: DrillResult.now)
         try await self.beginLoad()
+        let probe = ReachProbe(
+            client: self.client,
+            environment: self.tenant.environment,
+            applications: self.clients.applications
+        )
+        let reach = self.plan.objectives.limits[.rollbacksMisreported].map { _ in
+            Task { await probe.run() }
+        }
+        defer { reach?.cancel() }
         self.run.progress(.quiet)
         var reason = try await self.wait(milliseconds: self.plan.quiet)
         if reason == nil { reason = try await self.fail(&result) }
@@ -55,6 +64,8 @@ struct DrillCourse: Sendable {
             DrillRecording.milliseconds(max(moment, healedAt) - healedAt)
         }
         self.run.progress(.verifying)
+        reach?.cancel()
+        result.findings.rollbacksMisreported = await reach?.value
         try await self.awaitReturn()
         if result.reason.isEmpty { _ = try await self.wait(milliseconds: self.plan.settle) }
         result.endedAt = DrillRecorder.now

@@ -34,6 +34,8 @@ extension DrillWords {
             self.either("Nodes with undetected damage", "Nodos con daños no detectados")
         case .snapshotsMissing:
             self.either("Nodes without their snapshot", "Nodos sin su snapshot")
+        case .rollbacksMisreported:
+            self.either("Rollbacks reported wrongly", "Rollbacks mal informados")
         case .rollbackDelay:
             self.either("Added wait of a rollback", "Espera adicional de un rollback")
         }

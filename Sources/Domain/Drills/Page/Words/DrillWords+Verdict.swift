@@ -148,6 +148,11 @@ extension DrillWords {
                 ("# node did not detect its damage", "# nodo no detectó sus daños"),
                 ("# nodes did not detect their damage", "# nodos no detectaron sus daños")
             )
+        case .rollbacksMisreported:
+            counted(
+                ("# rollback was reported wrongly", "# rollback se informó mal"),
+                ("# rollbacks were reported wrongly", "# rollbacks se informaron mal")
+            )
         case .snapshotsMissing:
             counted(
                 ("# node did not receive a snapshot", "# nodo no recibió un snapshot"),
