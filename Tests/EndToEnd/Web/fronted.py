@@ -11,13 +11,14 @@ from proxy import Proxy, free_port
 
 PAGE = (Path(__file__).resolve().parents[3] / "Sources/Documentation/Operations/Proxy.md").read_text()
 NGINX = re.search(r"```nginx\n(.*?)```", PAGE, re.DOTALL)[1]
-UPSTREAM, SERVER = re.fullmatch(r"(.*)\nserver \{\n    listen 443 ssl;(.*)\}\n", NGINX, re.DOTALL).groups()
+UPSTREAM, SERVER = re.fullmatch(r"(.*)\nserver \{\n    listen 443 ssl http2;(.*)\}\n", NGINX, re.DOTALL).groups()
 WEB = json.loads("{%s}" % re.search(r"```json\n(.*?)```", PAGE, re.DOTALL)[1])["web"]
 
 
 def server_of(node, prefix=""):
-    """The manual's server block, with the certificate of a node."""
-    server = SERVER.replace("/etc/nginx/fullchain.pem", f"{node.folder}/node-{node.number}.pem")
+    """The manual's server block without gRPC, with the certificate of a node."""
+    server = re.sub(r"location ~[^}]*}", "", SERVER)
+    server = server.replace("/etc/nginx/fullchain.pem", f"{node.folder}/node-{node.number}.pem")
     server = server.replace("/etc/nginx/privkey.pem", f"{node.folder}/node-{node.number}-key.pem")
     return server.replace("location /", f"location {prefix}/")
 

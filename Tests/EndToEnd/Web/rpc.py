@@ -84,6 +84,7 @@ class RawConnection:
         self.h2.update_settings({h2.settings.SettingCodes.INITIAL_WINDOW_SIZE: window})
         self.h2.increment_flow_control_window(1 << 30)
         self.headers, self.bodies, self.ended, self.goaway, self.pongs = {}, {}, set(), None, 0
+        self.resets = {}
         self.flush()
 
     def __enter__(self):
@@ -124,7 +125,10 @@ class RawConnection:
                 self.headers.setdefault(event.stream_id, {}).update(event.headers)
             elif isinstance(event, h2.events.DataReceived):
                 self.bodies[event.stream_id] = self.bodies.get(event.stream_id, b"") + event.data
-            elif isinstance(event, (h2.events.StreamEnded, h2.events.StreamReset)):
+            elif isinstance(event, h2.events.StreamEnded):
+                self.ended.add(event.stream_id)
+            elif isinstance(event, h2.events.StreamReset):
+                self.resets[event.stream_id] = event.error_code
                 self.ended.add(event.stream_id)
             elif isinstance(event, h2.events.PingAckReceived):
                 self.pongs += 1

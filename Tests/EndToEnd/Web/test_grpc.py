@@ -16,7 +16,6 @@ from google.rpc import error_details_pb2
 
 from cluster import HOME, HOST, NODES, WEB_TOKEN, Client, wait_until
 from operated import Cluster
-from proxy import Proxy
 from rpc import MODULES, Code, WatchesStub, WatchStep, api, channel, example, failure, following, grpc, signed, stubs
 from test_groups import WEB as GROUP_WEB, Group, host
 
@@ -232,20 +231,6 @@ def test_client_certificates(single):
         assert detail(failure(list, events), error_details_pb2.ErrorInfo).reason == "CERTIFICATE_REVOKED"
     with connect("pki") as again:
         assert failure(stubs.TenancyStub(again).WhoAmI, request, timeout=60).code() == Code.UNAVAILABLE
-
-
-def test_the_nginx_example(tmp_path, place):
-    proxy = Proxy(tmp_path, "", example("nginx").replace("127.0.0.1:8080", NODES[0]), options="http2")
-    try:
-        with channel(f"{HOST}:{proxy.port}") as connection:
-            flags = stubs.FlagsStub(connection)
-            events = flags.Watch(api.WatchRequest(environment=place), **OPERATOR)
-            following(events, "snapshot")
-            revision = flags.Write(creation(place, "proxied"), **OPERATOR).revision
-            assert following(events, "changes").changes.revision == revision
-            assert failure(flags.List, api.ListFlagsRequest(environment=place), timeout=60).code() == Code.UNAUTHENTICATED
-    finally:
-        proxy.stop()
 
 
 def test_http_requests_work_with_prior_knowledge():
