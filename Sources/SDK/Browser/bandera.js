@@ -1,4 +1,4 @@
-// Bandera's browser SDK (Apache-2.0). bandera.d.ts documents the interface.
+// Bandera's browser SDK (Apache-2.0). See bandera.d.ts.
 
 /** @typedef {import("./bandera.js").Options} Options */
 /** @typedef {import("./bandera.js").State} State */
@@ -70,8 +70,8 @@ async function fetchOnce(session) {
 
 /** @param {Options["context"]} context */
 function userOf(context) {
-  const { targetingKey, company } = JSON.parse(serialize(context ?? {}));
-  return json([targetingKey, company]);
+  const { targetingKey = context?.targetingKey, company = context?.company } = JSON.parse(serialize(context ?? {}));
+  return serialize([targetingKey, company]);
 }
 
 /** @param {Options["context"]} one @param {Options["context"]} other */

@@ -150,6 +150,13 @@ def test_server_and_page_agree_on_native_values_and_their_signature(application,
     assert evaluate(application, code, variables) == "on\non\n"
 
 
+def test_a_page_tells_users_with_getters_apart(application, variables):
+    code = """import { isSameUser } from "@bandera/sdk";
+        class User { constructor(id) { this.id = id; } get targetingKey() { return this.id; } }
+        console.log(isSameUser(new User(1n), new User(1n)), isSameUser(new User(1n), new User(2n)))"""
+    assert evaluate(application, code, variables) == "true false\n"
+
+
 def test_the_first_program_runs_from_a_file(application):
     (application / "flags.json").write_text(code_blocks("Node.md", "json")[0])
     variables = {"PATH": os.environ["PATH"], "BANDERA_FLAG_FILE": "flags.json"}
