@@ -102,7 +102,8 @@ test("a process that only tracks an event sends it before it exits", () => FakeN
   const program = `import { Client } from "@bandera/node";
     new Client(${JSON.stringify(node.options)}).track("order");`;
   await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program], { cwd: PACKAGE });
-  assert.deepEqual([node.reports[0].events, names(node)], [undefined, ["order"]]);
+  const reports = [...new Map(node.reports.map((report) => [report.id, report])).values()];
+  assert.deepEqual([reports[0].events, names({ reports })], [undefined, ["order"]]);
 }));
 
 test("events are collected only while responses ask for them", () => withClient({}, async (node, client) => {

@@ -88,7 +88,8 @@ def test_each_process_sends_its_own_raw_events_at_exit(secure_node, start):
         flags.track("parent" if child else "child")
     """
     finish(start(program))
-    assert [row["name"] for row in secure_node.raw_events()] == ["child", "before", "parent"]
+    names = [row["name"] for report in secure_node.reports() for row in report.get("events", [])]
+    assert names == ["child", "before", "parent"]
 
 
 def test_a_child_leaves_the_connection_of_its_parent_alone(secure_node, start):

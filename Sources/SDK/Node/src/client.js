@@ -19,7 +19,6 @@ const { Reporter } = require("./usage/reporter");
 
 /** @typedef {import("../types").Options} Options */
 
-/** Counts and raw events each wait for a commit. */
 const LAST_REPORT_TIMEOUT = 2000;
 const LEAVING_TIMEOUT = 1000;
 /** Longer than the last work of any client at exit. */
@@ -116,7 +115,7 @@ class Client extends ServerFlags {
   }
 
   async #finishWork() {
-    await Promise.allSettled([this.flush(LAST_REPORT_TIMEOUT), this.#cache?.save()]);
+    await Promise.allSettled([this.#reporter?.flush(LAST_REPORT_TIMEOUT, { isLast: true }), this.#cache?.save()]);
   }
 }
 

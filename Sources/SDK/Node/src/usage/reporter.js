@@ -63,11 +63,15 @@ class Reporter {
     return !this.#isStuck && (this.#counts.hasNews || this.#raw.hasNews || this.#repetitions.hasNews);
   }
 
-  /** @param {number} timeout */
-  async flush(timeout) {
+  /**
+   * @param {number} timeout
+   * @param {{ isLast?: boolean }} options The last flush delivers all reports before it waits for any commit, so that
+   *   a slow commit loses none.
+   */
+  async flush(timeout, { isLast = false } = {}) {
     if (this.#isClosed) throw closed();
     this.#endPauses();
-    const rejection = await within(timeout, this.#sendAll(), () => {
+    const rejection = await within(timeout, isLast ? this.#sendAll() : this.#commitAll(), () => {
       this.#isStuck = true;
       return new BanderaError("timedOut", `no node took the report within ${timeout} ms${this.#cause}`);
     });
@@ -94,14 +98,18 @@ class Reporter {
     this.#uncommitted.prune();
   }
 
-  /** The response to the counts says whether to send the raw events. Either can have a periodic report in flight. */
-  async #sendAll() {
+  async #commitAll() {
     this.#flushes++;
     // These must not grow too old while the others look for a node.
     const early = this.#repetitions.sendAll();
-    const rejections = [await this.#counts.sendAll(), await this.#raw.sendAll(), await this.#repetitions.sendAll()];
+    const rejection = await this.#sendAll();
     this.#flushes--;
-    return rejections.find(Boolean) ?? early;
+    return rejection ?? early;
+  }
+
+  /** The response to the counts says whether to send the raw events. Either can have a periodic report in flight. */
+  async #sendAll() {
+    return [await this.#counts.sendAll(), await this.#raw.sendAll(), await this.#repetitions.sendAll()].find(Boolean);
   }
 
   async #repeat() {
@@ -134,7 +142,7 @@ class Reporter {
       if (report.isRaw && !this.#recorder.raw.isKept) return undefined;
       const { urls } = this.#connection;
       const url = urls[failures % urls.length];
-      const commits = this.#flushes > 0;
+      const commits = this.#flushes > 0 || report.isAccepted;
       const body = commits ? committing(report) : report.body;
       const answer = await this.#transport.post(url, "reports", body).catch(toBanderaError);
       if (!(answer instanceof BanderaError) && !isTransient(answer.status)) {

@@ -26,9 +26,10 @@ class Uncommitted {
     this.prune();
   }
 
+  /** Returns the newest first, since they are the least likely to be committed. */
   take() {
     this.#length = 0;
-    return this.#entries.splice(0).map(({ report }) => report);
+    return this.#entries.splice(0).map(({ report }) => report).reverse();
   }
 
   /** Discards the reports that are too old or too many. */

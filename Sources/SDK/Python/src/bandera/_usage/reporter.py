@@ -68,6 +68,7 @@ class Reporter:
         self._flushes_requested = 0
         self._flushes_finished = 0
         self._last_failed_flush = 0
+        self._is_closing = False
         self._is_stopped = False
 
     def start(self) -> None:
@@ -85,7 +86,8 @@ class Reporter:
             return self._flushes_finished >= ticket > self._last_failed_flush
 
     def close(self, timeout: float) -> None:
-        """Sends the last report, and ends the thread."""
+        """Sends the last reports, and ends the thread. Only their repetitions wait, so that a slow commit loses none."""
+        self._is_closing = True
         self.flush(timeout)
         with self._condition:
             self._is_stopped = True
@@ -208,7 +210,8 @@ class Reporter:
         if self._channel is None or self._channel.url != url:
             self._close_channel()
             self._channel = Channel(self._network, url)
-        waits = self._is_flushing or not self._uncommitted.has_room(report)
+        is_repetition = report.accepted_at is not None
+        waits = is_repetition or (self._is_flushing and not self._is_closing) or not self._uncommitted.has_room(report)
         body = report.request_body(self._settings.application, wait_for_commit=waits)
         try:
             response = self._channel.request("POST", self._settings.path("reports"), body)
@@ -221,11 +224,11 @@ class Reporter:
         problem = "raw events" if report.is_raw else "reports"
         if response.status >= 300:
             self._has_lost_report = True
-            self._recorder.lose(0 if report.accepted_at else report.events)
+            self._recorder.lose(0 if is_repetition else report.events)
             self._store.report(problem, UsageError(f"{url} rejected a report of usage: {response.error()}"))
         else:
             self._recorder.set_keeps_events(response.document.get("keep_events") is True)
-            dropped = 0 if report.is_raw or report.accepted_at else response.document.get("dropped")
+            dropped = 0 if report.is_raw or is_repetition else response.document.get("dropped")
             self._recorder.lose(dropped if type(dropped) is int and dropped > 0 else 0)
             self._store.resolve(problem)
             if not waits:

@@ -17,6 +17,7 @@ class Uncommitted:
 
     def __init__(self) -> None:
         self.reports: deque[Report] = deque()
+        """The newest is first, since it is the least likely to be committed."""
 
     def has_room(self, report: Report) -> bool:
         """Returns whether a report can be kept. If not, it must wait for its own commit."""
@@ -24,9 +25,9 @@ class Uncommitted:
 
     def add(self, report: Report) -> None:
         """Keeps a report that was just accepted."""
-        self.reports.append(report._replace(accepted_at=Instant.now()))
+        self.reports.appendleft(report._replace(accepted_at=Instant.now()))
 
     def expire(self) -> None:
         """Removes the reports that their nodes have had the time to commit."""
-        while self.reports and (accepted_at := self.reports[0].accepted_at) and accepted_at.age() > _SECONDS_MAX:
-            self.reports.popleft()
+        while self.reports and (accepted_at := self.reports[-1].accepted_at) and accepted_at.age() > _SECONDS_MAX:
+            self.reports.pop()
