@@ -93,7 +93,7 @@ func (c *Client) connect(config Config) (err error) {
 
 // Close sends the last report, tells the cluster that the subscriber leaves, saves the last-known-good
 // file, and ends all goroutines and subscriptions. It waits for the cluster for at most a second, and
-// returns an error if the last counts were not committed by then. Afterwards, evaluations use the last
+// returns an error if no node has accepted the last counts by then. Afterwards, evaluations use the last
 // flags, with [ReasonStale].
 func (c *Client) Close() (err error) {
 	c.closing.Do(func() {
@@ -125,6 +125,7 @@ func (c *Client) signOff() (err error) {
 	ctx, cancel := context.WithTimeout(c.ctx, closeTimeout)
 	defer cancel()
 	c.watcher.stop() // A new stream would list the subscriber again.
+	c.update(func(v *view) { v.isLeaving = true })
 	left := make(chan struct{})
 	go func() {
 		defer close(left)
@@ -133,7 +134,8 @@ func (c *Client) signOff() (err error) {
 		}
 	}()
 	if c.reporter != nil {
-		err, _ = c.reporter.flush(ctx) // Far from a node, a second is too short for all repetitions.
+		// Only the repetitions wait for a commit, so a slow one loses no report, and is no error.
+		err, _ = c.reporter.flush(ctx)
 	}
 	<-left
 	return err

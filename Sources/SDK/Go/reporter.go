@@ -27,7 +27,7 @@ type reporter struct {
 	counts, raw *lane
 
 	seenLosses atomic.Uint64
-	flushes    atomic.Int32          // While a flush runs, each report waits for its commit.
+	flushes    atomic.Int32          // While Client.Flush runs, each report waits for its commit.
 	rejection  atomic.Pointer[Error] // Of the last report that a node has rejected for good.
 }
 
@@ -112,8 +112,6 @@ func (r *reporter) flush(ctx context.Context) (unsent, unconfirmed error) {
 		return closedError(), nil
 	}
 	start, oldRejection := time.Now(), r.rejection.Load()
-	r.flushes.Add(1)
-	defer r.flushes.Add(-1)
 	r.collect()
 	if unsent = r.counts.drain(ctx); unsent == nil {
 		// The response to the counts says whether to send the raw events.

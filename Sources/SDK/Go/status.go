@@ -54,6 +54,7 @@ type view struct {
 	heardAt    time.Time     // Of the last event from an up-to-date node, or of the client's start.
 	staleAfter time.Duration // 0 without a cluster: the flags do not age.
 	isInSync   bool          // Whether a stream from an up-to-date node is open, and has caught up.
+	isLeaving  bool          // Whether Close has begun: no change arrives, and no rollback waits.
 
 	acknowledger *acknowledger // Of the current stream, or nil.
 	calmUntil    time.Time     // Routine requests wait so long after a failover.
@@ -90,7 +91,7 @@ func (v *view) timeToStale() (time.Duration, bool) {
 
 // stateNow reads the clock, so it is correct in a thawed process before any timer has fired.
 func (v *view) stateNow() State {
-	if left, ages := v.timeToStale(); ages && left <= 0 {
+	if left, ages := v.timeToStale(); ages && (left <= 0 || v.isLeaving) {
 		return StateStale
 	}
 	return v.state
@@ -98,7 +99,7 @@ func (v *view) stateNow() State {
 
 // isCurrent reports whether the flags are live, and their stream works.
 func (v *view) isCurrent() bool {
-	return v.state == StateLive && (v.staleAfter == 0 || v.isInSync && transport.Age(v.heardAt) < transport.SilenceMax)
+	return v.state == StateLive && (v.staleAfter == 0 || v.isInSync && !v.isLeaving && transport.Age(v.heardAt) < transport.SilenceMax)
 }
 
 // isHopeless reports whether the nodes' responses since a time rule out live flags for now.

@@ -107,6 +107,8 @@ func (c *Client) Flush(ctx context.Context) error {
 	if c.reporter == nil {
 		return nil
 	}
+	c.reporter.flushes.Add(1)
+	defer c.reporter.flushes.Add(-1)
 	unsent, unconfirmed := c.reporter.flush(ctx)
 	if unsent != nil {
 		return unsent

@@ -184,6 +184,21 @@ func TestTheWaitEndsAtACutOffRelayWhoseNodesAreDown(t *testing.T) {
 	equal(t, []any{state, err, ctx.Err()}, []any{bandera.StateStale, nil, nil})
 }
 
+func TestAClientThatHasLeftIsNotLiveDuringItsLastReport(t *testing.T) {
+	n := newNode(t)
+	client, _ := n.serve(t, n.config(), flag("a", ""))
+	n.mutex.Lock() // Reports wait.
+	defer n.mutex.Unlock()
+	client.BoolValue("a", ana, false)
+	go func() {
+		client.Close()
+		n.acknowledgements <- object{"leaving": true} // A busy machine can lose the real one.
+	}()
+	for receive(t, n.acknowledgements)["leaving"] != true {
+	}
+	equal(t, client.Status().State, bandera.StateStale)
+}
+
 func TestAFarRevisionDoesNotHideANearOne(t *testing.T) {
 	n := newNode(t)
 	client, _ := n.serve(t, n.config())

@@ -40,12 +40,13 @@ func (o *Outbox) Keep(report *Report, now time.Time) {
 	o.unconfirmed = append(o.unconfirmed, unconfirmed{report.Body, now})
 }
 
-// Repeat queues the reports again that were possibly not committed at a moment.
+// Repeat queues the reports again that were possibly not committed at a moment, the newest first.
 func (o *Outbox) Repeat(moment time.Time) {
 	o.mutex.Lock()
 	defer o.mutex.Unlock()
 	o.expire(moment)
-	for _, kept := range o.unconfirmed {
+	for i := len(o.unconfirmed) - 1; i >= 0; i-- {
+		kept := o.unconfirmed[i]
 		o.reports = append(o.reports, &Report{Body: kept.body, IsRepetition: true})
 		o.load.add(0, len(kept.body))
 	}
