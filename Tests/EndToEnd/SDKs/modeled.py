@@ -9,7 +9,8 @@ import time
 
 from scripted import ENVIRONMENT, Handler, Listener, Stream, event, flag, now
 
-HEALTHY = {"streams": 200, "acknowledgements": 204, "reports": 200, "stale": False, "silent": False, "delay_ms": 0}
+HEALTHY = {"streams": 200, "acknowledgements": 204, "reports": 200, "commits": 200}
+HEALTHY |= {"stale": False, "silent": False, "delay_ms": 0}
 DEFAULTS = HEALTHY | {"region": "MX", "configured": True, "relay": False, "standby": None, "keep_events": False}
 
 
@@ -166,8 +167,10 @@ class ModeledHandler(Handler):
         if len(body := self.rfile.read(size)) < size:
             return
         if self.path.endswith("/reports"):
-            status = self.status("reports")
-            self.record("report", status=status, body=json.loads(body))
+            status, report = self.status("reports"), json.loads(body)
+            if status == 200 and report.get("wait_for_commit"):
+                status = self.status("commits")
+            self.record("report", status=status, body=report)
             self.answer(status, json.dumps({"dropped": 0, "keep_events": self.settings["keep_events"]}).encode())
         else:
             self.answer(self.acknowledge(json.loads(body)))

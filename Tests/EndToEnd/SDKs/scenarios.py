@@ -6,6 +6,7 @@ import tempfile
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -188,6 +189,12 @@ class Lane:
         self.sdk = None
 
     def play(self, case):
+        for _ in range(case.get("attempts", 1) - 1):
+            with suppress(AssertionError):
+                return self.attempt(case)
+        return self.attempt(case)
+
+    def attempt(self, case):
         self.sdk = self.sdk or Driver(self.language, log=self.log)
         cluster = ModeledCluster(case.get("servers", {"first": {}}), case.get("region_map", []))
         with tempfile.TemporaryDirectory() as folder:
