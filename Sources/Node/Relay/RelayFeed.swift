@@ -110,6 +110,9 @@ final class RelayFeed: WatchTap {
         var hidesChanges = isCoalesced
         switch outcome {
         case .replaced:
+            if ruleset.revision < self.store.applied {
+                self.relay.subscribers.forgetRevisions(of: self.environment)
+            }
             self.watches.replace(by: FlagStore(mirroring: ruleset, epoch: epoch))
             hidesChanges = true
         case .changed(let changes):

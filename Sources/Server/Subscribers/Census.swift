@@ -8,17 +8,16 @@ package struct Census {
     /// The nodes that feed a relay whose subscribers are unknown.
     package private(set) var incomplete: Set<UInt64> = []
 
-    /// - Parameters:
-    ///   - running: the rosters of the running nodes, each with a revision that all its subscribers are known to have.
-    ///   - knowsAll: whether all those nodes have just answered.
-    package init(_ rosters: [SubscriberRoster], running: [String: Revision], knowsAll: Bool) {
+    /// - Parameter running: the rosters of the running nodes, each with a revision that all its subscribers have.
+    package init(_ rosters: [SubscriberRoster], running: [String: Revision]) {
         let relays = Dictionary(rosters.filter { $0.node == 0 }.map { ($0.id, $0) }) { $1 }
         var running = running
-        var knowsAll = knowsAll
+        // A subscriber that seems lost may be in a group.
+        var hasGroups = false
         // A relay runs if it is connected to a server that does.
         var open = rosters.filter { running[$0.id] != nil }.map { (roster: $0, node: $0.node) }
         while let (roster, node) = open.popLast() {
-            knowsAll = knowsAll && !roster.isGrouped
+            hasGroups = hasGroups || roster.isGrouped
             for row in roster.subscribers where row.state == .connected && running[row.id] == nil {
                 if let relay = relays[row.id] {
                     running[row.id] = running[roster.id]
@@ -28,8 +27,6 @@ package struct Census {
                 }
             }
         }
-        // Otherwise a subscriber that seems lost may have connected where no roster names it.
-        knowsAll = knowsAll && self.incomplete.isEmpty
         let stopped = Set(
             rosters.flatMap { $0.subscribers.filter { $0.state == .stopped }.map(\.id) }
         )
@@ -48,12 +45,12 @@ package struct Census {
                         row.state.isAwaited && !stopped.contains(roster.id) ? .lost : .disconnected
                 }
                 // The subscribers of a relay have rows of their own.
-                if row.state == .lost, row.id.isEmpty || row.isRelay || !knowsAll {
+                if row.state == .lost, row.id.isEmpty || row.isRelay || hasGroups {
                     row.state = .disconnected
                 }
                 if row.id.isEmpty {
                     // Web pages come and go, and nobody could look for one.
-                    if row.state != .disconnected || !row.host.isEmpty || roster.isGrouped {
+                    if running[roster.id] != nil || !row.host.isEmpty || roster.isGrouped {
                         self.subscribers.append(row)
                     }
                 } else if !stopped.contains(row.id) {
@@ -61,12 +58,16 @@ package struct Census {
                 }
             }
         }
+        self.subscribers += named.values
         // Names of relays are unique, so an earlier process of a connected one has ended.
+        let name = { (relay: SubscriberStatus) in
+            [relay.application, relay.id.isEmpty ? relay.host : ""]
+        }
         let restarted = Set(
-            named.values.filter { $0.isRelay && $0.state == .connected }.map(\.application)
+            self.subscribers.filter { $0.isRelay && $0.state == .connected }.map(name)
         )
-        self.subscribers += named.values.filter {
-            !$0.isRelay || $0.state == .connected || !restarted.contains($0.application)
+        self.subscribers.removeAll {
+            $0.isRelay && $0.state != .connected && restarted.contains(name($0))
         }
     }
 }

@@ -10,6 +10,9 @@ package final class FlagReads: Sendable {
         var flag: String
         var application: String
         let error: EvaluationErrorCode?
+
+        /// 1 for a failure.
+        var kind: Int { self.error == nil ? 0 : 1 }
     }
 
     private struct Table {
@@ -19,9 +22,13 @@ package final class FlagReads: Sendable {
 
     private struct State {
         var tables: [EnvironmentID: Table] = [:]
-        var budget = RowBudget(
-            perOrganization: SubscriberLimits.readsMax,
-            total: SubscriberLimits.readsTotalMax
+        /// For reads and for failures, so that neither takes the room of the other.
+        var budgets = Array(
+            repeating: RowBudget(
+                perOrganization: SubscriberLimits.readsMax,
+                total: SubscriberLimits.readsTotalMax
+            ),
+            count: 2
         )
         var failures: [EvaluationErrorCode: UInt64] = [:]
         /// Two generations of the reports that were counted.
@@ -45,8 +52,8 @@ package final class FlagReads: Sendable {
             }
             let old = self.tables[environment]?.rows[key]
             if old == nil {
-                guard self.budget.add(1, for: environment) else { return }
-                self.tables[environment, default: Table()].failureCount += key.error == nil ? 0 : 1
+                guard self.budgets[key.kind].add(1, for: environment) else { return }
+                self.tables[environment, default: Table()].failureCount += key.kind
             }
             self.tables[environment]?.rows[key] = (count.addingCapped(old?.count ?? 0), now)
         }
@@ -156,9 +163,9 @@ package final class FlagReads: Sendable {
                 }
                 for key in old.keys {
                     state.tables[environment]?.rows[key] = nil
-                    if key.error != nil { state.tables[environment]?.failureCount -= 1 }
+                    state.tables[environment]?.failureCount -= key.kind
+                    state.budgets[key.kind].add(-1, for: environment)
                 }
-                state.budget.add(-old.count, for: environment)
                 if state.tables[environment]?.rows.isEmpty == true {
                     state.tables[environment] = nil
                 }

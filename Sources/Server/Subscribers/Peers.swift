@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
+internal import Flags
 package import PeerProtocol
 internal import Raft
 internal import Replica
@@ -11,6 +12,11 @@ package struct Peers: Sendable {
         @Sendable (ClientMethod, [UInt8], Member) async -> (end: End, node: UInt64)
 
     private let call: Call
+    private let forwards = ConcurrencyLimit(
+        perOrganization: SubscriberLimits.forwardsMax,
+        total: SubscriberLimits.forwardsTotalMax,
+        refusal: .streamOutOfReach
+    )
 
     package init(_ call: @escaping Call) { self.call = call }
 
@@ -51,6 +57,8 @@ package struct Peers: Sendable {
         _ acknowledgement: StreamAcknowledgement,
         on host: any FeatureHost
     ) async throws(Status) {
+        let permit = try self.forwards.admit(acknowledgement.environment.organization)
+        defer { extendLifetime(permit) }
         let nodes = try await host.nodes().nodes
         let owner = nodes.filter { $0.member.id.rawValue == acknowledgement.server }
         let results = await self.ask(

@@ -15,7 +15,10 @@ struct RowBudget {
     @discardableResult
     mutating func add(_ count: Int, for environment: EnvironmentID) -> Bool {
         let sum = self.used[environment.organization, default: 0] + count
-        guard sum <= self.perOrganization, count <= self.free else { return false }
+        // Each leaves as much as it takes.
+        guard count <= 0 || sum <= min(self.perOrganization, self.free - count) else {
+            return false
+        }
         self.used[environment.organization] = sum > 0 ? sum : nil
         self.free -= count
         return true

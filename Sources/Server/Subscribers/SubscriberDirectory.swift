@@ -12,6 +12,16 @@ package final class SubscriberDirectory: Sendable {
         var departed: [(status: SubscriberStatus, at: Timestamp)] = []
         var membership: UInt64 = 0
         var sharedAt = Timestamp(milliseconds: 0)
+        /// One row for the departed that had no room.
+        var forgotten: (status: SubscriberStatus, at: Timestamp)?
+
+        mutating func forgetOldest() {
+            var (row, time) = self.departed.removeFirst()
+            guard row.state != .stopped else { return }
+            row.state = .disconnected
+            row.joinOthers()
+            self.forgotten = (row.joined(to: self.forgotten?.status), time)
+        }
     }
 
     private struct Kept {
@@ -58,19 +68,27 @@ package final class SubscriberDirectory: Sendable {
         }
     }
 
-    /// Ends a subscription, and remembers a client that can be recognized elsewhere.
+    /// Ends a subscription, and remembers a relay, or a client that can be recognized elsewhere.
     package func remove(_ subscription: Subscription, as end: SubscriberState, now: Timestamp) {
         var status = subscription.status(applied: .zero, now: now)
         if status.state != .stopped { status.state = status.state == .silent ? .disconnected : end }
         self.changeMembers(of: subscription.environment) { own, budget in
             own.connected[ObjectIdentifier(subscription)] = nil
-            guard !status.id.isEmpty else { return }
+            guard !status.id.isEmpty || status.isRelay else { return }
             own.departed.append((status, now))
             if own.departed.count > SubscriberLimits.departedMax
                 || !budget.add(1, for: subscription.environment)
             {
-                own.departed.removeFirst()
+                own.forgetOldest()
             }
+        }
+    }
+
+    /// Notes that the cluster was restored, so that the revisions of the departed are of another history.
+    package func forgetRevisions(of environment: EnvironmentID) {
+        self.changeMembers(of: environment) { own, _ in
+            for index in own.departed.indices { own.departed[index].status.revision = .zero }
+            own.forgotten?.status.revision = .zero
         }
     }
 
@@ -108,7 +126,7 @@ package final class SubscriberDirectory: Sendable {
         )
         roster.fill(
             connected: own.connected.values.map { $0.status(applied: applied, now: now) },
-            departed: own.departed.map(\.status)
+            departed: own.departed.map(\.status) + [own.forgotten?.status].compactMap(\.self)
         )
         for index in roster.subscribers.indices where roster.subscribers[index].region.isEmpty {
             roster.subscribers[index].region = self.region
@@ -166,8 +184,7 @@ package final class SubscriberDirectory: Sendable {
         }
         let census = Census(
             rosters,
-            running: current.reduce(into: [:]) { $0[$1.id] = .zero },
-            knowsAll: true
+            running: current.reduce(into: [:]) { $0[$1.id] = .zero }
         )
         return census.subscribers.filter {
             $0.token == token && [.connected, .silent].contains($0.state)
@@ -210,6 +227,9 @@ package final class SubscriberDirectory: Sendable {
                 let count = own.departed.prefix { isOld($0.at) }.count
                 state.own[environment]?.departed.removeFirst(count)
                 state.departedRows.add(-count, for: environment)
+                if let time = own.forgotten?.at, isOld(time) {
+                    state.own[environment]?.forgotten = nil
+                }
                 if self.node != 0, own.connected.isEmpty, own.departed.isEmpty {
                     state.own[environment] = nil
                 } else if count > 0

@@ -1,6 +1,6 @@
 /// The bounds and intervals of the list of subscribers.
 package enum SubscriberLimits {
-    /// An application, a host, a region, an SDK or a flag's key.
+    /// An application, a host or a flag's key.
     static let textBytesMax = 128
     static let idBytesMax = 16
     /// The rows of one roster: single subscribers, and groups for the rest. A roster fits into one request.
@@ -16,6 +16,9 @@ package enum SubscriberLimits {
     static let listedMax = 2_000
     /// The lists of one organization that a node makes at once.
     static let pollsMax = 64
+    /// The acknowledgements on their way to other nodes; they leave calls of the connection for lists.
+    static let forwardsMax = 512
+    static let forwardsTotalMax = 896
     /// The rosters in a request to another node, and in a response.
     static let requestBytesMax = 900 << 10
     static let responseBytesMax = 8 << 20

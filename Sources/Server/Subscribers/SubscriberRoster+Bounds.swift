@@ -9,7 +9,7 @@ extension SubscriberRoster {
             ($0.isRelay ? 0 : 1, $0.revision) < ($1.isRelay ? 0 : 1, $1.revision)
         }
         var groups: [SubscriberStatus: SubscriberStatus] = [:]
-        self.subscribers = departed
+        self.subscribers = []
         for var row in connected {
             let hasName = !row.id.isEmpty || !row.host.isEmpty
             if hasName, self.subscribers.count < SubscriberLimits.singleRowsMax {
@@ -21,18 +21,13 @@ extension SubscriberRoster {
             var key = row
             key.heardAt = Timestamp(milliseconds: 0)
             if groups[key] == nil, groups.count >= SubscriberLimits.groupRowsMax {
-                (row.application, row.sdk, row.token, row.region) = (UsageRow.others, "", "", "")
+                row.joinOthers()
                 key = row
                 (key.heardAt, key.revision) = (Timestamp(milliseconds: 0), .zero)
             }
-            // The first of a group has its lowest revision.
-            if let group = groups[key] {
-                (row.count, row.revision) = (group.count + 1, group.revision)
-                row.heardAt = max(row.heardAt, group.heardAt)
-            }
-            groups[key] = row
+            groups[key] = row.joined(to: groups[key])
         }
-        self.subscribers += groups.values
+        self.subscribers += groups.values + departed
     }
 
     /// The roster of a relay within the limits: any `server_sdk` token can send one.
@@ -42,13 +37,15 @@ extension SubscriberRoster {
         roster.node = 0
         roster.server = self.server.bounded
         roster.madeAt = min(self.madeAt, now)
-        let rowsMax = SubscriberLimits.singleRowsMax + 2 * SubscriberLimits.groupRowsMax
+        let rowsMax =
+            SubscriberLimits.singleRowsMax + SubscriberLimits.departedMax + 2
+            * SubscriberLimits.groupRowsMax
         roster.subscribers = self.subscribers.prefix(rowsMax).map { row in
             var row = row
             (row.id, row.server) = (row.id.boundedID, "")
             (row.application, row.host) = (row.application.bounded, row.host.bounded)
             (row.sdk, row.token, row.region) = (
-                row.sdk.bounded, row.token.bounded, row.region.bounded
+                row.sdk.boundedWord, row.token.bounded, row.region.boundedWord
             )
             row.heardAt = max(Timestamp(milliseconds: 0), min(row.heardAt, now))
             return row
@@ -58,6 +55,24 @@ extension SubscriberRoster {
 
     /// Its share of the limits on rows.
     var weight: Int { self.subscribers.count + 1 }
+}
+
+extension SubscriberStatus {
+    /// Removes its names.
+    mutating func joinOthers() {
+        (self.id, self.application, self.host) = ("", UsageRow.others, "")
+        (self.sdk, self.token, self.region) = ("", "", "")
+    }
+
+    /// The row of a group with this subscriber.
+    func joined(to group: SubscriberStatus?) -> SubscriberStatus {
+        guard var group else { return self }
+        group.count &+= 1
+        (group.revision, group.heardAt) = (
+            min(self.revision, group.revision), max(self.heardAt, group.heardAt)
+        )
+        return group
+    }
 }
 
 extension [SubscriberRoster] {

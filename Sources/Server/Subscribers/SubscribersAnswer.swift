@@ -27,19 +27,13 @@ extension SubscribersRequest {
         let fresh = nodes.compactMap(\.roster)
         var running = fresh.reduce(into: [String: Revision]()) { $0[$1.id] = .zero }
         let rosters = fresh + kept.filter { running[$0.id] == nil }
-        let unlisted = nodes.filter { node in
-            // A node that has reported a rollback ran at that time, whatever the link to it is like.
-            node.roster == nil
-                && (node.silentMilliseconds == nil
-                    || self.lacking != .zero && deliveries[node.id] != nil)
-        }
         let latest = rosters.latestOfNodes
-        for node in unlisted {
+        for node in nodes where node.roster == nil && node.silentMilliseconds == nil {
             guard let roster = latest[node.id] else { continue }
             let isConfirmed = deliveries[node.id].map { $0.acknowledged >= $0.watchers } ?? false
             running[roster.id] = isConfirmed ? revision : .zero
         }
-        let census = Census(rosters, running: running, knowsAll: unlisted.isEmpty)
+        let census = Census(rosters, running: running)
         let unconfirmed = nodes.filter { node in
             if let roster = node.roster, !census.incomplete.contains(node.id) {
                 return roster.revision < revision

@@ -68,7 +68,9 @@ package struct SubscribersFeature: Feature {
         let environment = request.environment
         try context.require(environment)
         try context.enter(self.polls, for: environment.organization)
-        let views = try await context.host.nodes().nodes
+        let report = try await context.host.nodes()
+        let views = report.nodes
+        let linked = Set(report.links.filter(\.isUp).flatMap { [$0.first, $0.second] })
         let known = self.directory.kept(of: environment).prefix(ListMax.rosterVersion).map {
             RosterVersion(id: $0.id, sequence: $0.sequence)
         }
@@ -96,6 +98,7 @@ package struct SubscribersFeature: Feature {
                     roster: rosters[view.member.id.rawValue]?.first,
                     // A node that is cut off itself cannot tell whether others are down.
                     silentMilliseconds: view.isReachable || context.isBehind
+                        || linked.contains(view.member.id.rawValue)
                         ? nil : view.lastHeardMilliseconds ?? uptime
                 )
             }

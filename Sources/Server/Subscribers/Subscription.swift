@@ -35,8 +35,8 @@ package final class Subscription: Sendable {
             id: identity.id.boundedID,
             application: identity.application.bounded,
             host: identity.host.bounded,
-            sdk: identity.sdk.bounded,
-            region: identity.region.bounded
+            sdk: identity.sdk.boundedWord,
+            region: identity.region.boundedWord
         )
         self.environment = request.environment
         self.token = caller.token ?? ""
@@ -57,6 +57,9 @@ package final class Subscription: Sendable {
         guard progress.tally?.isPending != true else { return }
         self.acknowledged.store(revision.rawValue, ordering: .relaxed)
     }
+
+    /// Records that the client gets a snapshot, which may be of another history.
+    package func restart() { self.acknowledged.store(0, ordering: .relaxed) }
 
     /// Records that values were sent; their receiver gets no other changes, so it lacks none once it has these.
     package func sent(valuesOf revision: Revision) {
@@ -103,6 +106,9 @@ extension Caller {
 extension String {
     /// A client's text as a server keeps it.
     var bounded: String { self.line(bytesMax: SubscriberLimits.textBytesMax) }
+
+    /// The same for an SDK or a region.
+    var boundedWord: String { self.line(bytesMax: SubscriberLimits.textBytesMax / 2) }
 
     /// A client's ID; empty if it is malformed.
     var boundedID: String {

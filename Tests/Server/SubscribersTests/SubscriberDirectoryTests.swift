@@ -73,12 +73,44 @@ import Testing
         #expect(self.roster.subscribers.filter { $0.revision < Revision(9) }.total == 1)
     }
 
-    @Test(arguments: [(true, SubscriberState.lost), (false, .disconnected)])
-    func aSubscriberIsLostOnlyIfItCanBeNowhereElse(knowsAll: Bool, state: SubscriberState) {
-        self.subscribe(1, name: "cart", at: 9)
+    @Test(arguments: [(1_000, SubscriberState.lost), (1_001, .disconnected)])
+    func aSubscriberIsLostUnlessItCanBeInAGroup(others: Int, state: SubscriberState) {
+        let failed = Self()
+        failed.subscribe(9_999, name: "cart", at: 9)
+        for number in 1...others { self.subscribe(number, name: "other", at: 9) }
+        let census = Census([failed.roster, self.roster], running: [self.directory.id: .zero])
+        #expect(census.subscribers.filter { $0.application == "cart" }.map(\.state) == [state])
+    }
+
+    @Test func theDepartedWithoutRoomAreStillCounted() {
+        for number in 1...900 {
+            self.directory.remove(
+                self.subscribe(number, name: "cart", at: 8),
+                as: .lost,
+                now: self.now
+            )
+        }
+        #expect(Census([self.roster], running: [self.directory.id: .zero]).subscribers.total == 900)
+        self.directory.forgetRevisions(of: Self.environment)
+        #expect(self.roster.subscribers.allSatisfy { $0.revision == .zero })
+    }
+
+    @Test func aRelayWithoutAnIDIsNamedAfterItHasGone() {
+        let relay = self.subscribe(-1, name: "lima", at: 8)
+        relay.acknowledge(
+            WatchAcknowledgement(
+                revision: Revision(8),
+                tally: RelayTally(subscribers: 3, acknowledged: 3)
+            ),
+            upTo: Revision(8),
+            now: self.now
+        )
+        let census = { Census([self.roster], running: [self.directory.id: .zero]) }
+        #expect(census().incomplete == [1])
+        self.directory.remove(relay, as: .disconnected, now: self.now)
         #expect(
-            Census([self.roster], running: [:], knowsAll: knowsAll).subscribers.map(\.state) == [
-                state
+            census().subscribers.map { [$0.id, $0.application, $0.state.rawValue] } == [
+                ["", "lima", "disconnected"]
             ]
         )
     }

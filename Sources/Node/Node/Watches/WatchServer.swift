@@ -90,6 +90,7 @@ package final class WatchServer {
         self.hub.now = self.time.now
         self.shared = SharedStore(store.guardingEarly)
         self.hub.replace(by: store)
+        for watch in self.sink.all { watch.subscription.restart() }
         self.scheduleTurn()
     }
 
@@ -312,7 +313,7 @@ package final class WatchServer {
             return false
         }
         self.hub.restart(watch.slot)
-        self.record(WatchAcknowledgement(revision: .zero), of: watch)
+        watch.subscription.restart()
         self.scheduleTurn()
         return true
     }

@@ -46,7 +46,7 @@ extension ChangesFeature {
         }
         guard !write.isDryRun, write.command.queries.isEmpty,
             context.store.changeSet(approvedBy: write.command) == nil,
-            !write.needsForecast(in: context.store), !write.command.hasPatterns
+            !write.needsForecast(in: context.store), !write.command.hasCostlyWarnings
         else { return nil }
         let work = context.store.work(applying: write.command)
         guard work <= FlagsLimits.loopWorkMax else { return nil }
@@ -86,9 +86,8 @@ extension ChangesFeature {
         if let set = store.changeSet(approvedBy: write.command) {
             prepared = try await context.compute(for: set.organization, plan)
         } else if write.needsForecast(in: store) || work > FlagsLimits.loopWorkMax
-            || write.command.hasPatterns
+            || write.command.hasCostlyWarnings
         {
-            // The warnings about expressions compile the stored ones too.
             prepared = try await context.host.compute(write.workload, plan)
         } else {
             prepared = try plan()
@@ -258,5 +257,12 @@ extension WriteRequest {
     fileprivate var workload: Workload {
         let organization = self.command.organization
         return self.command.isUrgent ? .rollback(of: organization) : .query(of: organization)
+    }
+}
+
+extension Command {
+    /// Warnings about expressions compile the stored ones too, and those about a token read all subscribers.
+    fileprivate var hasCostlyWarnings: Bool {
+        if case .revokeToken = self { true } else { self.hasPatterns }
     }
 }

@@ -111,7 +111,7 @@ struct AlertPage: PanelPage {
         let time = self.format.whole(deliveries.map(\.milliseconds).max() ?? 0)
         let isComplete =
             self.missing?.isEmpty == true && confirmed >= all
-            && self.reach?.subscribers.contains(where: \.state.isAwaited) != true
+            && self.reach?.isComplete == true
         guard !isComplete || all > 0 else {
             let text = self.say(
                 "Every node has the rollback. Applications get it when they connect or ask.",
