@@ -187,6 +187,7 @@ def responses(verb: str, found: Members) -> dict[str, Response]:
         doc = schema.pop("description", "The request succeeded.")
         isPaged = found.keys() & {"after", "before", "companies_after", "offset"}
         names = ["ETag", *["Link"] * bool(isPaged), *["Location", "Idempotent-Replayed"] * ("Idempotency-Key" in found)]
+        names += found.keys() & {"Bandera-Standby"}
         made["200"] = {"description": doc, "headers": headers(*names), "content": {JSON: {"schema": schema}}}
         if "yaml" in found:
             made["200"]["content"]["application/yaml"] = {"schema": found["yaml"].schema}
