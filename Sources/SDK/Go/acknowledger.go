@@ -62,7 +62,7 @@ func (a *acknowledger) run(ctx context.Context) {
 	}
 }
 
-// leave sends the last acknowledgement. If it fails, the cluster lists the subscriber as lost.
+// leave sends the last acknowledgement. If it fails, the cluster lists the subscriber as disconnected.
 func (a *acknowledger) leave(ctx context.Context) {
 	a.stop()
 	_ = a.events.Acknowledge(ctx, a.id, stream.Acknowledgement{Revision: a.client.view.Load().revision(), IsLeaving: true}, false)

@@ -27,9 +27,8 @@ package struct Census {
                 }
             }
         }
-        let stopped = Set(
-            rosters.flatMap { $0.subscribers.filter { $0.state == .stopped }.map(\.id) }
-        )
+        let goodbyes = rosters.flatMap { $0.subscribers.filter { $0.state == .stopped } }
+        let stopped = Dictionary(goodbyes.map { ($0.id, $0.host) }) { $1 }
         var named: [String: SubscriberStatus] = [:]
         for roster in rosters {
             for var row in roster.subscribers where row.state != .stopped {
@@ -41,8 +40,10 @@ package struct Census {
                 if let confirmed = running[roster.id] {
                     if row.state == .connected { row.revision = max(row.revision, confirmed) }
                 } else {
+                    // A sidecar that shuts down leaves its application no way to say that it does too.
                     row.state =
-                        row.state.isAwaited && !stopped.contains(roster.id) ? .lost : .disconnected
+                        row.state.isAwaited && stopped[roster.id] != row.host
+                        ? .lost : .disconnected
                 }
                 // The subscribers of a relay have rows of their own.
                 if row.state == .lost, row.id.isEmpty || row.isRelay || hasGroups {
@@ -53,21 +54,21 @@ package struct Census {
                     if running[roster.id] != nil || !row.host.isEmpty || roster.isGrouped {
                         self.subscribers.append(row)
                     }
-                } else if !stopped.contains(row.id) {
+                } else if stopped[row.id] == nil {
                     named[row.id] = named[row.id]?.merged(with: row) ?? row
                 }
             }
         }
         self.subscribers += named.values
-        // Names of relays are unique, so an earlier process of a connected one has ended.
+        // Names of relays are unique, so only the last process of each can run.
         let name = { (relay: SubscriberStatus) in
             [relay.application, relay.id.isEmpty ? relay.host : ""]
         }
-        let restarted = Set(
-            self.subscribers.filter { $0.isRelay && $0.state == .connected }.map(name)
-        )
+        let latest = Dictionary(self.subscribers.filter(\.isRelay).map { (name($0), $0) }) {
+            $0.merged(with: $1)
+        }
         self.subscribers.removeAll {
-            $0.isRelay && $0.state != .connected && restarted.contains(name($0))
+            $0.isRelay && $0.state != .connected && latest[name($0)]?.heardAt != $0.heardAt
         }
     }
 }

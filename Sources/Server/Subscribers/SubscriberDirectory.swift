@@ -171,7 +171,7 @@ package final class SubscriberDirectory: Sendable {
         self.state.withLock { $0.kept[environment] ?? [:] }.values.map(\.roster)
     }
 
-    /// The connected subscribers with a token, as far as other servers have reported them.
+    /// The connected subscribers with a token, and those of relays with it, as far as other servers have reported them.
     func users(
         of token: String,
         in environment: EnvironmentID,
@@ -186,9 +186,9 @@ package final class SubscriberDirectory: Sendable {
             rosters,
             running: current.reduce(into: [:]) { $0[$1.id] = .zero }
         )
-        return census.subscribers.filter {
-            $0.token == token && [.connected, .silent].contains($0.state)
-        }
+        let open = census.subscribers.filter { [.connected, .silent].contains($0.state) }
+        let relays = Set(open.filter { $0.isRelay && $0.token == token }.map(\.application))
+        return open.filter { $0.token == token || relays.contains($0.server) }
     }
 
     // MARK: Sharing
@@ -200,6 +200,13 @@ package final class SubscriberDirectory: Sendable {
     package func reshare(_ environment: EnvironmentID, includingKept: Bool = false) {
         let ids = [self.id] + (includingKept ? self.kept(of: environment).map(\.id) : [])
         self.state.withLock { $0.unshared[environment, default: []].formUnion(ids) }
+    }
+
+    /// Has every roster passed on again, for a node that has lost its memory.
+    func reshareAll() {
+        for environment in self.state.withLock({ Set($0.own.keys).union($0.kept.keys) }) {
+            self.reshare(environment, includingKept: true)
+        }
     }
 
     /// The rosters of an environment that are to be passed on now.

@@ -33,6 +33,8 @@ package enum SubscriberLimits {
     static let refreshMilliseconds: Int64 = 30_000
     /// How often a node sends the rosters that have changed.
     static let shareInterval = Duration.milliseconds(500)
+    /// How often a node that has started tries to ask another for its rosters.
+    static let greetingsMax = 20
     /// How often a server forgets what is too old.
     package static let upkeepInterval = Duration.seconds(10)
     /// How long a node waits for another, and for one that consensus does not reach.

@@ -1,6 +1,8 @@
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import FlagStore
 internal import Flags
+internal import Service
 
 /// A node, as the one that lists subscribers has found it.
 struct PolledNode: Sendable {
@@ -18,7 +20,7 @@ extension SubscribersRequest {
         from nodes: [PolledNode],
         kept: [SubscriberRoster],
         in store: FlagStore
-    ) -> SubscribersResponse {
+    ) throws(Status) -> SubscribersResponse {
         let changed = store.lastChange(in: self.environment)
         let revision = self.lacking == .zero ? changed : min(self.lacking, changed)
         let alert = store.alert(revision).flatMap { $0.environment == self.environment ? $0 : nil }
@@ -34,6 +36,15 @@ extension SubscribersRequest {
             running[roster.id] = isConfirmed ? revision : .zero
         }
         let census = Census(rosters, running: running)
+        // A misspelled name must not pass for an application that lacks nothing.
+        if self.lacking != .zero, !self.application.isEmpty,
+            !census.subscribers.contains(where: { $0.application == self.application })
+        {
+            throw Status(
+                code: .notFound,
+                message: .noSuchApplication(self.application.bounded, self.environment)
+            )
+        }
         let unconfirmed = nodes.filter { node in
             if let roster = node.roster, !census.incomplete.contains(node.id) {
                 return roster.revision < revision

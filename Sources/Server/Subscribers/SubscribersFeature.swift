@@ -81,7 +81,7 @@ package struct SubscribersFeature: Feature {
         )
         let store = try await context.host.state()
         let uptime = UInt64((context.host.runtime.uptime - self.startedAt) / .milliseconds(1))
-        return try await context.compute(for: environment.organization) {
+        return try await context.compute(for: environment.organization) { () throws(Status) in
             var rosters = answers.compactMapValues { try? $0.get().rosters }
             for roster in rosters.values.joined() { self.directory.keep(roster, isFed: false) }
             rosters[context.node.id] = [
@@ -102,7 +102,7 @@ package struct SubscribersFeature: Feature {
                         ? nil : view.lastHeardMilliseconds ?? uptime
                 )
             }
-            return request.answer(
+            return try request.answer(
                 from: nodes,
                 kept: self.directory.kept(of: environment),
                 in: store
@@ -137,6 +137,7 @@ package struct SubscribersFeature: Feature {
         let environment = exchange.wanted?.environment ?? exchange.reads?.environment
         context.hasLargeAnswer = environment != nil
         return try await context.host.compute(.query(of: environment?.organization ?? "")) {
+            if exchange == .greeting { self.directory.reshareAll() }
             for roster in exchange.rosters { self.directory.keep(roster, isFed: false) }
             var response = RosterExchangeResponse(reads: exchange.reads.map(self.reads.reads) ?? [])
             guard let environment = exchange.wanted?.environment else { return response }
@@ -157,6 +158,7 @@ package struct SubscribersFeature: Feature {
 
     package func run(on host: any FeatureHost) async {
         await withDiscardingTaskGroup { group in
+            group.addTask(executorPreference: host.runtime.executor) { await self.greet(on: host) }
             group.addTask(executorPreference: host.runtime.executor) {
                 await host.runtime.every(SubscriberLimits.shareInterval) {
                     await self.flush(to: host)
@@ -169,6 +171,27 @@ package struct SubscribersFeature: Feature {
                         self.reads.expire(in: store, now: host.now)
                     }
                 }
+            }
+        }
+    }
+
+    /// Asks the other nodes for their rosters, so that those of ended processes outlive a rolling restart.
+    private func greet(on host: any FeatureHost) async {
+        var greeted: Set<UInt64> = [host.node.id]
+        for _ in 0..<SubscriberLimits.greetingsMax {
+            try? await host.runtime.sleep(for: SubscriberLimits.shareInterval)
+            guard
+                let views = try? await host.nodes().nodes.filter({
+                    !greeted.contains($0.member.id.rawValue)
+                }), !views.isEmpty
+            else { return }
+            for (node, result) in await self.peers.ask(
+                RosterExchange.greeting,
+                of: views.filter(\.isReachable),
+                on: host
+            ) {
+                if case .failure(let status) = result, status.code != .unimplemented { continue }
+                greeted.insert(node)
             }
         }
     }
@@ -187,6 +210,11 @@ package struct SubscribersFeature: Feature {
             views.removeAll { (try? results[$0.member.id.rawValue]?.get()) == nil }
         }
     }
+}
+
+extension RosterExchange {
+    /// The call of a node that has started: it has nothing to send.
+    fileprivate static let greeting = RosterExchange()
 }
 
 extension ServiceContext {

@@ -18,8 +18,6 @@ from programs import PATIENCE
 ROLLBACKS = int(os.environ.get("BANDERA_ROLLBACKS", 9))
 SEED = int(os.environ.get("BANDERA_FUZZ_SEED", 1))
 AT_ONCE = min(max(ROLLBACKS // 25, 3), 20)
-# The seconds that an acknowledgement may be on its way when a wait ends.
-IN_FLIGHT = 5
 
 
 class Fault(NamedTuple):
@@ -50,9 +48,11 @@ class Round:
         self.victim = getattr(site, fault.group)[fault.index]
         self.others = [service for service in site.services if service is not self.victim]
         self.has_frozen_service = (fault.group, fault.action) == ("services", "freeze")
-        self.must_fail = fault.seconds is None and (self.has_frozen_service or self.victim is site.relays[0])
-        self.must_succeed = not self.must_fail and (fault.seconds is not None or fault.group == "services")
-        self.wait_seconds = PATIENCE // 2 if self.must_succeed else 1 if self.must_fail else 20
+        # The subscribers of a relay that shuts down on their host are only named: a sidecar ends with its application.
+        has_lost_relay = self.victim is site.relays[0] and fault.action != "stop"
+        self.must_fail = fault.seconds is None and (self.has_frozen_service or has_lost_relay)
+        # A success can take the lease of a dead node, and acknowledgements that a balancer sends to a frozen server.
+        self.wait_seconds = 1 if self.must_fail else PATIENCE
 
     @contextmanager
     def broken(self):
@@ -86,14 +86,8 @@ class Round:
         return self.site.cluster.run(f"flag emergency-rollback {key} --reason test {options} -o json", 2 * PATIENCE)
 
     def judge(self, key, command):
-        all_had_it_at = None
-        while wait([command], 0.5).not_done:
-            if not (all_had_it_at or any(service.feature(key) for service in self.others)):
-                all_had_it_at = time.monotonic()
-        is_overdue = all_had_it_at is not None and time.monotonic() - all_had_it_at > IN_FLIGHT
-        live = {service.name for service in self.others if service.feature(key) == "live"}
-
         result = command.result()
+        live = {service.name for service in self.others if service.feature(key) == "live"}
         story = f"{self.fault}, {key}: exit {result.returncode}, live in {live}\n{result.stdout}{result.stderr}"
         assert result.returncode in (0, 5) and result.stdout, story
         answer = json.loads(result.stdout)
@@ -105,22 +99,11 @@ class Round:
             assert live <= named and not awaited and not self.must_fail, story
             return "success"
 
-        assert not self.must_succeed and (awaited or answer["missing"]), story
-        if self.must_fail:
-            cut_off = [self.victim] if self.has_frozen_service else [each for each in self.others if each.route == "relay"]
-            # On a busy machine, a node can be too late for this short wait. Then it is named in place of its subscribers.
-            assert {service.name for service in cut_off} <= named or answer["missing"], story
-        if self.must_fail or all_had_it_at is None:
-            return "failure: a service lacked it"
-        if self.names_only_the_victim(awaited, answer["missing"]):
-            return "failure: named only a server that was down"
-        assert not is_overdue, story
-        return f"failure: the last service got it in the last {IN_FLIGHT} s"
-
-    def names_only_the_victim(self, awaited, missing):
-        if self.fault.group == "nodes":
-            return not awaited and [int(each["node"]) for each in missing] == [self.victim.number]
-        return not missing and all(each["relay"] and each["token"] == self.victim.token_id for each in awaited)
+        assert self.must_fail and (awaited or answer["missing"]), story
+        cut_off = [self.victim] if self.has_frozen_service else [each for each in self.others if each.route == "relay"]
+        # On a busy machine, a node can be too late for this short wait. Then it is named in place of its subscribers.
+        assert {service.name for service in cut_off} <= named or answer["missing"], story
+        return "failure: a service lacked it"
 
 
 def test_a_rollback_reaches_every_subscriber_or_names_it(tmp_path):

@@ -61,7 +61,10 @@ final class Application {
 extension Shop {
     /// Returns the revision.
     func rollBack() throws -> Int {
-        try self.admin.send("POST", "\(Acme.flags)/shop/emergency-rollback", [:])["revision"].int
+        try #require(
+            try self.admin.send("POST", "\(Acme.flags)/shop/emergency-rollback", [:])["revision"]
+                .int
+        )
     }
 
     /// The state of each application that lacks a revision, or of all, after the rosters have travelled.

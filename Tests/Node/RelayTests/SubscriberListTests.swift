@@ -95,6 +95,39 @@ import VirtualCluster
         #expect(try shop.reach(revision) == (true, [:]))
     }
 
+    @Test func aMissedSubscriberOutlivesRollingRestarts() throws {
+        let shop = try Shop(nodes: 3)
+        try Application("cart", at: shop.app).disconnect()
+        let revision = try shop.rollBack()
+        for node: UInt64 in [1, 2, 3, 1] {
+            try shop.cluster.restart(node)
+            shop.cluster.advance(by: .seconds(3))
+        }
+        #expect(try shop.reach(revision).states == ["cart": "disconnected"])
+        #expect(
+            try shop.admin.visitor().page("/panel/acme/production/alerts/\(revision)").text
+                .contains("not confirmed everywhere")
+        )
+        #expect(
+            try shop.admin.refusal("subscriber list --lacking \(revision) --application Cart")
+                .contains("no application named Cart")
+        )
+    }
+
+    @Test func aRelayThatEndsTakesItsSubscribersAlong() throws {
+        let shop = try Shop()
+        let relay = try shop.sidecar()
+        let app = try Application("cart", at: shop.app.via(relay))
+        shop.cluster.advance(by: .seconds(1))
+        #expect(
+            try shop.admin.run("token revoke sidecar --dry-run")["warnings"][0].string.contains(
+                app.name
+            )
+        )
+        try relay.stop()
+        #expect(try shop.reach(shop.rollBack()) == (false, ["cart": "lost"]))
+    }
+
     @Test func everyServerTakesTheAcknowledgementsOfEveryOther() throws {
         let shop = try Shop(nodes: 3)
         let relay = try shop.relay(in: "PE")
@@ -120,7 +153,7 @@ import VirtualCluster
         let shop = try Shop()
         for (index, server) in try [shop.app, shop.app.via(shop.sidecar())].enumerated() {
             let app = try Application("cart", at: server)
-            let revision = try shop.admin.run("plan put P\(index)")["revision"].int
+            let revision = try #require(try shop.admin.run("plan put P\(index)")["revision"].int)
             try app.acknowledge(wanted: revision)
             try app.acknowledge()
             #expect(app.revision >= revision)
@@ -149,7 +182,7 @@ import VirtualCluster
             #expect(
                 try shop.app.at(node: node).send("POST", "\(Acme.production)/reports", report)[
                     "revision"
-                ].int > 0
+                ].int ?? 0 > 0
             )
         }
         let failures = try shop.admin.run("subscriber reads")["reads"].array
@@ -162,8 +195,10 @@ import VirtualCluster
         try shop.app.via(shop.sidecar()).evaluate().success()
         shop.cluster.advance(by: .seconds(1))
         #expect(
-            try shop.admin.run("subscriber reads shop")["reads"].array.map { $0["count"].int }
-                .sorted() == [1, 3]
+            try shop.admin.run("subscriber reads shop")["reads"].array.compactMap {
+                $0["count"].int
+            }
+            .sorted() == [1, 3]
         )
         #expect(
             try shop.admin.visitor().page("/panel/acme/production/flags/shop").text.contains(

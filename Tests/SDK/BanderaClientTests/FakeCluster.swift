@@ -38,6 +38,7 @@ final class FakeCluster: Sendable {
     /// The node of each standby connection that is opened, and of each watch on one.
     let standbys = AsyncStream<UInt64>.makeStream()
     let standbyWatches = AsyncStream<UInt64>.makeStream()
+    let acknowledgements = AsyncStream<WatchAcknowledgement>.makeStream()
 
     init() throws {
         var template = Array("/tmp/bandera-fake-XXXXXX\0".utf8CString)
@@ -190,8 +191,9 @@ final class FakeCluster: Sendable {
         }
     }
 
-    func acknowledge(_ revision: Revision) {
-        self.state.withLock { $0.acknowledged = max($0.acknowledged, revision) }
+    func acknowledge(_ progress: WatchAcknowledgement) {
+        self.state.withLock { $0.acknowledged = max($0.acknowledged, progress.revision) }
+        self.acknowledgements.continuation.yield(progress)
     }
 
     /// Lets these nodes mark their answers as stale.
@@ -372,7 +374,7 @@ private final class FakeService: TransportService {
     func received(call: ServerCall, message: ByteBuffer) {
         let bytes = Array(message.readableBytesView)
         guard let acknowledgement = try? WatchAcknowledgement.decode(bytes) else { return }
-        self.cluster.acknowledge(acknowledgement.revision)
+        self.cluster.acknowledge(acknowledgement)
     }
 
     func cancelled(_ call: ServerCall) { self.watchers.removeAll { $0.call === call } }

@@ -51,7 +51,7 @@ enum AlertRendering {
                         "\(delivery.milliseconds) ms",
                     ]
                 }
-                + report.missing.map { node in
+                + report.unmeasured.map { node in
                     [node.region, String(node.id), "", "", "not confirmed"]
                 }
         )

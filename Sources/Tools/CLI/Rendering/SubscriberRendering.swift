@@ -7,10 +7,11 @@ enum SubscriberRendering {
         _ response: SubscribersResponse,
         for request: SubscribersRequest
     ) -> Document {
+        let whose = request.application.isEmpty ? "" : " of \(Table.printable(request.application))"
         let none =
             request.lacking == .zero
-            ? "no subscribers in \(request.environment)"
-            : "no known subscriber lacks revision \(request.lacking)"
+            ? "no subscribers\(whose) in \(request.environment)"
+            : "no known subscriber\(whose) in \(request.environment) lacks revision \(request.lacking)"
         let nodes = response.unconfirmed.map {
             "node \($0.node) (\(Table.printable($0.region))) "
                 + ($0.isDown
@@ -49,7 +50,9 @@ enum SubscriberRendering {
             ],
             rows: reads.map {
                 [
-                    $0.flag, $0.application, $0.error.isEmpty ? "ok" : $0.error, String($0.count),
+                    $0.error == EvaluationErrorCode.flagNotFound.rawValue
+                        ? "\"\($0.flag)\"" : $0.flag, $0.application,
+                    $0.error.isEmpty ? "ok" : $0.error, String($0.count),
                     self.age(of: $0.readAt),
                 ]
             }

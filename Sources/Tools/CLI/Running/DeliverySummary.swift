@@ -17,6 +17,8 @@ struct DeliverySummary: Equatable, Sendable {
     let deliveries: [Alert.Delivery]
     /// The members of the cluster that have not confirmed the change, sorted by id.
     let missing: [TopologyNode]
+    /// The members that still wait for acknowledgements, or are missing.
+    let unmeasured: [TopologyNode]
     /// Whether every running member has reported its measurement.
     let isFinal: Bool
     /// The subscribers that lack the change; `nil` from a node of an earlier release, which only has the counts.
@@ -35,6 +37,7 @@ struct DeliverySummary: Equatable, Sendable {
         let silent = (members ?? []).filter { member in
             !deliveries.contains { $0.node == member.id }
         }.sorted { $0.id < $1.id }
+        self.unmeasured = silent
         self.missing = silent.filter { member in
             reach?.unconfirmed.contains { $0.node == member.id } ?? true
         }

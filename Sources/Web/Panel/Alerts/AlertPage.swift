@@ -111,7 +111,7 @@ struct AlertPage: PanelPage {
         let time = self.format.whole(deliveries.map(\.milliseconds).max() ?? 0)
         let isComplete =
             self.missing?.isEmpty == true && confirmed >= all
-            && self.reach?.isComplete == true
+            && self.reach?.isComplete == true && self.reach?.subscribers.isEmpty == true
         guard !isComplete || all > 0 else {
             let text = self.say(
                 "Every node has the rollback. Applications get it when they connect or ask.",
@@ -143,7 +143,7 @@ struct AlertPage: PanelPage {
         return """
             <section class="delivery" aria-live="polite"><h2>\(heading)</h2>
             <p>\(self.tell("<b>\(some)</b> of <b>\(total)</b> subscribers have confirmed", "<b>\(some)</b> de <b>\(total)</b> suscriptores confirmaron"))</p>
-            <ul class="regions">\(rows.sorted { $0.0 < $1.0 }.map(\.1))</ul>\(if: !isComplete, "<p class=\"after\">\(advice)</p>")</section>
+            <ul class="regions">\(rows.sorted { $0.0 < $1.0 }.map(\.1))</ul>\(if: self.missing?.isEmpty != true, "<p class=\"after\">\(advice)</p>")</section>
             """
     }
 

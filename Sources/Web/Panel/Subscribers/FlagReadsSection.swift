@@ -37,7 +37,7 @@ struct FlagReadsSection: PanelView {
     private func row(_ read: FlagRead) -> HTML {
         let icon: PanelIcon = read.error.isEmpty ? .good : .warn
         return """
-            <tr><th scope="row">\(read.application)</th>\(if: self.flag == nil, "<td><code>\(read.flag)</code></td>")\
+            <tr><th scope="row">\(read.application)</th>\(if: self.flag == nil, "<td><code title=\"\(read.flag)\">\"\(read.flag.line(bytesMax: 48))\"</code></td>")\
             <td><span class="state \(icon.rawValue)">\(icon: icon)\(self.result(of: read))</span></td>\
             <td class="r num">\(self.format.whole(Int(clamping: read.count)))</td><td class="r">\(self.format.time(read.readAt))</td></tr>
             """

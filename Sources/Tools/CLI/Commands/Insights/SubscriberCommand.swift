@@ -61,7 +61,8 @@ struct SubscriberCommand: AsyncParsableCommand {
             abstract: "List the applications that read a flag, or all failed evaluations.",
             discussion: """
                 Nodes keep these counts in memory until an application has not repeated them for a \
-                day. A node that restarts loses its part.
+                day. A node that is down or has restarted lacks its part. A flag that is only read as \
+                a prerequisite of another has no rows.
 
                 JSON fields: reads (flag, application, error, count, read_at).
                 """
@@ -91,7 +92,11 @@ struct SubscriberCommand: AsyncParsableCommand {
                 let what =
                     self.key.isEmpty
                     ? "a failed evaluation" : "an evaluation of \(Table.printable(self.key))"
-                return Document(text: "no application has reported \(what) recently", json: found)
+                return Document(
+                    text:
+                        "the running nodes have no report of \(what) since they started, or in the last day",
+                    json: found
+                )
             }
         }
     }
