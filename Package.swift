@@ -248,7 +248,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Relay",
             """
-            BanderaClient BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport
+            BanderaClient BanderaClientProtocol BanderaTLS BanderaTransport
             BanderaUsage BanderaWire Doors FlagStore Flags Gateway Ledger Logging Measurement
             NIOCore Node PeerProtocol Raft Relaying Replica Service ServiceLifecycle Subscribers
             """

@@ -3,7 +3,7 @@ package enum SubscriberLimits {
     /// An application, a host or a flag's key.
     static let textBytesMax = 128
     static let idBytesMax = 16
-    /// The rows of one roster: single subscribers, and groups for the rest. A roster fits into one request.
+    /// The rows of one roster: single subscribers, and groups for the rest, so that it fits into one request.
     static let singleRowsMax = 1_000
     static let groupRowsMax = 100
     /// The subscribers that have left one server: in an environment, and in all.

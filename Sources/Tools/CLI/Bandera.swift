@@ -34,7 +34,7 @@ struct Bandera: AsyncParsableCommand {
                 subcommands: [
                     MetricsCommand.self, ExperimentCommand.self, EventsCommand.self,
                     MetricCommand.self, UsageCommand.self, AlertCommand.self,
-                    SubscriberCommand.self, OverviewCommand.self,
+                    OverviewCommand.self,
                     AuditCommand.self, HistoryCommand.self,
                 ]
             ),
@@ -57,7 +57,8 @@ struct Bandera: AsyncParsableCommand {
             CommandGroup(
                 name: "Operate",
                 subcommands: [
-                    NodeCommand.self, RelayCommand.self, ClusterCommand.self,
+                    NodeCommand.self, RelayCommand.self, SubscriberCommand.self,
+                    ClusterCommand.self,
                     CertificatesCommand.self, DrillCommand.self, NotificationCommand.self,
                     ProbeCommand.self,
                 ]

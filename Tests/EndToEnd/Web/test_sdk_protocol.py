@@ -135,7 +135,7 @@ def test_a_silent_client_delays_a_rollback_only_until_the_timeout(cluster):
     with Stream(cluster) as stream:
         stream.next("snapshot")
         result = cluster.run("flag emergency-rollback silent --wait 500ms")
-    assert result.returncode == 5 and "for its clients to acknowledge" in result.stderr
+    assert result.returncode == 5 and "1 subscriber did not acknowledge the change" in result.stderr
 
 
 def test_reports_count_once(cluster):

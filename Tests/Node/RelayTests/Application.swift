@@ -30,7 +30,10 @@ final class Application {
         if try self.isOpen { try self.acknowledge() }
     }
 
-    func disconnect() { self.connection.take()?.close() }
+    func disconnect() {
+        self.connection.take()?.close()
+        self.user.cluster.advance(by: .milliseconds(1))
+    }
 
     var text: String { get throws { try self.connection?.response()?.text ?? "" } }
 

@@ -25,7 +25,7 @@ import VirtualCluster
         #expect(row["revision"].int == apps[0].revision)
         #expect(try shop.admin.output("subscriber list -o table").contains("relay sidecar"))
         #expect(
-            try shop.admin.visitor().page("/panel/acme/production/subscribers").text.contains(
+            try shop.admin.visitor().page("subscribers").text.contains(
                 "&lt;b&gt;pay"
             )
         )
@@ -48,7 +48,7 @@ import VirtualCluster
             try shop.reach(revision) == (false, ["frozen": "connected", "killed": "disconnected"])
         )
         #expect(
-            try shop.admin.visitor().page("/panel/acme/production/alerts/\(revision)").text
+            try shop.admin.visitor().page("alerts/\(revision)").text
                 .contains("frozen")
         )
         shop.cluster.skip(.seconds(100))
@@ -105,7 +105,7 @@ import VirtualCluster
         }
         #expect(try shop.reach(revision).states == ["cart": "disconnected"])
         #expect(
-            try shop.admin.visitor().page("/panel/acme/production/alerts/\(revision)").text
+            try shop.admin.visitor().page("alerts/\(revision)").text
                 .contains("not confirmed everywhere")
         )
         #expect(
@@ -201,7 +201,7 @@ import VirtualCluster
             .sorted() == [1, 3]
         )
         #expect(
-            try shop.admin.visitor().page("/panel/acme/production/flags/shop").text.contains(
+            try shop.admin.visitor().page("flags/shop").text.contains(
                 ">cart<"
             )
         )

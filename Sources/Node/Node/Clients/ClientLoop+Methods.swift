@@ -1,5 +1,4 @@
 internal import BanderaClientProtocol
-internal import BanderaTransport
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
@@ -64,7 +63,7 @@ extension ClientLoop {
             }
         case .forwardAcknowledgement(let acknowledgement):
             if case .node = ActorID(caller.actor) {
-                return call.confirm(unless: self.deliverHere(acknowledgement))
+                return call.confirm(unless: self.services.deliver(acknowledgement))
             }
             try caller.checkRelaying()
             self.deliver(acknowledgement, then: call.confirm)
@@ -127,8 +126,7 @@ extension ClientLoop {
             {
                 try self.checkCurrent()
             }
-            // Only relays read the mark, and they use the binary protocol.
-            throw call is ServerCall ? error.marked(by: shared.store) : error
+            throw error.marked(by: shared.store)
         }
     }
 

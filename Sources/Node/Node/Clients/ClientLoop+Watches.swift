@@ -3,7 +3,6 @@ internal import BanderaWire
 internal import Doors
 internal import FlagStore
 internal import Flags
-internal import Gateway
 internal import Logging
 internal import Measurement
 internal import Relaying
@@ -63,7 +62,7 @@ extension ClientLoop {
 
     func deliver(_ acknowledgement: StreamAcknowledgement, then finish: @escaping (Status?) -> Void)
     {
-        let failure = self.deliverHere(acknowledgement)
+        let failure = self.services.deliver(acknowledgement)
         guard acknowledgement.server != self.profile.id else { return finish(failure) }
         // A relay that this node has fed may have moved to another.
         let (peers, host) = (self.services.features.subscribers.peers, NodeHost(self))
@@ -73,15 +72,6 @@ extension ClientLoop {
             guard failure != nil, case .failure(let status) = result else { return finish(nil) }
             finish(status)
         }
-    }
-
-    /// Takes an acknowledgement to a stream of this node, or of a relay that it feeds.
-    func deliverHere(_ acknowledgement: StreamAcknowledgement) -> Status? {
-        guard acknowledgement.server != self.profile.id else {
-            return self.services.streams.deliver(acknowledgement)
-        }
-        return self.services.features.relays.post(acknowledgement, now: self.now)
-            ? nil : .streamOutOfReach
     }
 
     /// Tells of the urgent changes whose delivery is known.

@@ -1,9 +1,13 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Flags
 internal import Gateway
 internal import Logging
 internal import Measurement
 internal import PeerProtocol
+internal import Relaying
 internal import Service
+internal import Subscribers
 
 /// The parts of a node that its client loops share.
 struct NodeServices: Sendable {
@@ -29,4 +33,13 @@ struct NodeServices: Sendable {
     var logger: Logger { self.profile.logger }
     /// Counts events, and calls for the audit log.
     var usage: UsageCounter { self.features.measurement.usage }
+
+    /// Takes an acknowledgement to a stream of this node, or of a relay that it feeds.
+    func deliver(_ acknowledgement: StreamAcknowledgement) -> Status? {
+        guard acknowledgement.server != self.profile.id else {
+            return self.streams.deliver(acknowledgement)
+        }
+        return self.features.relays.post(acknowledgement, now: self.time.now)
+            ? nil : .streamOutOfReach
+    }
 }

@@ -26,6 +26,7 @@ enum DrillFiles {
         PackageResources.certificate_expiry_yaml,
         PackageResources.reconnect_storm_yaml,
         PackageResources.relay_kill_yaml,
+        PackageResources.rollback_reach_yaml,
         PackageResources.slow_watchers_yaml,
         PackageResources.noisy_tenant_yaml,
         PackageResources.snapshot_rejoin_yaml,
