@@ -406,7 +406,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             """
             Administration BanderaClient BanderaClientProtocol BanderaTLS BanderaTesting
             BanderaTransport BanderaUsage BanderaWire Certificates Flags Logging NIOCore NIOPosix
-            PropertyTestKit ServiceLifecycle TransportTestKit
+            PropertyTestKit RepositoryTestKit ServiceLifecycle TransportTestKit
             """
         ),
         tests("BanderaTestingTests", "BanderaClient BanderaTesting Flags"),

@@ -11090,12 +11090,13 @@ static const cgrpc_file files[] = {
         "\015"
         "RosterVersion\022\016\012"
         "\002id\030\001 \001(\011R\002id\022\032\012"
-        "\010sequence\030\002 \001(\004R\010sequence:\000\042\355\001\012"
+        "\010sequence\030\002 \001(\004R\010sequence:\000\042\213\002\012"
         "\016RosterExchange\0228\012"
         "\007rosters\030\001 \003(\0132\034.bandera.v1.SubscriberRosterB\000R\007rosters\0228\012"
         "\006wanted\030\002 \001(\0132\036.bandera.v1.SubscribersRequestB\000R\006wanted\0221\012"
         "\005known\030\003 \003(\0132\031.bandera.v1.RosterVersionB\000R\005known\0224\012"
-        "\005reads\030\004 \001(\0132\034.bandera.v1.FlagReadsRequestB\000R\005reads\042\200\001\012"
+        "\005reads\030\004 \001(\0132\034.bandera.v1.FlagReadsRequestB\000R\005reads\022\034\012"
+        "\010greeting\030\005 \001(\010B\000R\010greeting\042\200\001\012"
         "\026RosterExchangeResponse\0228\012"
         "\007rosters\030\001 \003(\0132\034.bandera.v1.SubscriberRosterB\000R\007rosters\022,\012"
         "\005reads\030\002 \003(\0132\024.bandera.v1.FlagReadB\000R\005reads\042\340\001\012"
@@ -11121,7 +11122,7 @@ static const cgrpc_file files[] = {
         "\010Exchange\022\032.bandera.v1.RosterExchange\032\042.bandera.v1.RosterExchangeResponse\042\000B`\012"
         "\012"
         "bandera.v1B\020SubscribersProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\313+\012"
+        "Bandera.V1J\230,\012"
         "~\012"
         "\001\014\022\003\000\000\000\032t Subscribers: the programs that get the flags of an environment pushed. Nodes keep them in memory, outside the log.\012"
         "\012"
@@ -11334,6 +11335,9 @@ static const cgrpc_file files[] = {
         "B\012"
         "\004\004\011\002\003\022\003\000\000\000\0325 Requests the reads that were reported to this node.\012"
         "\012"
+        "K\012"
+        "\004\004\011\002\004\022\003\000\000\000\032> The caller has just started, and asks for all rosters again.\012"
+        "\012"
         "3\012"
         "\002\004\012"
         "\022\003\000\000\000\032( The requested part of a node's memory.\012"
@@ -11367,7 +11371,7 @@ static const cgrpc_file files[] = {
         ".\012"
         "\002\004\014\022\003\000\000\000\032# The server has taken the request.\012"
         "b\006proto3",
-        8601,
+        8708,
     },
     {
         "bandera/client/v1/relays.proto",

@@ -41,7 +41,7 @@ extension RelayFeed {
         } then: { result in
             let rosters = (try? result.get()) ?? []
             if let own = rosters.first(where: { $0.id == directory.id }) {
-                let open = own.subscribers.filter { [.connected, .silent].contains($0.state) }
+                let open = own.subscribers.filter(\.state.isOpen)
                 self.sharing.settled = open.reduce(applied) { min($0, $1.revision) }
             }
             self.send(rosters[...])

@@ -6,6 +6,9 @@ package enum SubscriberState: String, Hashable, Sendable, CaseIterable {
 
     /// Whether a rollback is incomplete while such a subscriber lacks it; the others are only named.
     package var isAwaited: Bool { self == .connected || self == .lost }
+
+    /// Whether it has an open stream.
+    package var isOpen: Bool { self == .connected || self == .silent }
 }
 
 extension SubscribersRequest {

@@ -56,3 +56,16 @@ extension WatchEvent.Changes {
         }
     }
 }
+
+extension WatchEvent {
+    /// The revision that a client has reached after the event; `nil` if further parts follow.
+    package var reached: Revision? {
+        switch self {
+        case .snapshot(let part): part.isLast ? part.revision : nil
+        case .changes(let changes): changes.isPartial ? nil : changes.revision
+        case .values(let values): values.isPartial ? nil : values.revision
+        case .bookmark(let revision): revision
+        case .resync: nil
+        }
+    }
+}

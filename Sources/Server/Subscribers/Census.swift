@@ -8,16 +8,22 @@ package struct Census {
     /// The nodes that feed a relay whose subscribers are unknown.
     package private(set) var incomplete: Set<UInt64> = []
 
-    /// - Parameter running: the rosters of the running nodes, each with a revision that all its subscribers have.
-    package init(_ rosters: [SubscriberRoster], running: [String: Revision]) {
+    /// - Parameters:
+    ///   - hasOlderNodes: whether a running node is of a release without rosters.
+    ///   - running: the rosters of the running nodes, each with a revision that all its subscribers have.
+    package init(
+        _ rosters: [SubscriberRoster],
+        running: [String: Revision],
+        hasOlderNodes: Bool = false
+    ) {
         let relays = Dictionary(rosters.filter { $0.node == 0 }.map { ($0.id, $0) }) { $1 }
         var running = running
-        // A subscriber that seems lost may be in a group.
-        var hasGroups = false
+        // Whether a running server only counts subscribers: it has too many, or is of an earlier release.
+        var hasUnnamed = hasOlderNodes
         // A relay runs if it is connected to a server that does.
         var open = rosters.filter { running[$0.id] != nil }.map { (roster: $0, node: $0.node) }
         while let (roster, node) = open.popLast() {
-            hasGroups = hasGroups || roster.isGrouped
+            hasUnnamed = hasUnnamed || roster.isGrouped
             for row in roster.subscribers where row.state == .connected && running[row.id] == nil {
                 if let relay = relays[row.id] {
                     running[row.id] = running[roster.id]
@@ -41,14 +47,12 @@ package struct Census {
                     if row.state == .connected { row.revision = max(row.revision, confirmed) }
                 } else {
                     // A sidecar that shuts down leaves its application no way to say that it does too.
-                    row.state =
-                        row.state.isAwaited && stopped[roster.id] != row.host
-                        ? .lost : .disconnected
+                    let isOrphan = row.state.isAwaited && stopped[roster.id] != row.host
+                    row.state = isOrphan ? .lost : .disconnected
                 }
-                // The subscribers of a relay have rows of their own.
-                if row.state == .lost, row.id.isEmpty || row.isRelay || hasGroups {
-                    row.state = .disconnected
-                }
+                // Only a subscriber that would be recognized at another server can be missed.
+                let isTraceable = !row.id.isEmpty && !row.isRelay && !hasUnnamed
+                if row.state == .lost, !isTraceable { row.state = .disconnected }
                 if row.id.isEmpty {
                     // Web pages come and go, and nobody could look for one.
                     if running[roster.id] != nil || !row.host.isEmpty || roster.isGrouped {

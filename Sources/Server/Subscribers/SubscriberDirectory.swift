@@ -186,7 +186,7 @@ package final class SubscriberDirectory: Sendable {
             rosters,
             running: current.reduce(into: [:]) { $0[$1.id] = .zero }
         )
-        let open = census.subscribers.filter { [.connected, .silent].contains($0.state) }
+        let open = census.subscribers.filter(\.state.isOpen)
         let relays = Set(open.filter { $0.isRelay && $0.token == token }.map(\.application))
         return open.filter { $0.token == token || relays.contains($0.server) }
     }

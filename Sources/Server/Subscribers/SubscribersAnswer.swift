@@ -10,6 +10,8 @@ struct PolledNode: Sendable {
     let region: String
     /// `nil` if it has not answered: it is down, out of reach, or of an earlier release.
     let roster: SubscriberRoster?
+    /// Whether it is of a release without rosters.
+    let isOlder: Bool
     /// The time since consensus last heard from it; `nil` if it is reachable.
     let silentMilliseconds: UInt64?
 }
@@ -35,7 +37,11 @@ extension SubscribersRequest {
             let isConfirmed = deliveries[node.id].map { $0.acknowledged >= $0.watchers } ?? false
             running[roster.id] = isConfirmed ? revision : .zero
         }
-        let census = Census(rosters, running: running)
+        let census = Census(
+            rosters,
+            running: running,
+            hasOlderNodes: nodes.contains(where: \.isOlder)
+        )
         // A misspelled name must not pass for an application that lacks nothing.
         if self.lacking != .zero, !self.application.isEmpty,
             !census.subscribers.contains(where: { $0.application == self.application })

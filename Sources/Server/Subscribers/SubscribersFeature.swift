@@ -91,11 +91,19 @@ package struct SubscribersFeature: Feature {
                     now: context.host.now
                 )
             ]
+            let older = answers.filter {
+                if case .failure(let status) = $0.value {
+                    status.code == .unimplemented
+                } else {
+                    false
+                }
+            }
             let nodes = views.map { view in
                 PolledNode(
                     id: view.member.id.rawValue,
                     region: view.member.region,
                     roster: rosters[view.member.id.rawValue]?.first,
+                    isOlder: older.keys.contains(view.member.id.rawValue),
                     // A node that is cut off itself cannot tell whether others are down.
                     silentMilliseconds: view.isReachable || context.isBehind
                         || linked.contains(view.member.id.rawValue)
@@ -137,7 +145,7 @@ package struct SubscribersFeature: Feature {
         let environment = exchange.wanted?.environment ?? exchange.reads?.environment
         context.hasLargeAnswer = environment != nil
         return try await context.host.compute(.query(of: environment?.organization ?? "")) {
-            if exchange == .greeting { self.directory.reshareAll() }
+            if exchange.isGreeting { self.directory.reshareAll() }
             for roster in exchange.rosters { self.directory.keep(roster, isFed: false) }
             var response = RosterExchangeResponse(reads: exchange.reads.map(self.reads.reads) ?? [])
             guard let environment = exchange.wanted?.environment else { return response }
@@ -186,7 +194,7 @@ package struct SubscribersFeature: Feature {
                 }), !views.isEmpty
             else { return }
             for (node, result) in await self.peers.ask(
-                RosterExchange.greeting,
+                RosterExchange(isGreeting: true),
                 of: views.filter(\.isReachable),
                 on: host
             ) {
@@ -210,11 +218,6 @@ package struct SubscribersFeature: Feature {
             views.removeAll { (try? results[$0.member.id.rawValue]?.get()) == nil }
         }
     }
-}
-
-extension RosterExchange {
-    /// The call of a node that has started: it has nothing to send.
-    fileprivate static let greeting = RosterExchange()
 }
 
 extension ServiceContext {

@@ -14,6 +14,7 @@ package final class Subscription: Sendable {
     private let acknowledged: Atomic<UInt64>
     private let sentValues = Atomic<UInt64>(0)
     private let heardAt: Atomic<Int64>
+    private let isEvaluating = Atomic(false)
     private let isRelay = Atomic(false)
     private let isLeaving = Atomic(false)
 
@@ -66,12 +67,18 @@ package final class Subscription: Sendable {
         self.sentValues.store(revision.rawValue, ordering: .relaxed)
     }
 
+    /// Records whether its next values are still being evaluated.
+    package func awaitsValues(_ awaits: Bool) {
+        self.isEvaluating.store(awaits, ordering: .releasing)
+    }
+
     /// Its row on a server that has the revision `applied`.
     func status(applied: Revision, now: Timestamp) -> SubscriberStatus {
         let heardAt = Timestamp(milliseconds: self.heardAt.load(ordering: .relaxed))
         let acknowledged = self.acknowledged.load(ordering: .relaxed)
         let hasValues =
-            self.receivesValues && acknowledged >= self.sentValues.load(ordering: .relaxed)
+            self.receivesValues && !self.isEvaluating.load(ordering: .acquiring)
+            && acknowledged >= self.sentValues.load(ordering: .relaxed)
         // Only clients with an ID promise signs of life.
         let isSilent =
             !self.identity.id.isEmpty

@@ -89,19 +89,6 @@ package struct WatchStream: AsyncSequence, Sendable {
     }
 }
 
-extension WatchEvent {
-    /// The revision that a client which has processed the event has reached, if it tells one.
-    package var reached: Revision? {
-        switch self {
-        case .snapshot(let part): part.isLast ? part.revision : nil
-        case .changes(let changes): changes.isPartial ? nil : changes.revision
-        case .bookmark(let revision): revision
-        case .resync: nil
-        case .values(let values): values.revision
-        }
-    }
-}
-
 /// The event-loop side of a watch: its call, its credit, its acknowledgements.
 private final class WatchFlow: Sendable {
     private struct State {

@@ -38,6 +38,42 @@ import Testing
         self.directory.roster(of: Self.environment, applied: Revision(9), now: self.now)
     }
 
+    @Test func aPageLacksAChangeWhileItsValuesAreEvaluated() {
+        let page = self.subscribe(
+            1,
+            name: "shop",
+            at: 8,
+            context: EvaluationContext(targetingKey: "ana")
+        )
+        page.awaitsValues(true)
+        #expect(self.roster.subscribers.map(\.revision) == [Revision(8)])
+        page.awaitsValues(false)
+        #expect(self.roster.subscribers.map(\.revision) == [Revision(9)])
+    }
+
+    @Test func aSubscriberMayHaveMovedToAnOlderNode() {
+        self.subscribe(1, name: "shop", at: 8)
+        let states = [false, true].map {
+            Census([self.roster], running: [:], hasOlderNodes: $0).subscribers[0].state
+        }
+        #expect(states == [.lost, .disconnected])
+    }
+
+    @Test func aMillionSubscribersOfAHundredServersTakeBoundedRows() {
+        for number in 1...10_000 { self.subscribe(number, name: "app-\(number % 50)", at: 9) }
+        let first = self.roster
+        let rosters = (1...100 as ClosedRange<UInt64>).map { node in
+            var roster = first
+            (roster.id, roster.node) = ("\(node)", node)
+            for index in roster.subscribers.indices where !roster.subscribers[index].id.isEmpty {
+                roster.subscribers[index].id += "-\(node)"
+            }
+            return roster
+        }
+        let census = Census(rosters, running: rosters.reduce(into: [:]) { $0[$1.id] = .zero })
+        #expect(census.subscribers.total == 1_000_000 && census.subscribers.count <= 110_000)
+    }
+
     @Test func aCrowdFitsIntoOneRequestAndItsLaggardKeepsItsName() throws {
         let long = String(repeating: "x", count: 200)
         for number in 1...3_000 {

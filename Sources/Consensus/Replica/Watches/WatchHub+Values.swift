@@ -61,6 +61,7 @@ extension WatchHub {
             for revision in news.urgent { self.deliveries.add(slot, to: revision) }
             guard case .complete = progress else {
                 // The rest when its turn comes.
+                sink.evaluates(true, for: slot)
                 self.cursors[slot.rawValue] = .values(round)
                 self.fallBehind(slot)
                 return work
@@ -83,6 +84,7 @@ extension WatchHub {
         to sink: inout some WatchSink<Frame>
     ) -> Int {
         guard let context = self.values.context(of: slot) else { return WatchWork.visit }
+        sink.evaluates(true, for: slot)
         var round = round
         let progress = round.gather(
             context,
@@ -114,6 +116,7 @@ extension WatchHub {
             round.sent()
         }
         if isComplete {
+            sink.evaluates(false, for: slot)
             self.cursors[slot.rawValue] = nil
             self.watchers[slot.rawValue]?.sent = round.revision
         } else {

@@ -11,10 +11,15 @@ package protocol WatchSink<Frame> {
     /// and then nothing was sent.
     mutating func deliver(_ frame: Frame, to slot: WatcherSlot) -> Bool
 
+    /// Notes whether a watch of values waits for evaluations, which may bring it a change.
+    func evaluates(_ isEvaluating: Bool, for slot: WatcherSlot)
+
     /// The number of other forms, such as JSON, that `deliver` has converted the frame to.
     func conversionCount(of frame: Frame) -> Int
 }
 
 extension WatchSink {
+    package func evaluates(_ isEvaluating: Bool, for slot: WatcherSlot) {}
+
     package func conversionCount(of frame: Frame) -> Int { 0 }
 }

@@ -99,6 +99,10 @@ package struct WatchConnections: WatchSink {
         return true
     }
 
+    package func evaluates(_ isEvaluating: Bool, for slot: WatcherSlot) {
+        self.watches[slot.rawValue]?.subscription.awaitsValues(isEvaluating)
+    }
+
     /// What clients got that acknowledge nothing, since this was asked last.
     mutating func takeDelivered() -> [(slot: WatcherSlot, revision: Revision)] {
         defer { self.delivered.removeAll(keepingCapacity: true) }

@@ -130,7 +130,8 @@ package final class WatchServer {
                 message: "this node serves as many watches as it may; connect to another"
             )
         }
-        var identity = request.subscriber ?? client.identity
+        let ofConnection = client.identity
+        var identity = request.subscriber ?? ofConnection
         // An ID promises signs of life.
         if !client.acknowledges { identity.id = "" }
         // A later revision than this server's may be of another history.
@@ -164,7 +165,7 @@ package final class WatchServer {
             watch.olderGroup = ClientLevels.Group(
                 environment: request.environment,
                 level: request.level,
-                sdk: client.identity.sdk
+                sdk: ofConnection.sdk
             )
         }
         if let group = watch.olderGroup { self.levels.add(group) }

@@ -627,17 +627,21 @@ package struct RosterExchange: Hashable, Sendable {
     package var known: [RosterVersion]
     /// Requests the reads that were reported to this node.
     package var reads: FlagReadsRequest?
+    /// The caller has just started, and asks for all rosters again.
+    package var isGreeting: Bool
 
     package init(
         rosters: [SubscriberRoster] = [],
         wanted: SubscribersRequest? = nil,
         known: [RosterVersion] = [],
-        reads: FlagReadsRequest? = nil
+        reads: FlagReadsRequest? = nil,
+        isGreeting: Bool = false
     ) {
         self.rosters = rosters
         self.wanted = wanted
         self.known = known
         self.reads = reads
+        self.isGreeting = isGreeting
     }
 }
 
@@ -653,6 +657,7 @@ extension RosterExchange: WireStruct {
         message.n_known = self.known.count
         message.known = arena.messages(self.known)
         message.reads = self.reads?.build(in: arena)
+        message.greeting = self.isGreeting ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__RosterExchange>) throws(WireError) {
@@ -666,7 +671,8 @@ extension RosterExchange: WireStruct {
             ),
             wanted: try readMessageIfAny(raw.wanted),
             known: try readMessages(raw.n_known, raw.known, max: ListMax.rosterVersion, "known"),
-            reads: try readMessageIfAny(raw.reads)
+            reads: try readMessageIfAny(raw.reads),
+            isGreeting: raw.greeting != 0
         )
     }
 }

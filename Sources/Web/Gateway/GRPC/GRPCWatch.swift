@@ -39,7 +39,7 @@ final class GRPCWatch: WatchClient {
     func take(_ frame: WatchFrame, isForPeople: Bool) -> Bool {
         let bytes = frame.bytes(in: self.encoding, of: self.environment, isForPeople: isForPeople)
         guard self.stream.push(bytes) else { return false }
-        self.place = frame.message.event.isComplete ? (frame.revision, frame.message.epoch) : nil
+        self.place = frame.message.event.reached.map { ($0, frame.message.epoch) }
         self.hasSent = true
         return true
     }
@@ -50,19 +50,6 @@ final class GRPCWatch: WatchClient {
         guard !self.hasSent, self.stream.isWritable, let place = self.place else { return }
         let bookmark = WatchMessage(event: .bookmark(revision: place.revision), epoch: place.epoch)
         _ = self.take(WatchFrame(bookmark), isForPeople: false)
-    }
-}
-
-extension WatchEvent {
-    /// Whether a client that has processed the event has reached its revision.
-    fileprivate var isComplete: Bool {
-        switch self {
-        case .snapshot(let part): part.isLast
-        case .changes(let changes): !changes.isPartial
-        case .values(let values): !values.isPartial
-        case .bookmark: true
-        case .resync: false
-        }
     }
 }
 

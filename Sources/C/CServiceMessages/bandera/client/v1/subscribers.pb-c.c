@@ -1376,7 +1376,7 @@ const ProtobufCMessageDescriptor bandera__v1__roster_version__descriptor =
   (ProtobufCMessageInit) bandera__v1__roster_version__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__roster_exchange__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__roster_exchange__field_descriptors[5] =
 {
   {
     "rosters",
@@ -1426,8 +1426,21 @@ static const ProtobufCFieldDescriptor bandera__v1__roster_exchange__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "greeting",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RosterExchange, greeting),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__roster_exchange__field_indices_by_name[] = {
+  4,   /* field[4] = greeting */
   2,   /* field[2] = known */
   3,   /* field[3] = reads */
   0,   /* field[0] = rosters */
@@ -1436,7 +1449,7 @@ static const unsigned bandera__v1__roster_exchange__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__v1__roster_exchange__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__roster_exchange__descriptor =
 {
@@ -1446,7 +1459,7 @@ const ProtobufCMessageDescriptor bandera__v1__roster_exchange__descriptor =
   "Bandera__V1__RosterExchange",
   "bandera.v1",
   sizeof(Bandera__V1__RosterExchange),
-  4,
+  5,
   bandera__v1__roster_exchange__field_descriptors,
   bandera__v1__roster_exchange__field_indices_by_name,
   1,  bandera__v1__roster_exchange__number_ranges,

@@ -372,10 +372,14 @@ struct  Bandera__V1__RosterExchange
    * Requests the reads that were reported to this node.
    */
   Bandera__V1__FlagReadsRequest *reads;
+  /*
+   * The caller has just started, and asks for all rosters again.
+   */
+  protobuf_c_boolean greeting;
 };
 #define BANDERA__V1__ROSTER_EXCHANGE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__roster_exchange__descriptor) \
-    , 0,NULL, NULL, 0,NULL, NULL }
+    , 0,NULL, NULL, 0,NULL, NULL, 0 }
 
 
 /*
