@@ -21,6 +21,19 @@ type lane struct {
 	collected signal
 	turn      chan struct{} // Full while a goroutine delivers.
 	isFailing atomic.Bool
+	hurried   atomic.Uint64 // The outbox's progress up to which reports ignore the calm after a failover.
+}
+
+// hurry exempts the reports so far from the calm.
+func (l *lane) hurry() {
+	added, _ := l.outbox.Progress()
+	l.hurried.Store(added)
+	l.collected.raise()
+}
+
+func (l *lane) isRoutine() bool {
+	_, removed := l.outbox.Progress()
+	return removed >= l.hurried.Load()
 }
 
 func (l *lane) runSender() {
@@ -31,7 +44,9 @@ func (l *lane) runSender() {
 			case <-l.collected:
 			case <-ctx.Done():
 			}
-		} else if err := l.deliverFirst(ctx); err == nil || err.Code == ErrDropped {
+		} else if until := l.client.view.Load().calmUntil; time.Now().Before(until) && l.isRoutine() {
+			waitFor[struct{}](ctx, l.collected, until, true)
+		} else if err := l.deliverFirst(ctx, failures == 0 && l.isRoutine()); err == nil || err.Code == ErrDropped {
 			failures = 0
 		} else {
 			failures++
@@ -45,7 +60,7 @@ func (l *lane) drain(ctx context.Context) error {
 	random := newRandom()
 	added, removed := l.outbox.Progress()
 	for failures := 0; removed < added; _, removed = l.outbox.Progress() {
-		switch err := l.deliverFirst(ctx); {
+		switch err := l.deliverFirst(ctx, false); {
 		case l.client.ctx.Err() != nil:
 			l.client.nodes.Close() // Close has not waited for this connection.
 			return closedError()
@@ -61,7 +76,9 @@ func (l *lane) drain(ctx context.Context) error {
 
 // deliverFirst offers the oldest report to each node in turn. It removes the report if one accepts
 // it, or rejects it for good: the error is then ErrDropped.
-func (l *lane) deliverFirst(ctx context.Context) (failure *Error) {
+//
+// A routine report first tries only one node: if that has crashed, the calm is about to begin.
+func (l *lane) deliverFirst(ctx context.Context, triesOneNode bool) (failure *Error) {
 	select {
 	case l.turn <- struct{}{}:
 		defer func() { <-l.turn }()
@@ -102,7 +119,7 @@ func (l *lane) deliverFirst(ctx context.Context) (failure *Error) {
 			l.client.tell(Warning, failure)
 			return failure
 		}
-		if ctx.Err() != nil {
+		if ctx.Err() != nil || triesOneNode && transport.RetryAfter(err) == 0 {
 			return failure
 		}
 	}

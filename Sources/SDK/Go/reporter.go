@@ -52,7 +52,13 @@ func randomBits() uint64 {
 	return bits
 }
 
-func newRandom() *rand.Rand { return rand.New(rand.NewSource(int64(randomBits()))) }
+// systemSource has no state. Seeding a source of math/rand takes as long as a small request.
+type systemSource struct{}
+
+func (systemSource) Int63() int64 { return int64(randomBits() >> 1) }
+func (systemSource) Seed(int64)   {}
+
+func newRandom() *rand.Rand { return rand.New(systemSource{}) }
 
 func (r *reporter) dropped() uint64 { return r.counts.outbox.Dropped() + r.recorder.Dropped() }
 
@@ -65,11 +71,11 @@ func (r *reporter) runCollector() {
 		}
 		// Raw events wait for the response to the first report.
 		added, _ := r.counts.outbox.Progress()
-		isFilling := r.recorder.IsRawFilling()
-		if time.Now().Before(r.client.view.Load().calmUntil) && !isFilling && !r.recorder.IsUrgent(isDelivering) {
+		isFilling, isUrgent := r.recorder.IsRawFilling(), r.recorder.IsUrgent(isDelivering)
+		if time.Now().Before(r.client.view.Load().calmUntil) && !isFilling && !isUrgent {
 			continue
 		}
-		if isDue := time.Since(last) >= interval; isDue || r.recorder.IsUrgent(isDelivering) || isFilling && added == 0 {
+		if isDue := time.Since(last) >= interval; isDue || isUrgent || isFilling && added == 0 {
 			r.collect()
 			if isDue {
 				last = time.Now()
@@ -79,6 +85,10 @@ func (r *reporter) runCollector() {
 		if (isFilling || time.Since(lastRaw) >= reportInterval) && r.recorder.KeepsEvents() && r.raw.outbox.First() == nil {
 			r.collectRaw()
 			lastRaw = time.Now()
+		}
+		if isFilling || isUrgent {
+			r.counts.hurry()
+			r.raw.hurry()
 		}
 	}
 }

@@ -11,14 +11,13 @@ import (
 const (
 	standbyDelayMin, standbyDelayMax = 5 * time.Second, 10 * time.Second
 	standbyRetryMin, standbyRetryMax = 30 * time.Second, time.Minute
-	// After a failover on a standby, requests that need another handshake wait.
-	calmMin, calmMax = 3 * time.Second, 8 * time.Second
 )
 
 // keepStandby keeps an idle connection to the next choice among the nodes, on a goroutine of its own.
 // When ctx ends with the stream, it leaves the connection open for the next stream.
 func (w *watcher) keepStandby(ctx context.Context) {
 	random, failed := newRandom(), ""
+	sleep(ctx, time.Until(w.client.view.Load().calmUntil))
 	for pause := connection.Between(standbyDelayMin, standbyDelayMax, random); sleep(ctx, pause); {
 		if url := w.nextChoice(ctx, failed); url != "" {
 			if err := w.holdStandby(ctx, url, failed); err != nil {

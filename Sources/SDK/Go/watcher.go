@@ -176,11 +176,6 @@ func (w *watcher) adopt(s *session, hello stream.Status) bool {
 	if !w.plan.Connected(s.url, hello.Node, hello.Region, time.Now()) {
 		return false
 	}
-	var calmUntil time.Time
-	if s.url == w.plan.Standby && !w.isInSync() {
-		calmUntil = time.Now().Add(connection.Between(calmMin, calmMax, newRandom()))
-	}
-	w.plan.Calm(calmUntil)
 	if w.current != nil {
 		w.current.cancel()
 	}
@@ -196,7 +191,7 @@ func (w *watcher) adopt(s *session, hello stream.Status) bool {
 		acknowledger = w.client.startAcknowledger(s.ctx, s.events, hello.Stream)
 	}
 	w.client.update(func(v *view) {
-		v.node, v.acknowledger, v.calmUntil = Node{s.url, hello.Node, hello.Region}, acknowledger, calmUntil
+		v.node, v.acknowledger = Node{s.url, hello.Node, hello.Region}, acknowledger
 		w.describe(v)
 	})
 	return true

@@ -14,6 +14,7 @@ const (
 func (w *watcher) describe(v *view) {
 	s, urls := w.current, w.plan.URLs()
 	v.urls, v.causes, v.refusal = urls, w.trouble.causes(), w.trouble.refusal(urls)
+	v.calmUntil = w.plan.CalmUntil()
 	if s == nil {
 		v.node, v.acknowledger, v.isInSync, v.isCutOff = Node{}, nil, false, w.trouble.isCutOff(urls)
 		v.triedAt = w.trouble.oldestFailure(urls)

@@ -95,7 +95,8 @@ class ModeledStream(Stream):
         cluster = self.cluster
         current = flag("a", cluster.value, revision=cluster.changed_at)
         if not self.revision:
-            flags = [current, flag("halved", rollout_percentage=50), flag("textual")]
+            released = flag("released", revision=1, release=1, phase={"id": 1, "experiment": 1, "events": ["evaluation"]})
+            flags = [current, flag("halved", rollout_percentage=50), released, flag("textual")]
             self.advance("snapshot", cluster.revision, environment=ENVIRONMENT, first=True, last=True, flags=flags, segments=[])
         elif self.revision < cluster.changed_at:
             self.advance("change", cluster.changed_at, key="a", flag=current, urgent=cluster.is_urgent)

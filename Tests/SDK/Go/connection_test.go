@@ -27,6 +27,8 @@ type simulation struct {
 	current   string
 	moves     int
 	probes    int
+
+	failedProbes int
 }
 
 // simulate has the nodes https://MX, https://CO and https://AR. The first is configured.
@@ -75,6 +77,7 @@ func (s *simulation) request(url string, isDial bool) {
 			s.current = url
 			s.moves++
 		case !isDial && node.isDown:
+			s.failedProbes++
 			s.plan.ProbeFailed(url)
 		case !isDial:
 			s.probes++
@@ -193,12 +196,33 @@ func TestTheStandbyIsDialedFirstAndProbesWait(t *testing.T) {
 	s.run(time.Second)
 	equal(t, s.plan.NextChoice(""), "https://CO")
 	s.plan.Standby, s.probes = s.plan.NextChoice("https://CO"), 0
-	s.plan.Calm(s.now.Add(3 * time.Second))
 	s.setDown("https://MX", true)
-	s.run(2 * time.Second)
+	calm := s.plan.CalmUntil().Sub(s.now)
+	equal(t, calm >= 5*time.Second && calm <= 20*time.Second, true)
+	s.run(calm)
 	equal(t, fmt.Sprint(s.current, " ", s.probes), "https://AR 0")
-	s.run(2 * time.Second)
+	s.run(time.Second)
 	equal(t, s.probes, 1)
+}
+
+func TestAStandbyHasALeadUntilItFails(t *testing.T) {
+	s := simulate(1, connection.Settings{URLs: []string{"https://CO"}}, millisecond, millisecond, millisecond)
+	s.plan.Standby = "https://CO"
+	equal(t, s.plan.Next(s.now).Dial, "https://CO")
+	equal(t, s.plan.Next(s.now).Until, s.now.Add(3*time.Second))
+	s.plan.Failed("https://CO", 0, s.now)
+	equal(t, s.plan.Next(s.now).Dial, "https://MX")
+}
+
+func TestProbesOfADeadHomeBackOff(t *testing.T) {
+	s := simulate(1, connection.Settings{Region: "MX", Discovers: true}, millisecond, millisecond, millisecond)
+	s.run(time.Second)
+	s.setDown("https://MX", true)
+	s.run(time.Minute)
+	equal(t, s.failedProbes >= 10 && s.failedProbes <= 16, true)
+	s.setDown("https://MX", false)
+	s.run(13 * time.Second)
+	equal(t, s.current, "https://MX")
 }
 
 func TestHurryShortensABackoffButNoRetryAfter(t *testing.T) {

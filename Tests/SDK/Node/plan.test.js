@@ -73,6 +73,28 @@ test("a client goes home at once, but returns only when home has been stable", (
   assert.equal(simulation.run(6000).url, "http://co");
 });
 
+test("probes of a dead home back off", () => {
+  const simulation = new Simulation({ region: "MX" }).run(10);
+  simulation.kill(URLS[0]);
+  simulation.actions = [];
+  const probes = simulation.run(60_000).actions.filter(({ url }) => url === URLS[0]).length;
+  assert.ok(probes >= 10 && probes <= 16, `${probes} probes`);
+  simulation.roundTrips.set(URLS[0], 1);
+  assert.equal(simulation.run(13_000).url, URLS[0]);
+});
+
+test("a standby has a lead until it fails, and the quiet time begins with its dial", () => {
+  const { plan } = new Simulation({ urls: URLS });
+  assert.deepEqual(plan.next(0, URLS[2]), { type: "dial", url: URLS[2] });
+  const { quietUntil } = plan;
+  assert.ok(quietUntil >= 5000 && quietUntil <= 20_000);
+  assert.deepEqual(plan.next(0), { type: "wait", until: 3000 });
+  plan.failed(URLS[2], 1);
+  assert.deepEqual(plan.next(1), { type: "dial", url: URLS[0] });
+  plan.connected(URLS[0], 2);
+  assert.deepEqual(plan.next(2), { type: "wait", until: quietUntil });
+});
+
 test("a second node is dialed when the first is slow", () => {
   const simulation = new Simulation({ urls: URLS });
   simulation.kill(URLS[0]);

@@ -72,6 +72,27 @@ def test_goes_home_when_it_is_stable_and_stays():
     assert simulation.run(600) == URLS[1] and len(simulation.actions) <= 21
 
 
+def test_probes_of_a_dead_home_back_off():
+    simulation = Simulation(URLS[:1], "MX")
+    simulation.run(1)
+    simulation.down, simulation.actions = {URLS[0]}, []
+    simulation.run(60)
+    assert 10 <= sum(action.url == URLS[0] for action in simulation.actions) <= 16
+    simulation.down = set()
+    assert simulation.run(13) == URLS[0]
+
+
+def test_a_standby_has_a_lead_until_it_fails_and_its_dial_begins_the_quiet_time():
+    plan = Simulation(URLS[:3]).plan
+    assert (plan.next(0, URLS[2]), plan.next(0)) == (Dial(URLS[2]), Wait(3))
+    quiet_until = plan.quiet_until
+    assert 5 <= quiet_until <= 20
+    plan.failed(URLS[2], 1)
+    assert plan.next(1) == Dial(URLS[0])
+    plan.connected(URLS[0], 2)
+    assert plan.next(2) == Wait(quiet_until)
+
+
 def test_follows_the_map_of_regions():
     assert Simulation(URLS[:1], "PE", region_map=[{"region": "pe", "served_by": "CO"}]).run(10) == URLS[1]
 

@@ -54,6 +54,7 @@ type candidate struct {
 	soonest      time.Time // The limit to which Hurry advances notBefore.
 	healthySince time.Time // Zero after a failure.
 	lastProbe    time.Time
+	failedProbes int     // In a row, up to probeDoublingsMax.
 	pauseFactor  float64 // Keeps the probes of many clients apart.
 }
 

@@ -15,6 +15,10 @@ const (
 
 	dialsMax  = 4
 	raceDelay = 250 * time.Millisecond
+	// A standby's node is busy with all clients of the failed one, and their handshakes would slow it further.
+	standbyRaceDelay = 3 * time.Second
+	// After a failover with a standby, requests that need another handshake wait.
+	calmMin, calmMax = 5 * time.Second, 20 * time.Second
 	// hurriedBackoff limits the dials of an application that waits in each of its requests.
 	hurriedBackoff = 250 * time.Millisecond
 )
@@ -94,6 +98,9 @@ func (p *Plan) Connected(url string, node uint64, region string, now time.Time) 
 	if p.current != nil && !p.isLeaving && (p.isHome(p.current) || !isBetter) {
 		return false
 	}
+	if p.current != nil && p.isLeaving {
+		p.beginCalm(now)
+	}
 	p.current, p.since, p.isLeaving, p.nextTopology = c, now, false, now
 	return true
 }
@@ -116,6 +123,7 @@ func (p *Plan) Failed(url string, retryAfter time.Duration, now time.Time) {
 			c.failures = 0
 		}
 		p.current = nil
+		p.beginCalm(now)
 	}
 	p.Abandoned(url)
 	c.failures++
@@ -139,8 +147,14 @@ func (p *Plan) Hurry() {
 	}
 }
 
-// Calm postpones probes and moves, as long as the current stream works.
-func (p *Plan) Calm(until time.Time) { p.calmUntil = until }
+// CalmUntil returns the time before which probes, moves and other routine requests wait.
+func (p *Plan) CalmUntil() time.Time { return p.calmUntil }
+
+func (p *Plan) beginCalm(now time.Time) {
+	if p.Standby != "" {
+		p.calmUntil = now.Add(Between(calmMin, calmMax, p.random))
+	}
+}
 
 // NextChoice returns the best healthy URL beside the current one, or "". The avoided URL comes last.
 func (p *Plan) NextChoice(avoided string) (url string) {
@@ -218,6 +232,9 @@ func (p *Plan) nextDial(now time.Time) Action {
 		return Action{Until: p.nextRace}
 	}
 	best.isDialing, p.nextRace = true, now.Add(raceDelay)
+	if best.url == p.Standby {
+		p.nextRace = now.Add(standbyRaceDelay)
+	}
 	return Action{Dial: best.url}
 }
 

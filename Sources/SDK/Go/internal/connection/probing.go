@@ -6,12 +6,15 @@ const (
 	probeInterval     = time.Second
 	topologyInterval  = 30 * time.Second
 	remeasureInterval = 5 * time.Minute
+	// Each failed probe doubles probeInterval for its node, so many times.
+	probeDoublingsMax = 2
 )
 
 // Probed notes the answer to a probe.
 func (p *Plan) Probed(url string, topology Topology, roundTrip time.Duration, now time.Time) {
 	p.isProbing = false
 	c := p.find(url)
+	c.failedProbes = 0
 	c.distance.add(roundTrip)
 	p.learn(c, topology)
 	if c.isLagging {
@@ -26,6 +29,9 @@ func (p *Plan) ProbeFailed(url string) {
 	p.isProbing = false
 	c := p.find(url)
 	c.healthySince, c.distance.streak = time.Time{}, 0
+	if c.failedProbes < probeDoublingsMax {
+		c.failedProbes++
+	}
 }
 
 // betterCandidate returns the node to move to, or nil.
@@ -91,7 +97,7 @@ func (p *Plan) pause(c *candidate) (time.Duration, bool) {
 	case p.isHome(p.current):
 		return 0, false
 	case p.isHome(c):
-		return probeInterval, true
+		return probeInterval << c.failedProbes, true
 	case c == p.current:
 		return probeInterval / 4, here.isBeingConfirmed() && p.hasRival()
 	case c.node == 0 && p.home != "": // It can be at home.
@@ -105,7 +111,7 @@ func (p *Plan) pause(c *candidate) (time.Duration, bool) {
 	case c.distance.isBeingConfirmed():
 		return probeInterval / 4, true
 	default:
-		return probeInterval, true
+		return probeInterval << c.failedProbes, true
 	}
 }
 

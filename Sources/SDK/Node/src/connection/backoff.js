@@ -15,9 +15,9 @@ function backoff(failures, random = Math.random, retryAfter = 0) {
   return Math.max(Math.min(BACKOFF_MIN * 2 ** (failures - 1), BACKOFF_MAX) * (1 - jitter), retryAfter * (1 + jitter));
 }
 
-/** @type {(range: number[]) => number} Returns a random delay between two bounds. */
-function jittered([min, max]) {
-  return min + Math.random() * (max - min);
+/** @type {(range: number[], random?: () => number) => number} Returns a random delay between two bounds. */
+function jittered([min, max], random = Math.random) {
+  return min + random() * (max - min);
 }
 
 module.exports = { BACKOFF_MAX, BACKOFF_MIN, backoff, jittered };

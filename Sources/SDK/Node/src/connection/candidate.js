@@ -26,6 +26,8 @@ class Candidate {
   /** @type {number | undefined} Since when every probe has succeeded. A node that never failed needs no probation. */
   healthySince = -Infinity;
   lastProbe = -Infinity;
+  /** Failed probes in a row. */
+  failedProbes = 0;
   /** Stretches the pause before the next probe, so that clients do not come in crowds. */
   jitter = 1;
 

@@ -6,7 +6,6 @@ const { Acknowledger } = require("../stream/acknowledger");
 const { UnusableEdit } = require("../stream/receiver");
 const { Abandoned, SILENCE_MAX, Stream } = require("../stream/stream");
 const { after } = require("../timers");
-const { jittered } = require("./backoff");
 const { ConnectionPlan } = require("./plan");
 const { Busy, toBanderaError } = require("./protocol");
 const { Standby } = require("./standby");
@@ -26,7 +25,6 @@ const { CutOff, Trouble } = require("./trouble");
 const DAY = 86_400_000;
 const EXPIRY_NOTICE = 14 * DAY;
 const DEFINITIONS_MAX = 250_000;
-const QUIET_AFTER_FAILOVER = [3000, 8000];
 
 /** Keeps a store current: carries out the connection plan, and publishes the updates of the stream that it chose. */
 class Connection {
@@ -220,7 +218,7 @@ class Connection {
     else this.#hear(link, message);
     if (this.#isLive) this.#confirmed = stream.heard;
     if (this.#isLive && !wasLive) {
-      this.#standby.start();
+      this.#standby.start(Math.max(this.#plan.quietUntil - performance.now(), 0));
       this.#store.setTrouble((this.#trouble = new Trouble()));
     }
     this.assess();
@@ -234,11 +232,10 @@ class Connection {
   #adopt(stream, message) {
     if (this.#link && message.type !== "update" && message.data.stale) throw new CutOff();
     const isMove = this.#isLive;
-    const isFailover = stream.isOnStandby && !isMove;
     this.#closeStreams(stream);
     this.#standby.stop();
     this.#plan.connected(stream.url, performance.now());
-    if (isFailover && !this.#isAwaited) this.#plan.quietUntil = performance.now() + jittered(QUIET_AFTER_FAILOVER);
+    if (this.#isAwaited) this.#plan.quietUntil = -Infinity;
     queueMicrotask(() => this.#advance());
     return (this.#link = /** @type {Link} */ ({ stream, hasUpdate: false, isMove }));
   }

@@ -1,6 +1,6 @@
 "use strict";
 
-const { BACKOFF_MAX, BACKOFF_MIN } = require("./backoff");
+const { BACKOFF_MAX, BACKOFF_MIN, jittered } = require("./backoff");
 const { Candidate } = require("./candidate");
 const { isSameRegion } = require("./topology");
 const { NODES_MAX } = require("./urls");
@@ -10,8 +10,10 @@ const { NODES_MAX } = require("./urls");
 const DIALS_MAX = 4;
 const RACE_DELAY = 250;
 /** A node that takes over thousands of clients answers late, and a race would add their handshakes. */
-const STANDBY_RACE_DELAY = 1000;
+const STANDBY_RACE_DELAY = 3000;
+const QUIET_AFTER_FAILOVER = [5000, 20_000];
 const PROBE_INTERVAL = 1000;
+const PROBE_INTERVAL_MAX = 4000;
 const TOPOLOGY_INTERVAL = 30_000;
 const REMEASURE_INTERVAL = 300_000;
 
@@ -95,7 +97,6 @@ class ConnectionPlan {
     this.current = this.#get(url);
     this.current.lastProbe = -Infinity;
     this.isCutOff = false;
-    this.quietUntil = -Infinity;
     this.#connectedAt = now;
     this.#dials.clear();
     this.#stragglers.clear();
@@ -126,7 +127,9 @@ class ConnectionPlan {
   probed(url, roundTrip, now) {
     this.#isProbing = false;
     const candidate = this.#candidates.get(url);
-    if (!candidate || roundTrip === undefined) return candidate?.suspect();
+    if (!candidate) return;
+    candidate.failedProbes = roundTrip === undefined ? candidate.failedProbes + 1 : 0;
+    if (roundTrip === undefined) return candidate.suspect();
     candidate.distance.add(roundTrip);
     candidate.healthySince ??= now;
   }
@@ -169,7 +172,10 @@ class ConnectionPlan {
   next(now, standby = "") {
     const { current } = this;
     const ready = !current || this.isCutOff ? this.#candidates.get(standby) : undefined;
-    if (ready && ready !== current && !this.#dials.has(ready)) return this.#dial(ready, now, STANDBY_RACE_DELAY);
+    if (ready && ready !== current && !this.#dials.has(ready)) {
+      this.quietUntil = now + jittered(QUIET_AFTER_FAILOVER, this.#random);
+      return this.#dial(ready, now, STANDBY_RACE_DELAY);
+    }
     if (current && !this.isCutOff && now < this.quietUntil) return wait(this.quietUntil);
     if (current && !this.isCutOff && this.#dials.size === 0) {
       const better = this.#betterThan(current, now);
@@ -243,10 +249,11 @@ class ConnectionPlan {
       const isChallenged = distance.isBeingConfirmed && this.#alternativesTo(current).some(isRival);
       return isChallenged ? PROBE_INTERVAL / 4 : TOPOLOGY_INTERVAL;
     }
+    const interval = Math.min(PROBE_INTERVAL * 2 ** candidate.failedProbes, PROBE_INTERVAL_MAX);
     // A configured address may be at home, as long as its node has not answered.
-    if (this.#isHome(candidate) || (this.#home !== "" && candidate.id === undefined)) return PROBE_INTERVAL;
+    if (this.#isHome(candidate) || (this.#home !== "" && candidate.id === undefined)) return interval;
     if (!current.distance.exceeds(0) || (candidate.health !== "healthy" && !distance.isKnown)) return Infinity;
-    if (isRival(candidate)) return distance.isBeingConfirmed ? PROBE_INTERVAL / 4 : PROBE_INTERVAL;
+    if (isRival(candidate)) return distance.isBeingConfirmed ? PROBE_INTERVAL / 4 : interval;
     return distance.isKnown ? REMEASURE_INTERVAL : TOPOLOGY_INTERVAL;
   }
 

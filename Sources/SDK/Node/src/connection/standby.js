@@ -32,9 +32,9 @@ class Standby {
     return this.#line && idleSocketsOf(this.#line.agent).length > 0 ? this.#line.url : undefined;
   }
 
-  /** Opens the connection soon, unless that has begun. */
-  start() {
-    if (!this.#timer) this.#renewAfter(jittered(this.#delays.first));
+  /** Opens the connection soon after a pause, unless that has begun. */
+  start(pause = 0) {
+    if (!this.#timer) this.#renewAfter(pause + jittered(this.#delays.first));
   }
 
   stop() {

@@ -37,10 +37,6 @@ class Stream {
     this.#agent = agent;
   }
 
-  get isOnStandby() {
-    return this.#agent !== undefined;
-  }
-
   /** Closes the stream if it was silent for too long, and returns whether it is open. */
   check() {
     if (this.#isClosed) return false;

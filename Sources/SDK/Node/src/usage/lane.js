@@ -18,8 +18,12 @@ class Lane {
     this.#sendBatch = sendBatch;
   }
 
+  get isSending() {
+    return this.#sending !== undefined;
+  }
+
   get hasNews() {
-    return this.#sending !== undefined || this.#hasBatch();
+    return this.isSending || this.#hasBatch();
   }
 
   /** @param {number} interval The milliseconds that must have passed since the last batch. */

@@ -34,6 +34,8 @@ class Reporter {
   #repetitions = new Lane(() => !this.#uncommitted.isEmpty, () => this.#repeat());
   /** The number of flushes that are not done. Meanwhile, reports wait for their commit. */
   #flushes = 0;
+  /** Whether a flush or an urgent batch needs the reports in flight, even right after a failover. */
+  #isHurried = false;
   #hasAnswer = false;
   /** Whether a flush has timed out since the last report was delivered. */
   #isStuck = false;
@@ -70,6 +72,7 @@ class Reporter {
    */
   async flush(timeout, { isLast = false } = {}) {
     if (this.#isClosed) throw closed();
+    this.#isHurried = true;
     this.#endPauses();
     const rejection = await within(timeout, isLast ? this.#sendAll() : this.#commitAll(), () => {
       this.#isStuck = true;
@@ -84,6 +87,15 @@ class Reporter {
     this.#endPauses();
   }
 
+  /** @param {number} duration */
+  #pause(duration) {
+    return new Promise((resolve) => {
+      const end = () => resolve(this.#pauses.delete(end));
+      this.#pauses.add(end);
+      after(duration, end);
+    });
+  }
+
   #endPauses() {
     for (const end of this.#pauses) end();
   }
@@ -92,6 +104,8 @@ class Reporter {
     const { batch: { observations, usage }, raw } = this.#recorder;
     // Raw events wait for the first response.
     const isUrgent = !observations.isEmpty || usage.isHalfFull || (raw.isFilling && !this.#hasAnswer);
+    const isSending = this.#counts.isSending || this.#raw.isSending || this.#repetitions.isSending;
+    this.#isHurried = isUrgent || raw.isFilling || (this.#isHurried && isSending);
     const interval = this.#connection.isQuiet ? Infinity : INTERVAL;
     this.#counts.sendAfter(isUrgent ? 0 : interval);
     this.#raw.sendAfter(raw.isFilling ? 0 : interval);
@@ -154,11 +168,12 @@ class Reporter {
       // The wish of one node does not delay the attempt at the next.
       const isRoundOver = (failures + 1) % urls.length === 0;
       const retryAfter = isRoundOver && !(answer instanceof BanderaError) ? answer.retryAfter : 0;
-      await new Promise((resolve) => {
-        const end = () => resolve(this.#pauses.delete(end));
-        this.#pauses.add(end);
-        after(backoff(failures + 1, Math.random, retryAfter), end);
-      });
+      await this.#pause(backoff(failures + 1, Math.random, retryAfter));
+      while (this.#connection.isQuiet && !this.#isHurried && !this.#isClosed) {
+        await this.#pause(TICK);
+        // The next round starts at the new node of the stream.
+        failures = -1;
+      }
     }
     return closed();
   }

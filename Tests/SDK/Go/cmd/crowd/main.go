@@ -12,43 +12,59 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"runtime"
+	"runtime/debug"
 	"time"
 
 	bandera "bandera.example/sdk"
 )
 
 const (
-	patience     = 2 * time.Minute
-	pollInterval = 10 * time.Millisecond
+	patience = 2 * time.Minute
+	// One heap for thousands of clients makes a collection stall them all, which real ones never see.
+	heapGrowthPercent = 400
 )
+
+// A member is a client that signals when it dials a stream.
+type member struct {
+	*bandera.Client
+	dialed chan struct{}
+}
 
 func main() {
 	count := flag.Int("clients", 1, "the number of clients")
 	hasStandby := flag.Bool("standby", true, "whether they keep a standby connection")
+	isIdle := flag.Bool("idle", false, "whether they evaluate and report nothing")
 	flag.Parse()
+	debug.SetGCPercent(heapGrowthPercent)
 	config, input := bandera.ConfigFromEnvironment(), bufio.NewScanner(os.Stdin)
-	config.DisableStandby = !*hasStandby
+	config.DisableStandby, config.DisableUsage = !*hasStandby, *isIdle
 	victim := config.URLs[0]
 
-	clients := make([]*bandera.Client, *count)
-	for i := range clients {
-		client, err := bandera.New(config)
-		check(err)
-		waitUntilLive(client)
-		clients[i] = client
-		go evaluate(client)
+	members := make([]member, *count)
+	for i := range members {
+		members[i] = join(config)
+		if !*isIdle {
+			go evaluate(members[i].Client)
+		}
 	}
 	fmt.Println("live")
 
 	input.Scan()
-	var affected []*bandera.Client
-	for _, client := range clients {
-		if client.Status().Node.URL == victim {
-			affected = append(affected, client)
+	affected, arrived := 0, make(chan time.Time, len(members))
+	for _, m := range members {
+		if m.Status().Node.URL == victim {
+			affected++
+			go func(m member) { arrived <- m.arrival(victim) }(m)
 		}
 	}
-	fmt.Println(len(affected))
-	check(json.NewEncoder(os.Stdout).Encode(arrivals(affected, victim)))
+	runtime.GC()
+	fmt.Println(affected)
+	times := make([]float64, affected)
+	for i := range times {
+		times[i] = float64((<-arrived).UnixMicro()) / 1e6
+	}
+	check(json.NewEncoder(os.Stdout).Encode(times))
 	input.Scan() // The clients keep loading the nodes while other crowds are measured.
 }
 
@@ -59,30 +75,32 @@ func evaluate(client *bandera.Client) {
 	}
 }
 
-// arrivals polls for a new stream, because a wait would shorten the backoff of a client without one.
-func arrivals(clients []*bandera.Client, victim string) []float64 {
-	times, arrived := make([]float64, len(clients)), make(chan time.Time, len(clients))
-	for start := time.Now(); len(clients) > 0; time.Sleep(pollInterval) {
-		if time.Since(start) > patience {
-			log.Fatalf("%d clients have no other node after %v", len(clients), patience)
+// join returns a live client. The SDK asks for the token whenever it dials a stream.
+func join(config bandera.Config) member {
+	dialed := make(chan struct{}, 1)
+	config.TokenFunc = func(context.Context) (string, error) {
+		select {
+		case dialed <- struct{}{}:
+		default:
 		}
-		waiting := clients[:0]
-		for _, client := range clients {
-			if url := client.Status().Node.URL; url == "" || url == victim {
-				waiting = append(waiting, client)
-				continue
-			}
-			go func(client *bandera.Client) {
-				waitUntilLive(client)
-				arrived <- time.Now()
-			}(client)
+		return config.Token, nil
+	}
+	client, err := bandera.New(config)
+	check(err)
+	waitUntilLive(client)
+	return member{client, dialed}
+}
+
+// arrival returns when the client was live at another node. The wait begins with the first dial, when
+// there is no backoff yet that it could shorten.
+func (m member) arrival(victim string) time.Time {
+	for {
+		<-m.dialed
+		waitUntilLive(m.Client)
+		if url := m.Status().Node.URL; url != "" && url != victim {
+			return time.Now()
 		}
-		clients = waiting
 	}
-	for i := range times {
-		times[i] = float64((<-arrived).UnixMicro()) / 1e6
-	}
-	return times
 }
 
 func waitUntilLive(client *bandera.Client) {

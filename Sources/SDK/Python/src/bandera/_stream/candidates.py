@@ -74,6 +74,8 @@ class Candidate:
     """Replaces a later `not_before` when the program waits. It respects `Retry-After`."""
     healthy_since: float | None = None
     last_probe: float = -math.inf
+    probe_backoff: int = 1
+    """The factor of the probe interval. It doubles with each failed probe."""
     jitter: float = 1
     """The factor of the pause until the next probe, so that clients do not come in crowds."""
 

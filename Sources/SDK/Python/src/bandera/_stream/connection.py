@@ -32,8 +32,6 @@ from .trouble import Trouble
 # A child may be about to close all its file descriptors, as daemons do, or to run another program.
 _DELAY_AFTER_FORK = 0.1
 _WAIT_MAX = 60.0
-# After a failover on the standby, the handshakes of all clients are spread over these seconds.
-_QUIET = (3.0, 8.0)
 _DEFINITIONS_MAX = 250_000
 _DAY_MS = 86_400_000
 _EXPIRY_NOTICE_DAYS = 14
@@ -183,11 +181,7 @@ class Connection:
 
     def _follow(self, url: str) -> None:
         snapshots, base = self._snapshots, None if self._needs_snapshot else self._store.view.ruleset
-        with self._condition:
-            standby = self._standby.take(url)
-            if standby and self._live_since == math.inf:
-                self._plan.quiet_until = time.monotonic() + Random().uniform(*_QUIET)
-        stream = Stream(self._network, url, base.event_id if base else None, standby)
+        stream = Stream(self._network, url, base.event_id if base else None, self._standby.take(url))
         cause: Error = UnavailableError("the node ended the stream")
         try:
             self._read(stream, snapshots, base)
@@ -321,7 +315,7 @@ class Connection:
         if self._live_since == math.inf:
             self._live_since, self._trouble = now, Trouble()
             self._store.explain(Absence())
-            self._standby.schedule()
+            self._standby.schedule(max(self._plan.quiet_until - now, 0))
             has_recovered = self._store.resolve("connection")
         # A node can send the same malformed event after every reconnection.
         if self._malformed_after is not None and (

@@ -14,9 +14,14 @@ from .candidates import Candidate, Topology
 _CANDIDATES_MAX = 256
 _DIALS_MAX = 4
 _RACE_DELAY = 0.25
+# A node that takes over thousands of clients answers late, and a race would add their handshakes.
+_STANDBY_RACE_DELAY = 3.0
+# After a failover on the standby, the handshakes of all clients are spread over these seconds.
+_QUIET = (5.0, 20.0)
 # A program can wait for flags in each of its requests.
 _HURRIED_PAUSE = 0.25
 _HOME_PROBE_INTERVAL = 1.0
+_PROBE_BACKOFF_MAX = 4
 _TOPOLOGY_INTERVAL = 30.0
 _REMEASURE_INTERVAL = 300.0
 
@@ -74,7 +79,7 @@ class Plan:
         self._probing: str | None = None
         self._next_race = self._next_home_probe = self._next_topology = -math.inf
         self.quiet_until = -math.inf
-        """The time until which a connected client starts no probe."""
+        """The time until which probes, moves and other routine requests wait after a failover."""
 
     @property
     def nodes(self) -> list[Node]:
@@ -136,6 +141,7 @@ class Plan:
         self._probing = None
         if candidate := self._candidates.get(url):
             candidate.distance.add(round_trip)
+            candidate.probe_backoff = min(2 * candidate.probe_backoff, _PROBE_BACKOFF_MAX) if round_trip is None else 1
             if round_trip is None:
                 candidate.healthy_since = None
             elif candidate.healthy_since is None:
@@ -200,6 +206,8 @@ class Plan:
         url = min(due, key=lambda each: (each.node.url != standby, each.failures if is_crowded else 0, self._rank(each))).node.url
         self._dialing.add(url)
         self._next_race = now + _RACE_DELAY
+        if url == standby:
+            self._next_race, self.quiet_until = now + _STANDBY_RACE_DELAY, now + self._random.uniform(*_QUIET)
         return Dial(url)
 
     def _better_than(self, current: Candidate, now: float) -> Candidate | None:
@@ -225,9 +233,9 @@ class Plan:
             yield self._next_topology, current
         if self._is_home(current):
             return
-        if homes := self._homes():
-            home = min(homes, key=lambda each: each.last_probe)
-            yield max(self._next_home_probe, home.not_before), home
+        for home in sorted(self._homes(), key=lambda each: each.last_probe):
+            due = home.last_probe + _HOME_PROBE_INTERVAL * home.probe_backoff * home.jitter
+            yield max(due, self._next_home_probe, home.not_before), home
         others = self._alternatives(current)
         if current.distance.exceeds(0):
             has_rival = any(current.distance.exceeds(each.distance.shortest) for each in others)
@@ -240,7 +248,7 @@ class Plan:
 
     def _pause(self, candidate: Candidate, current: Candidate) -> float:
         if candidate is current or current.distance.exceeds(candidate.distance.shortest):
-            return _HOME_PROBE_INTERVAL / 4 if candidate.distance.is_being_confirmed else _HOME_PROBE_INTERVAL
+            return _HOME_PROBE_INTERVAL * (0.25 if candidate.distance.is_being_confirmed else candidate.probe_backoff)
         return _TOPOLOGY_INTERVAL if candidate.distance.shortest is None else _REMEASURE_INTERVAL
 
     def _homes(self) -> list[Candidate]:

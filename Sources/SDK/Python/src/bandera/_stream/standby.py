@@ -36,11 +36,12 @@ class Standby:
         channel = self._channel
         return None if channel is None else channel.url
 
-    def schedule(self) -> None:
-        """The client has become live."""
+    def schedule(self, pause: float) -> None:
+        """The client has become live, and avoids handshakes for `pause` seconds."""
         with self._condition:
             if self._channel is None:
                 self._postpone(_FIRST_DELAY)
+                self._due += pause
                 self._condition.notify()
 
     def take(self, url: str) -> Channel | None:

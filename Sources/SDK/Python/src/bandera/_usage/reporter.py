@@ -52,6 +52,7 @@ class Reporter:
         prefix = os.urandom(12).hex()
         self._ids = (f"{prefix}-{number}" for number in itertools.count(1))
         self._outbox: deque[Report] = deque()
+        self._is_outbox_urgent = False
         self._channel: Channel | None = None
         self._rounds_failed = 0
         self._retry_after = 0.0
@@ -121,11 +122,17 @@ class Reporter:
     def _is_flushing(self) -> bool:
         return self._flushes_requested > self._flushes_finished
 
+    @property
+    def _is_routine(self) -> bool:
+        """Whether the reports can wait after a failover."""
+        is_filling = (raw := self._recorder.raw) is not None and raw.is_filling
+        return not (self._is_flushing or is_filling or self._recorder.is_urgent or (self._outbox and self._is_outbox_urgent))
+
     def _seconds_until(self, due: float) -> float:
-        return (due if self._is_flushing else max(due, self._route.quiet_until())) - time.monotonic()
+        return (max(due, self._route.quiet_until()) if self._is_routine else due) - time.monotonic()
 
     def _send_counts(self) -> bool:
-        """Returns false if every node has failed."""
+        """Returns false if a report is left for the next round."""
         if self._send_outbox(self._outbox):
             self._fill_outbox()
             if self._send_outbox(self._outbox):
@@ -149,7 +156,7 @@ class Reporter:
             self._raw_due = time.monotonic() + backoff(self._raw_rounds_failed, self._random, self._retry_after)
 
     def _send_raw_events(self) -> bool:
-        """Returns false if every node has failed."""
+        """Returns false if a report is left for the next round."""
         if not self._send_raw_reports():
             return False
         if self._recorder.keeps_events:
@@ -170,6 +177,7 @@ class Reporter:
 
     def _fill_outbox(self) -> None:
         buffer = self._recorder.drain()
+        self._is_outbox_urgent = buffer.is_urgent
         if not buffer.dropped:
             self._store.resolve("dropped")
         self._outbox.extend(encode_reports(buffer, self._ids, self._store.now()))
@@ -192,11 +200,14 @@ class Reporter:
             return None if self._is_stopped else self._flushes_requested
 
     def _send_outbox(self, outbox: deque[Report]) -> bool:
-        """Returns false if every node has failed."""
+        """Returns false if a report is left for the next round."""
         untried = self._route.urls()
         while outbox and untried:
             if self._send(untried[0], outbox[0]):
                 outbox.popleft()
+            elif self._is_routine and not (self._rounds_failed or self._raw_rounds_failed or self._retry_after):
+                # If the node has crashed, the quiet time is about to begin.
+                break
             else:
                 untried.pop(0)
         if not self._recorder.keeps_events:
