@@ -23,6 +23,19 @@ import Testing
         }
     }
 
+    @Test func aCrowdSparesTheConnectionThatAnSDKReportsOn() throws {
+        let connection = try Connection(admission: Admission(connectionsMax: 16)) {
+            $0.respond(.json(200, []))
+        }
+        _ = try connection.send(self.standby)
+        connection.wait(.seconds(30))
+        try self.accept(14, beside: connection)
+        #expect(connection.channel.isActive)
+        try self.accept(1, beside: connection)
+        #expect(!connection.channel.isActive)
+        connection.wait(.seconds(20))
+    }
+
     @Test func aStandbyStaysOpenForTheTimeThatItWasTold() throws {
         let connection = try self.connect()
         for _ in 0..<2 {

@@ -28,7 +28,7 @@ package enum GatewayLimits {
     /// How long the head of a connection's first request may take, and the pause after an answer.
     static let headTimeout = TimeAmount.seconds(15)
     static let keepAliveTimeout = TimeAmount.seconds(75)
-    /// How long a connection is idle before a new one may replace it in a crowded listener.
+    /// How long a connection is idle before a new one may replace it in a full listener.
     static let spareTimeout = TimeAmount.seconds(2)
     /// How long an SDK's standby connection stays open without a request.
     static let standbySeconds: Int64 = 300

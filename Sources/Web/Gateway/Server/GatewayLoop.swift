@@ -8,6 +8,9 @@ package import NIOCore
 ///
 /// One tick looks at the timeouts of all its connections.
 package final class GatewayLoop {
+    /// The connections that a new one may replace.
+    enum Spare { case standby, idle }
+
     let eventLoop: any EventLoop
     let service: any GatewayService
     let proxy: ReverseProxy
@@ -15,8 +18,9 @@ package final class GatewayLoop {
     private var exchanges: [any Exchange] = []
     /// Counts the connections of the listener, if there is one.
     private let admission: Admission?
-    /// The standbys and other idle connections, which new ones replace in a crowded listener.
-    private var spares: [ObjectIdentifier: WebExchange] = [:]
+    /// New connections replace standbys in a crowded listener, and other idle ones only in a full one: those come back with a handshake.
+    private var standbys: [ObjectIdentifier: WebExchange] = [:]
+    private var idle: [ObjectIdentifier: WebExchange] = [:]
     private var unflushed: [WebExchange] = []
     /// Those of HTTP/2, whose streams come and go.
     private var connections: [ObjectIdentifier: any Channel] = [:]
@@ -50,7 +54,11 @@ package final class GatewayLoop {
         if let admission = self.admission {
             guard admission.enter() != nil else { throw ChannelError.ioOnClosedChannel }
             channel.closeFuture.whenComplete { _ in admission.leave() }
-            if admission.isCrowded { self.spares.popFirst()?.value.drain() }
+            if admission.isCrowded, let standby = self.standbys.popFirst() {
+                standby.value.drain()
+            } else if admission.isNearlyFull {
+                self.idle.popFirst()?.value.drain()
+            }
         }
         guard let tls else { return try self.acceptPlain(channel) }
         let pipeline = channel.pipeline.syncOperations
@@ -135,8 +143,9 @@ package final class GatewayLoop {
     var isCrowded: Bool { self.admission?.isCrowded ?? false }
 
     /// Notes whether a new connection may take the place of this one.
-    func mark(_ exchange: WebExchange, isSpare: Bool) {
-        self.spares[ObjectIdentifier(exchange)] = isSpare ? exchange : nil
+    func mark(_ exchange: WebExchange, as spare: Spare?) {
+        self.standbys[ObjectIdentifier(exchange)] = spare == .standby ? exchange : nil
+        self.idle[ObjectIdentifier(exchange)] = spare == .idle ? exchange : nil
     }
 
     private func checkDrained() {

@@ -36,7 +36,8 @@ package final class GatewayServer: Sendable {
         // A smaller share of the files than the client port has, so that the standbys of both leave some.
         let admission = Admission(
             connectionsMax: GatewayLimits.connectionsMax,
-            filesMax: sysconf(Int32(_SC_OPEN_MAX)) / 4 * 3
+            filesMax: sysconf(Int32(_SC_OPEN_MAX)),
+            standbyEighths: 3
         )
         var loops: [NIOLoopBound<GatewayLoop>] = []
         for eventLoop in group.makeIterator() {

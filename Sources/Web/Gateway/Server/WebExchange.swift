@@ -39,8 +39,8 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     private var hasAnswered = false
     private var isInputClosed = false
     /// Whether a new connection may replace this one.
-    private var isSpare = false {
-        didSet { if self.isSpare != oldValue { self.loop.mark(self, isSpare: self.isSpare) } }
+    private var spare: GatewayLoop.Spare? {
+        didSet { if self.spare != oldValue { self.loop.mark(self, as: self.spare) } }
     }
     /// When an idle connection becomes spare.
     private var spareAt = NIODeadline.distantFuture
@@ -84,7 +84,7 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         self.request = nil
         self.requestShare?.release()
         self.responseShare?.release()
-        self.isSpare = false
+        self.spare = nil
         if self.slot >= 0 { self.loop.remove(self) }
         guard let call = self.call else { return }
         self.call = nil
@@ -138,7 +138,7 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     }
 
     private func begin(_ head: HTTPRequestHead) {
-        self.isSpare = false
+        self.spare = nil
         self.keepsAlive = head.isKeepAlive
         self.isHead = head.method == .HEAD
         self.deadline = self.loop.now + GatewayLimits.receiveTimeout
@@ -237,7 +237,7 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         if call.isStandbyRequest, self.isHTTP1, self.keepsAlive, response.status / 100 == 2,
             !self.loop.isCrowded
         {
-            self.isSpare = true
+            self.spare = .standby
             self.deadline = self.loop.now + .seconds(GatewayLimits.standbySeconds + seconds)
             response.headers.append((NodeHeaders.standby, String(GatewayLimits.standbySeconds)))
         }
@@ -340,7 +340,9 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
 
     /// Gives the connection up if it is past its time.
     func tick(_ now: NIODeadline) {
-        if self.state == .idle, self.isHTTP1, self.spareAt < now { self.isSpare = true }
+        if self.state == .idle, self.isHTTP1, self.spareAt < now {
+            self.spare = self.spare ?? .idle
+        }
         guard self.deadline < now, let context = self.context else { return }
         switch self.state {
         case .idle where self.hasPartOfHead:
