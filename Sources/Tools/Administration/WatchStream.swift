@@ -2,7 +2,7 @@ internal import BanderaClient
 package import BanderaClientProtocol
 internal import BanderaTransport
 internal import BanderaWire
-package import Flags
+internal import Flags
 internal import NIOCore
 
 /// The messages of one watch as the node sends them: snapshot, changes, bookmarks, resyncs.

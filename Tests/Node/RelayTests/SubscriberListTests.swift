@@ -35,6 +35,17 @@ import VirtualCluster
         #expect(warning.hasSuffix("(2): <b>pay (máquina), cart (máquina)"))
     }
 
+    @Test func theAlertFollowsALateConfirmation() throws {
+        let shop = try Shop()
+        let app = try Application("frozen", at: shop.app)
+        let revision = try shop.rollBack()
+        shop.cluster.advance(by: .seconds(15))
+        func page() throws -> String { try shop.admin.visitor().page("alerts/\(revision)").text }
+        #expect(try page().contains("Subscribers that lack it: <b>1</b>"))
+        try app.acknowledge()
+        #expect(try page().contains("Confirmed late"))
+    }
+
     @Test func aRollbackWaitsForTheConnectedAndNamesThoseThatLeft() throws {
         let shop = try Shop()
         let apps = try ["frozen", "killed", "stopped", "well"].map {

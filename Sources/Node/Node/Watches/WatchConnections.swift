@@ -99,7 +99,7 @@ package struct WatchConnections: WatchSink {
         return true
     }
 
-    package func evaluates(_ isEvaluating: Bool, for slot: WatcherSlot) {
+    func evaluates(_ isEvaluating: Bool, for slot: WatcherSlot) {
         self.watches[slot.rawValue]?.subscription.awaitsValues(isEvaluating)
     }
 

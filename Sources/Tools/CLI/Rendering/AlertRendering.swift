@@ -52,7 +52,11 @@ enum AlertRendering {
                     ]
                 }
                 + report.unmeasured.map { node in
-                    [node.region, String(node.id), "", "", "not confirmed"]
+                    [
+                        node.region, String(node.id), "", "",
+                        report.missing.contains { $0.id == node.id }
+                            ? "not confirmed" : "still counting",
+                    ]
                 }
         )
         let done = WriteRendering.sentence(answer.change) + answer.change.effects.lines

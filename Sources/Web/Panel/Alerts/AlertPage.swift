@@ -109,9 +109,10 @@ struct AlertPage: PanelPage {
             ($0.0 + Int($1.acknowledged), $0.1 + Int($1.watchers))
         }
         let time = self.format.whole(deliveries.map(\.milliseconds).max() ?? 0)
-        let isComplete =
-            self.missing?.isEmpty == true && confirmed >= all
-            && self.reach?.isComplete == true && self.reach?.subscribers.isEmpty == true
+        // The nodes count only their own connections, and only for some seconds; the list knows who lacks it now.
+        let lacking = self.reach?.subscribers.total ?? 0
+        let isReached = self.reach?.isComplete == true && lacking == 0
+        let isComplete = isReached && self.missing?.isEmpty == true && confirmed >= all
         guard !isComplete || all > 0 else {
             let text = self.say(
                 "Every node has the rollback. Applications get it when they connect or ask.",
@@ -128,21 +129,41 @@ struct AlertPage: PanelPage {
                 "Confirmed everywhere in \(time) ms",
                 "Confirmado en todas partes en \(time) ms"
             )
-            : self.say(
-                "Saved, but not confirmed everywhere",
-                "Guardado, pero sin confirmar en todas partes"
-            )
+            : isReached && confirmed < all
+                ? self.say(
+                    "Confirmed late: no known subscriber lacks it now",
+                    "Confirmado con retraso: ya no le falta a ningún suscriptor conocido"
+                )
+                : self.say(
+                    "Saved, but not confirmed everywhere",
+                    "Guardado, pero sin confirmar en todas partes"
+                )
         let rows =
             deliveries.map { ($0.node, self.row($0)) }
             + (self.missing ?? []).map { ($0.id, self.row($0)) }
         let (some, total) = (self.format.whole(confirmed), self.format.whole(all))
+        let count: HTML =
+            lacking > 0
+            ? self.tell(
+                "Subscribers that lack it: <b>\(self.format.whole(lacking))</b>",
+                "Suscriptores a los que les falta: <b>\(self.format.whole(lacking))</b>"
+            )
+            : isReached && confirmed < all
+                ? self.tell(
+                    "<b>\(some)</b> of <b>\(total)</b> subscribers confirmed at once",
+                    "<b>\(some)</b> de <b>\(total)</b> suscriptores confirmaron de inmediato"
+                )
+                : self.tell(
+                    "<b>\(some)</b> of <b>\(total)</b> subscribers have confirmed",
+                    "<b>\(some)</b> de <b>\(total)</b> suscriptores confirmaron"
+                )
         let advice = self.say(
             "Subscribers of a node that is down get the change when they reconnect to another node.",
             "Los suscriptores de un nodo caído reciben el cambio al reconectarse a otro nodo."
         )
         return """
             <section class="delivery" aria-live="polite"><h2>\(heading)</h2>
-            <p>\(self.tell("<b>\(some)</b> of <b>\(total)</b> subscribers have confirmed", "<b>\(some)</b> de <b>\(total)</b> suscriptores confirmaron"))</p>
+            <p>\(count)</p>
             <ul class="regions">\(rows.sorted { $0.0 < $1.0 }.map(\.1))</ul>\(if: self.missing?.isEmpty != true, "<p class=\"after\">\(advice)</p>")</section>
             """
     }
