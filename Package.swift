@@ -432,7 +432,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         ),
         tests(
             "EventsTests",
-            "BanderaClientProtocol Events Experiments FlagStore Flags PropertyTestKit"
+            "BanderaClientProtocol ClusterTestKit Events Experiments FlagStore Flags PropertyTestKit VirtualCluster"
         ),
         tests(
             "LedgerTests",

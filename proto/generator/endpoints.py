@@ -195,8 +195,9 @@ def responses(verb: str, found: Members) -> dict[str, Response]:
             made["304"] = {"description": "The response still has the `ETag` in `If-None-Match`.", "headers": headers(*names)}
     if "table" in found:
         doc = found["table"].schema["description"]
-        made["200"] = {"description": doc, "headers": headers("ETag", "Link"), "content": {kind: {"schema": TEXT} for kind in TABLES}}
-        made["304"] = {"description": "The response still has the `ETag` in `If-None-Match`.", "headers": headers("ETag", "Link")}
+        names = ["ETag", "Link", "Bandera-Gaps"]
+        made["200"] = {"description": doc, "headers": headers(*names), "content": {kind: {"schema": TEXT} for kind in TABLES}}
+        made["304"] = {"description": "The response still has the `ETag` in `If-None-Match`.", "headers": headers(*names)}
     if "stream" in found:
         doc = found["stream"].schema["description"]
         made["200"] = {"description": doc, "headers": headers(), "content": {"text/event-stream": {"schema": TEXT}}}

@@ -31,6 +31,7 @@ extension Vitals {
                 message.event_storage = arena.bytes(activity.events?.storage ?? "")
                 message.is_event_file_failing = activity.events?.isFileFailing == true ? 1 : 0
                 message.is_event_engine_failing = activity.events?.isEngineFailing == true ? 1 : 0
+                message.event_engine_warning = arena.bytes(activity.events?.engineWarning ?? "")
             }
             if let clients = self.olderClients {
                 message.has_older_clients = 1
@@ -134,7 +135,11 @@ extension Vitals.Events {
         self.init(
             storage: storage,
             isFileFailing: message.is_event_file_failing != 0,
-            isEngineFailing: message.is_event_engine_failing != 0
+            isEngineFailing: message.is_event_engine_failing != 0,
+            engineWarning: try message.event_engine_warning.string(
+                byteCountMax: PeerProtocolLimits.nameBytesMax,
+                "event_engine_warning"
+            )
         )
     }
 }

@@ -124,11 +124,18 @@ package struct Vitals: Hashable, Sendable {
         package let storage: String
         package let isFileFailing: Bool
         package let isEngineFailing: Bool
+        package let engineWarning: String
 
-        package init(storage: String, isFileFailing: Bool, isEngineFailing: Bool) {
+        package init(
+            storage: String,
+            isFileFailing: Bool,
+            isEngineFailing: Bool,
+            engineWarning: String = ""
+        ) {
             self.storage = storage
             self.isFileFailing = isFileFailing
             self.isEngineFailing = isEngineFailing
+            self.engineWarning = engineWarning
         }
     }
 

@@ -1,30 +1,55 @@
-internal import FlagStore
+package import FlagStore
 package import Flags
 internal import Statistics
 
-/// Units that have the same segment, variation and totals of a metric's two events.
+/// Units that have the same segment and variation.
 package struct UnitGroup: Hashable, Sendable {
     /// The variation of units that had several.
     package static let mixed = "(mixed)"
 
     package var segment: String
     package var variation: String
-    /// The totals of the metric's event, and of its denominator or covariate.
-    package var first: EventTotal
-    package var second: EventTotal
 
-    package init(segment: String, variation: String, first: EventTotal, second: EventTotal) {
-        (self.segment, self.variation, self.first, self.second) = (
-            segment, variation, first, second
-        )
+    package init(segment: String, variation: String) {
+        (self.segment, self.variation) = (segment, variation)
+    }
+}
+
+/// The values that a metric has for the units of a group.
+package struct GroupValues: Hashable, Sendable {
+    package private(set) var sums: MetricSums
+    /// The `x` and `y` of units, and their number; only for a metric that `needsUnitValues`.
+    private var counts: [SIMD3<Int64>] = []
+
+    package init(_ sums: MetricSums = MetricSums()) { self.sums = sums }
+
+    /// Adds units with one value.
+    package mutating func add(_ value: (x: Int64, y: Int64), units: Int = 1, keepsValue: Bool) {
+        self.sums.add(value, sign: units)
+        if keepsValue { self.counts.append(SIMD3(value.x, value.y, Int64(units))) }
     }
 
-    /// The record of one such unit, with the totals at the positions of `events`.
-    func record(of metric: FlagMetric, events: [String], arms: UInt16 = 0) -> UnitRecord {
-        let totals = events.map {
-            $0 == metric.event ? self.first : $0 == metric.secondEvent ? self.second : EventTotal()
-        }
-        return UnitRecord(arms: arms, totals: totals)
+    /// Adds the units of another group.
+    package mutating func add(_ other: GroupValues) {
+        self.sums.add(other.sums)
+        self.counts += other.counts
+    }
+
+    fileprivate var unitValues: [(x: Int64, y: Int64)] {
+        self.counts.flatMap { repeatElement((x: $0.x, y: $0.y), count: Int($0.z)) }
+    }
+}
+
+/// The values of one metric in a cohort.
+package typealias CohortValues = [UnitGroup: GroupValues]
+
+extension CohortValues {
+    /// The number of all units.
+    package var units: Int { self.values.reduce(0) { $0 + $1.sums.units } }
+
+    /// The number of units for each segment or variation.
+    package func units(by label: (UnitGroup) -> String) -> [String: Int] {
+        self.reduce(into: [:]) { $0[label($1.key), default: 0] += $1.value.sums.units }
     }
 }
 
@@ -35,7 +60,7 @@ package struct Breakdown {
     /// The name of the merged segments.
     package static let others = "(others)"
 
-    private typealias Groups = [(key: UnitGroup, value: Int)]
+    private typealias Groups = [CohortValues.Element]
 
     /// The arms to compare; `nil` only describes each variation.
     private let plan: ExperimentPlan?
@@ -51,13 +76,12 @@ package struct Breakdown {
 
     /// The number of comparisons.
     package var comparisons: Int {
-        self.uncorrected.count * ((self.plan?.variations.count ?? 1) - 1)
+        self.plan == nil ? 0 : self.uncorrected.reduce(0) { $0 + $1.arms.count - 1 }
     }
 
-    /// Adds a metric, given the number of units in each group.
-    package mutating func add(_ metric: FlagMetric, _ groups: [UnitGroup: Int]) {
-        var sizes: [String: Int] = [:]
-        for (group, units) in groups { sizes[group.segment, default: 0] += units }
+    /// Adds a metric.
+    package mutating func add(_ metric: FlagMetric, _ groups: CohortValues) {
+        let sizes = groups.units(by: \.segment)
         let named = sizes.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(
             Self.segmentsMax
         ).map(\.key)
@@ -74,22 +98,20 @@ package struct Breakdown {
     }
 
     private func arms(_ metric: FlagMetric, _ groups: Groups) -> [ArmResult] {
-        let byVariation = Dictionary(grouping: groups, by: \.key.variation)
-        var plan = self.plan ?? ExperimentPlan()
-        if self.plan == nil { plan.variations = WeightedVariation.equal(byVariation.keys.sorted()) }
-        let events = [metric.event, metric.secondEvent]
-        let reader = MetricReader(metric, events: events)
-        let values = plan.variations.map { arm in
-            byVariation[arm.variation, default: []].map {
-                (
-                    value: reader.value(of: $0.key.record(of: metric, events: events)),
-                    units: $0.value
-                )
-            }
+        let byVariation = groups.reduce(into: [String: GroupValues]()) {
+            $0[$1.key.variation, default: GroupValues()].add($1.value)
         }
-        let sums = values.map { $0.reduce(into: MetricSums()) { $0.add($1.value, sign: $1.units) } }
-        let arms = GoalAnalysis(plan: plan, goal: metric, sums: sums) {
-            values.map { $0.flatMap { repeatElement($0.value, count: $0.units) } }
+        var plan = self.plan ?? ExperimentPlan()
+        // No variation is left out, also if the plan does not know it.
+        let planned = Set(
+            self.plan == nil ? [] : plan.variations.map(\.variation) + [UnitGroup.mixed]
+        )
+        plan.variations += byVariation.keys.filter { !planned.contains($0) }.sorted().map {
+            WeightedVariation(variation: $0, weight: 0)
+        }
+        let values = plan.variations.map { byVariation[$0.variation] ?? GroupValues() }
+        let arms = GoalAnalysis(plan: plan, goal: metric, sums: values.map(\.sums)) {
+            values.map(\.unitValues)
         }.uncorrected()
         guard self.plan == nil else { return arms }
         // Without randomization, a difference says nothing about its cause.
@@ -102,6 +124,9 @@ package struct Breakdown {
 }
 
 extension FlagMetric {
+    /// Whether sums are not enough, because it takes a percentile.
+    package var needsUnitValues: Bool { self.quantile != nil || self.capQuantile != nil }
+
     /// The event of the denominator or of the covariate; empty if there is none.
     package var secondEvent: String { self.aggregation == .rate ? self.per : self.covariate }
 }
@@ -112,11 +137,11 @@ extension Experiment {
     /// `all` has the units by the goal's events, and `closed` those whose window has ended.
     package func reanalyzed(
         _ replicated: ExperimentResult,
-        all: [UnitGroup: Int],
-        closed: [UnitGroup: Int],
+        all: CohortValues,
+        closed: CohortValues,
         now: Timestamp
     ) -> ExperimentResult {
-        let open = UInt64(clamping: all.values.reduce(0, +) - closed.values.reduce(0, +))
+        let open = UInt64(clamping: all.units - closed.units)
         var whole = self.reanalyzed(replicated, from: all, isProvisional: open > 0, now: now)
         whole.quality.openUnits = open
         guard open > 0, !closed.isEmpty else { return whole }
@@ -128,7 +153,7 @@ extension Experiment {
 
     private func reanalyzed(
         _ replicated: ExperimentResult,
-        from groups: [UnitGroup: Int],
+        from groups: CohortValues,
         isProvisional: Bool,
         now: Timestamp
     ) -> ExperimentResult {
@@ -136,16 +161,14 @@ extension Experiment {
         var plan = self.plan
         (plan.guardrails, plan.secondaryGoals) = ([], [])
         var summary = PhaseSummary(plan)
-        let events = plan.events
-        for (group, units) in groups {
+        var planned = CohortValues()
+        for (group, values) in groups {
             let arm = plan.variations.firstIndex { $0.variation == group.variation }
-            summary.add(
-                group.record(of: goal, events: events, arms: arm.map { 1 << $0 } ?? 0b11),
-                sign: units
-            )
+            summary.add(values.sums, of: goal, to: arm)
+            if arm != nil { planned[group] = values }
         }
         var breakdown = Breakdown(comparing: plan)
-        breakdown.add(goal, groups)
+        breakdown.add(goal, planned)
         let data = PhaseData(summary: summary)
         var result = replicated
         result.goal = breakdown.results.first?.arms ?? []

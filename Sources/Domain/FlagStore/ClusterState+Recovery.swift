@@ -17,6 +17,13 @@ extension ClusterState {
             self.resumed = resumed
         }
 
+        /// When it happened, as its first revision tells.
+        package var time: Timestamp {
+            Timestamp(
+                milliseconds: Int64(self.resumed.rawValue / FlagStoreLimits.revisionsPerMillisecond)
+            )
+        }
+
         /// `previous_id` in hexadecimal, `kept` and `resumed`.
         package var document: Value {
             .document([

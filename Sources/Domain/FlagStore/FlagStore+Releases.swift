@@ -55,7 +55,7 @@ extension FlagStore {
         guard let row else { return [] }
         let effects = [.flag(row)] + self.keep(started.release, since: nil, .releaseStart, stamp)
         guard var experiment else { return effects }
-        experiment.adoptArms(of: row.after)
+        self.beginPhase(of: &experiment, with: row.after)
         return effects + self.begin(experiment, stamp)
     }
 

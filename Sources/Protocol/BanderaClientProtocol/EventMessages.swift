@@ -12,6 +12,41 @@ package enum EventKind {
     package static let metric = "metric"
 }
 
+/// A problem of an engine that still takes events; the most urgent one first.
+package enum EngineWarning: String, Hashable, Sendable, CaseIterable {
+    case replicas, deletions, encoding
+    case unknownEvents = "unknown_events"
+
+    var problem: Phrase {
+        switch self {
+        case .replicas: .engineReplicaFails
+        case .deletions: .engineDeletionsWait
+        case .encoding: .engineLacksUnicode
+        case .unknownEvents: .engineHasUnknownEvents
+        }
+    }
+}
+
+extension EventIncident {
+    /// The known causes; `events.proto` describes them.
+    package enum Cause: String, Hashable, Sendable, CaseIterable {
+        case nodeLost = "node_lost"
+        case engineLost = "engine_lost"
+        case engineChanged = "engine_changed"
+    }
+
+    fileprivate var warning: Phrase {
+        let cause: Phrase =
+            switch Cause(rawValue: self.cause) {
+            case .nodeLost: .eventNodeLost
+            case .engineLost: .eventEngineLost
+            case .engineChanged: .eventEngineChanged
+            case nil: .verbatim(self.cause)
+            }
+        return .eventsMayBeMissing(self.time.rfc3339, cause)
+    }
+}
+
 extension EventGaps {
     /// No gaps.
     package static let none = EventGaps(silentNodes: [], lost: 0, undelivered: 0)
@@ -21,6 +56,7 @@ extension EventGaps {
         self.silentNodes.map { Phrase.silentNode($0.node, $0.problem) }
             + (self.lost > 0 ? [.lostEvents(self.lost)] : [])
             + (self.undelivered > 0 ? [.undeliveredEvents(self.undelivered)] : [])
+            + self.incidents.map(\.warning)
     }
 }
 
@@ -67,9 +103,26 @@ extension Phrase {
         es: "el nodo {0} no respondió, así que faltan los eventos de su disco: {1}"
     )
     fileprivate static let lostEvents = Phrase(
-        en: "{0} events of this environment were lost to a quota, a full disk or a full buffer",
+        en:
+            "{0} events of this environment were lost to a quota, a full disk or a full buffer, or rejected by the engine",
         es:
-            "se perdieron {0} eventos de este entorno por una cuota, un disco lleno o un búfer lleno"
+            "se perdieron {0} eventos de este entorno por una cuota, un disco lleno o un búfer lleno, o porque el motor los rechazó"
+    )
+    fileprivate static let eventsMayBeMissing = Phrase(
+        en: "events before {0} may be missing: {1}",
+        es: "pueden faltar eventos anteriores a {0}: {1}"
+    )
+    fileprivate static let eventNodeLost = Phrase(
+        en: "a node or its file of events was lost",
+        es: "se perdió un nodo o su archivo de eventos"
+    )
+    fileprivate static let eventEngineLost = Phrase(
+        en: "the event engine was restored or replaced",
+        es: "el motor de eventos se restauró o se reemplazó"
+    )
+    fileprivate static let eventEngineChanged = Phrase(
+        en: "they are in an event engine that the nodes no longer use",
+        es: "están en un motor de eventos que los nodos ya no usan"
     )
     fileprivate static let undeliveredEvents = Phrase(
         en: "{0} events wait for their delivery to the engine, and are not included yet",

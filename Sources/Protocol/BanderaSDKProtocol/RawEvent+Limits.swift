@@ -10,15 +10,22 @@ extension RawEvent {
     /// The event with texts and a count that all stores can hold.
     package var bounded: RawEvent {
         var event = self
-        event.count = min(self.count, UInt64(UInt32.max))
-        (event.name, event.flag, event.variation) = (
-            self.name.storable, self.flag.storable, self.variation.storable
-        )
-        (event.user, event.company) = (self.user.storable, self.company.storable)
-        (event.plan, event.role, event.region) = (
-            self.plan.storable, self.role.storable, self.region.storable
-        )
+        event.bound()
         return event
+    }
+
+    /// Makes it `bounded` in place.
+    package mutating func bound() {
+        func bound(_ text: inout String) { if !text.isStorable { text = text.storable } }
+        self.count = min(self.count, UInt64(UInt32.max))
+        bound(&self.name)
+        bound(&self.flag)
+        bound(&self.variation)
+        bound(&self.user)
+        bound(&self.company)
+        bound(&self.plan)
+        bound(&self.role)
+        bound(&self.region)
     }
 
     /// About the bytes that it takes without its metadata.
@@ -31,9 +38,16 @@ extension RawEvent {
 }
 
 extension String {
+    fileprivate var isStorable: Bool {
+        let bytes = self.utf8.span
+        guard bytes.count <= RawEvent.textBytesMax else { return false }
+        for index in bytes.indices where bytes[index] == 0 { return false }
+        return true
+    }
+
     /// The text as all stores can hold it: bounded, and without the NUL that PostgreSQL refuses.
     package var storable: String {
-        guard self.utf8.count > RawEvent.textBytesMax || self.utf8.contains(0) else { return self }
+        guard !self.isStorable else { return self }
         var (text, bytes) = (UnicodeScalarView(), 0)
         for scalar in self.unicodeScalars.lazy.map({ $0 == "\0" ? "\u{FFFD}" : $0 }) {
             bytes += scalar.utf8.count

@@ -20,9 +20,22 @@ package enum EventLimits {
     static let deliveryBytesMax = 16 << 20
     /// How long delivered events stay on the node, for tails: up to twice this time.
     static let tailMilliseconds: Int64 = 300_000
-    /// The users of one erasure, and the erasures of one statement.
+    /// The users of one erasure, and its companies.
     package static let erasedUsersMax = 100
-    static let erasuresPerStatementMax = 30
+    /// The SQL for the erasures of one deletion, and for those that a query hides: about 2,500 and 50,000 users.
+    static let deletedErasureBytesMax = 100_000
+    static let hiddenErasureBytesMax = 2_000_000
+    /// The time that an engine has for a look at its state.
+    static let checkSeconds = 5
+    /// The delivered rows that a node looks for in the engine; enough to have some in each of a few shards.
+    static let witnessesMax = 16
+    /// The rejected inserts in a row after which a node tries a plain row.
+    static let rejectionsBeforeProbe = 32
+    /// The rows of a handover that fit into one request.
+    static let parcelBytesMax = 700 << 10
+    /// The rows that a node adds up for one request, and the unfinished tallies that it holds.
+    static let talliedRowsMax = 500_000
+    static let openTalliesMax = 8
     /// The metrics of one breakdown, and the saved ones of an organization.
     package static let metricsPerBreakdownMax = 8
     package static let savedMetricsMax = 1_000
@@ -39,7 +52,14 @@ package struct EventError: Error, Equatable {
     /// For operators: it can name paths and hosts.
     package let message: String
 
-    package init(_ message: String) { self.message = message }
+    /// The engine's code, if it has rejected the content of a row.
+    package let rejection: String?
+    /// Whether the server has not answered at all.
+    var isSilence = false
+
+    package init(_ message: String, rejection: String? = nil) {
+        (self.message, self.rejection) = (message, rejection)
+    }
 
     /// The file is corrupt, so trying again is useless.
     package static let damaged = Self(

@@ -10,18 +10,35 @@ package struct EventRow: Sendable {
 
     /// Bounds the texts and the count; metadata beyond its limits is replaced by a note.
     package init(_ event: RawEvent) {
-        self.event = event.bounded
+        self.event = event
+        self.event.bound()
         self.event.metadata = nil
         self.metadata =
             switch event.metadata {
             case nil, .null?: "{}"
             case let metadata?:
-                metadata.metadataText ?? #"{"$omitted":"no object, too large or too deep"}"#
+                metadata.storableText ?? #"{"$omitted":"no object, too large or too deep"}"#
             }
     }
 
     /// About the bytes that it takes on the disk, with its index.
     package var size: Int { self.event.size + self.metadata.utf8.count }
+}
+
+extension Value {
+    /// As `metadataText`, but without NUL, at which the JSON functions of PostgreSQL fail.
+    fileprivate var storableText: String? {
+        guard let text = self.metadataText else { return nil }
+        guard text.utf8.contains(UInt8(ascii: "\\")) else { return text }
+        var (bytes, index) = (Array(text.utf8), 0)
+        while index < bytes.count {
+            if bytes[index...].starts(with: #"\u0000"#.utf8) {
+                bytes.replaceSubrange(index + 2..<index + 6, with: "fffd".utf8)
+            }
+            index += bytes[index] == UInt8(ascii: "\\") ? 2 : 1
+        }
+        return String(decoding: bytes, as: UTF8.self)
+    }
 }
 
 extension RawEvent {

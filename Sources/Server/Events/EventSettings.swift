@@ -38,7 +38,7 @@ package struct EventSettings: Sendable {
             self.quotas.organizationEventsPerDay
         )
         let url = try reader.text("engine", default: "")
-        let isPostgres = url.hasPrefix("postgres://") || url.hasPrefix("postgresql://")
+        let isPostgres = PostgresAddress.recognizes(url)
         let unused =
             url.isEmpty
             ? Array(Self.names.drop { $0 != "user" }) : isPostgres ? ["cluster", "servers"] : []
@@ -55,50 +55,22 @@ package struct EventSettings: Sendable {
             allowsPlaintext: try reader.bool("allow_plaintext", default: false)
         )
         self.engine =
-            isPostgres ? try Self.postgres(url, access) : try Self.clickHouse(url, access, reader)
+            isPostgres
+            ? Postgres(try PostgresAddress(url, access)) : try Self.clickHouse(url, access, reader)
     }
 
     /// The kind of the storage.
     package var storage: SQLDialect { self.engine?.dialect ?? .sqlite }
 
-    private struct Access {
+    struct Access {
         let user: String?
         let password: String?
         let authorityPath: String?
         let allowsPlaintext: Bool
     }
 
-    private static func invalid(_ problem: String) -> FlagsError {
+    static func invalid(_ problem: String) -> FlagsError {
         FlagsError(.invalidDocument, "events: \(problem)")
-    }
-
-    private static func postgres(_ url: String, _ access: Access) throws(FlagsError) -> Postgres {
-        guard PostgresConnection.accepts(url) else {
-            throw Self.invalid(
-                "engine is not a URL of PostgreSQL, such as postgresql://user@host/database"
-            )
-        }
-        let authority = url.drop { $0 != "/" }.dropFirst(2).prefix { $0 != "/" && $0 != "?" }
-        let host = authority.split(separator: "@", omittingEmptySubsequences: false).last ?? ""
-        let isNear =
-            access.allowsPlaintext || !host.contains(",") && RemoteURL("http://\(host)") != nil
-        // libpq's own default would send personal data to any server that answers, also without TLS.
-        let verifies = access.authorityPath != nil || !isNear
-        let parameters: [(String, String?)] = [
-            ("sslmode", verifies ? "verify-full" : "prefer"),
-            (
-                "sslrootcert",
-                verifies ? access.authorityPath ?? "/etc/ssl/certs/ca-certificates.crt" : nil
-            ),
-            ("connect_timeout", "10"),
-            ("tcp_user_timeout", "\(EventLimits.statementSeconds * 1_000)"),
-            ("application_name", "bandera"), ("dbname", url), ("client_encoding", "UTF8"),
-            ("user", access.user),
-            ("password", access.password),
-        ]
-        return Postgres(
-            parameters: parameters.compactMap { name, value in value.map { (name, $0) } }
-        )
     }
 
     private static func clickHouse(
@@ -139,21 +111,24 @@ package struct EventSettings: Sendable {
                 bytesMax: 128
             )
         }
-        guard database.first?.isNumber == false,
-            database.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_") })
-        else {
+        guard database.isSQLName else {
             throw Self.invalid("the database in engine must consist of letters, digits and _")
         }
         let headers = [
             ("X-ClickHouse-User", access.user ?? "default"), ("X-ClickHouse-Key", access.password),
         ]
+        func server(_ url: String) -> ClickHouseServer {
+            ClickHouseServer(
+                url: url,
+                headers: headers.compactMap { name, value in value.map { (name, $0) } },
+                authorityPath: access.authorityPath
+            )
+        }
         return ClickHouse(
-            entry: entry,
-            servers: servers.contains(entry) ? servers : [entry] + servers,
+            entry: server(entry),
+            listed: Set(servers).sorted().map(server),
             cluster: cluster,
-            database: database,
-            headers: headers.compactMap { name, value in value.map { (name, $0) } },
-            authorityPath: access.authorityPath
+            database: database
         )
     }
 }

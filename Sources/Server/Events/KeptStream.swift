@@ -88,12 +88,14 @@ package struct KeptStream: Sendable {
     }
 
     /// The number by which a stored user is grouped, sharded and erased.
-    func hash(ofStored user: String) -> Int64 {
-        Int64(bitPattern: XXH64.hash(user.utf8.span, seed: self.id))
+    func hash(ofStored user: String) -> Int64 { Self.hash(ofStored: user, in: self.id) }
+
+    static func hash(ofStored user: String, in stream: UInt64) -> Int64 {
+        Int64(bitPattern: XXH64.hash(user.utf8.span, seed: stream))
     }
 
-    /// The resource that erases the events that these users had until `now`; it has only their hashes.
-    package func erasure(of users: [String], now: Timestamp) -> Resource {
+    /// The resource that erases the events that users and companies had until `now`; it has only hashes of the users.
+    package func erasure(of users: [String], companies: [String] = [], now: Timestamp) -> Resource {
         let hashes = users.map {
             Value.string("\(self.hash(ofStored: self.stored(named: $0)))")
         }
@@ -104,81 +106,19 @@ package struct KeptStream: Sendable {
             unrecorded: .document([
                 "stream": .number(Double(self.id)), "time": .number(Double(now.milliseconds)),
                 "hashes": .array(hashes),
+                "companies": companies.isEmpty
+                    ? .null : .array(companies.map { .string($0.storable) }),
             ])
         )
     }
 }
 
-/// The order to delete the events that some users had until a time.
-package struct Erasure: Sendable {
-    package let stream: UInt64
-    package let time: Timestamp
-    let revision: Revision
-    let hashes: [Int64]
-
-    package init?(_ resource: Resource) {
-        guard let hidden = try? DocumentReader(opening: resource.unrecorded, "an erasure"),
-            let stream: UInt64 = try? hidden.whole("stream"),
-            let time: Int64 = try? hidden.whole("time"),
-            let hashes = try? hidden.texts("hashes")
-        else { return nil }
-        (self.stream, self.time, self.revision) = (
-            stream, Timestamp(milliseconds: time), resource.revision
-        )
-        self.hashes = hashes.compactMap { Int64($0) }
-    }
-}
-
-extension Collection<Erasure> {
-    /// The erased rows, in SQL.
-    var condition: String {
-        let parts = self.map {
-            "user_hash IN (\($0.hashes.map(String.init).joined(separator: ","))) AND time_ms <= \($0.time.milliseconds)"
-        }
-        return "(\(parts.joined(separator: " OR ")))"
-    }
-}
-
-/// The settings and erasures of all environments at one revision.
-package struct EventPolicies: Sendable {
-    package private(set) var streams: [UInt64: KeptStream] = [:]
-    /// By stream, oldest first.
-    private(set) var erasures: [UInt64: [Erasure]] = [:]
-    package private(set) var revision = Revision.zero
-    /// The revisions of the erasures, by which unchanged ones are recognized.
-    private var known: [String: [Revision]] = [:]
-
-    package init() {}
-
-    /// Follows a later state.
-    package mutating func update(from store: FlagStore) {
-        guard store.applied > self.revision else { return }
-        self.revision = store.applied
-        self.streams = [:]
-        for organization in store.organizations(withResources: EventKind.settings) {
-            let streams = store.resources(EventKind.settings, of: organization).compactMap(
-                KeptStream.init
-            )
-            for stream in streams { self.streams[stream.id] = stream }
-            let resources = store.resources(EventKind.erasure, of: organization)
-            let revisions = resources.map(\.revision)
-            guard revisions != self.known[organization] ?? [] else { continue }
-            self.known[organization] = revisions
-            let all = resources.compactMap(Erasure.init).sorted { $0.revision < $1.revision }
-            let byStream = Dictionary(grouping: all, by: \.stream)
-            for stream in streams { self.erasures[stream.id] = byStream[stream.id] }
-        }
-        self.erasures = self.erasures.filter { self.streams[$0.key] != nil }
-    }
-
-    /// The latest erasures of a stream, which an engine may not have finished.
-    package func recentErasures(of stream: UInt64, now: Timestamp) -> [Erasure] {
-        self.erasures[stream, default: []].suffix(EventLimits.erasuresPerStatementMax)
-            .filter { now.milliseconds(since: $0.time) < EventLimits.day }
-    }
-}
-
 extension FlagStore {
+    /// The streams of an organization's environments.
+    package func keptStreams(of organization: String) -> [KeptStream] {
+        self.resources(EventKind.settings, of: organization).compactMap(KeptStream.init)
+    }
+
     /// The stream of an environment; `nil` if it keeps no events.
     package func keptStream(in environment: EnvironmentID) -> KeptStream? {
         self.resource(EventKind.settings, environment.environment, of: environment.organization)

@@ -19,12 +19,14 @@ package enum SQLDialect: String, Sendable {
         return (self == .postgres ? "E'" : "'") + bytes.map { "\\x" + $0 }.joined() + "'"
     }
 
-    /// The selected rows that are not erased.
-    func condition(_ selection: EventSelection, without erasures: [Erasure] = []) -> String {
-        var parts = [
-            "stream = \(selection.stream)", "time_ms >= \(selection.from.milliseconds)",
-            "time_ms < \(selection.to.milliseconds)",
-        ]
+    /// The selected rows.
+    func condition(_ selection: EventSelection) -> String {
+        "\(selection.period) AND \(self.filters(selection))"
+    }
+
+    /// The selected rows among those of the period.
+    func filters(_ selection: EventSelection) -> String {
+        var parts: [String] = []
         let texts = [
             ("flag", selection.flags), ("name", selection.names),
             ("user_id", [selection.user].filter { !$0.isEmpty }),
@@ -37,8 +39,7 @@ package enum SQLDialect: String, Sendable {
         }
         if selection.phase != .zero { parts.append("phase = \(selection.phase.rawValue)") }
         if selection.needsVariation { parts.append("variation <> ''") }
-        if !erasures.isEmpty { parts.append("NOT " + erasures.condition) }
-        return parts.joined(separator: " AND ")
+        return parts.isEmpty ? "1 = 1" : parts.joined(separator: " AND ")
     }
 
     /// The end of a query: the rows after a position, in order.
@@ -63,6 +64,11 @@ extension UsageDimension {
 }
 
 extension EventSelection {
+    /// The rows of its stream and period, in SQL.
+    var period: String {
+        "stream = \(self.stream) AND time_ms >= \(self.from.milliseconds) AND time_ms < \(self.to.milliseconds)"
+    }
+
     /// The same rows from a position on, so that an index starts there.
     func narrowed(to position: EventPosition?, isNewestFirst: Bool) -> EventSelection {
         guard let time = position.map({ Timestamp(milliseconds: $0.time) }) else { return self }

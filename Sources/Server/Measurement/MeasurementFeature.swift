@@ -49,6 +49,9 @@ package final class MeasurementFeature: Feature {
         methods.add(LocalEventsRequest.self, readsState: false) {
             try await self.events.answer($0, in: $1)
         }
+        methods.add(HandoverRequest.self, readsState: false) {
+            try await self.events.answer($0, in: $1)
+        }
         methods.add(EventSettingsRequest.self) { try $0.answer(in: $1, storage: self.storage) }
         methods.add(PutEventSettingsRequest.self)
         methods.add(SavedMetricsRequest.self)
@@ -63,7 +66,7 @@ package final class MeasurementFeature: Feature {
                 await SteeringWorker(self.signals, on: host).run()
             }
             group.addTask(executorPreference: host.runtime.executor) {
-                await EventUpkeep.run(self.events, on: host)
+                await self.events.run(on: host)
             }
         }
     }
@@ -79,7 +82,7 @@ package final class MeasurementFeature: Feature {
             "bandera_events_uncounted_total",
             "Reported events that were dropped, late or repeated.",
             by: "cause",
-            UncountedCause.allCases.map(\.rawValue).map { cause in
+            UncountedCause.allCases.filter { $0 != .notKept }.map(\.rawValue).map { cause in
                 (cause, Double(uncounted.first { $0.cause == cause }?.count ?? 0))
             }
         )

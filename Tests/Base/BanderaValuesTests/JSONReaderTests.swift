@@ -3,6 +3,20 @@ import PropertyTestKit
 import Testing
 
 @Suite struct JSONReaderTests {
+    @Test func theRowsOfOneArrayComeInTheirOwnOrder() throws {
+        var names: [[String]?] = []
+        let text = #"{"rows": [{"b": 1, "a": {"rows": [1]}}, 7, {}], "more": [{"c": 2}]}"#
+        let rest = try JSONReader.context(Array(text.utf8), within: .init(), rowsOf: "rows") {
+            names.append($0?.map(\.name))
+        }
+        #expect(names == [["b", "a"], nil, []] && rest.json == #"{"more":[{"c":2}],"rows":[]}"#)
+        for broken in [#"{"rows": [{},]}"#, #"{"rows": [{} {}]}"#, #"{"rows": [{"#] {
+            #expect(throws: FlagsError.self) {
+                try JSONReader.context(Array(broken.utf8), within: .init(), rowsOf: "rows") { _ in }
+            }
+        }
+    }
+
     @Test func theValuesOfRFC8259AreRead() throws {
         let cases: [(String, Value)] = [
             ("null", .null), (" true\n", .bool(true)), ("\tfalse\r", .bool(false)),

@@ -4,21 +4,24 @@ import Flags
 import Testing
 
 struct BreakdownTests {
-    private func groups(_ segment: String = "", _ hits: [Int], of units: Int) -> [UnitGroup: Int] {
-        var groups: [UnitGroup: Int] = [:]
+    private func groups(_ segment: String = "", _ hits: [Int], of units: Int) -> CohortValues {
+        var groups = CohortValues()
         for (arm, hits) in hits.enumerated() {
-            for (count, size) in [(1, hits), (0, units - hits)] as [(UInt64, Int)] {
-                groups[
-                    UnitGroup(
-                        segment: segment,
-                        variation: "v\(arm)",
-                        first: EventTotal(count: count),
-                        second: EventTotal()
-                    )
-                ] = size
+            for (x, size) in [(EventTotal.scale, hits), (0, units - hits)] {
+                groups[UnitGroup(segment: segment, variation: "v\(arm)"), default: GroupValues()]
+                    .add((x, 0), units: size, keepsValue: false)
             }
         }
         return groups
+    }
+
+    @Test func aVariationThatThePlanLacksIsShown() {
+        let phase = ObservedPhase(ExperimentPlan(goal: .conversion))
+        var breakdown = Breakdown(comparing: phase.experiment.plan)
+        breakdown.add(.conversion, self.groups("", [10, 20, 90], of: 100))
+        #expect(
+            breakdown.results[0].arms.map(\.value) == [0.1, 0.2, 0.9] && breakdown.comparisons == 2
+        )
     }
 
     @Test func oneSegmentHasTheFiguresOfTheExperiment() {
@@ -35,7 +38,7 @@ struct BreakdownTests {
         let phase = ObservedPhase(ExperimentPlan(goal: .conversion)).with([500, 620], of: 5_000)
         var all = self.groups("lucky", [500, 620], of: 5_000)
         for index in 0..<150 {
-            all.merge(self.groups("s\(index)", [100, 100], of: 1_000), uniquingKeysWith: +)
+            all.merge(self.groups("s\(index)", [100, 100], of: 1_000)) { $1 }
         }
         var breakdown = Breakdown(comparing: phase.experiment.plan)
         breakdown.add(.conversion, all)

@@ -41,6 +41,7 @@ LEAST = {
     "Channels/List": "organization_admin",
     "Cluster/Revocations": None,
     "Events/ReadLocal": None,
+    "Events/HandOver": None,
 }
 # Addresses that the method itself does not declare.
 ADDRESSES = {

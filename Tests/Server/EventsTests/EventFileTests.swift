@@ -137,6 +137,26 @@ struct EventFileTests {
         #expect(try node.users(of: stream) == [other, erased])
     }
 
+    @Test func aParcelThatIsSentTwiceCountsOnce() throws {
+        let (leaver, heir) = (try EventNode(), try EventNode())
+        let stream = try heir.keep(hashesUsers: true)
+        try leaver.add([leaver.click(by: "ana")], to: stream)
+        try leaver.add([leaver.click(by: "no room")], to: stream, hasRoom: false)
+        try heir.file.adopt(try leaver.file.nextParcel(for: 2), heir.policies, now: heir.now)
+        try leaver.restart()
+        try leaver.add([leaver.click(by: "ben")], to: stream)
+        #expect(try leaver.file.heir == 2)
+        let parcel = try leaver.file.nextParcel(for: 2)
+        try heir.file.adopt(parcel, heir.policies, now: heir.now)
+        try leaver.file.finish(parcel, sentTo: 2)
+        #expect(try heir.users(of: stream) == ["ana", "ben"].map(stream.stored(user:)))
+        #expect(
+            try heir.pages(LocalEventsRequest(selection: heir.all(of: stream), reading: .gaps))[0]
+                .lost == 1
+        )
+        #expect(try leaver.users(of: stream).isEmpty && leaver.file.heir == nil)
+    }
+
     @Test func eventsEndWithTheirRetentionAndWithTheirEnvironment() throws {
         let node = try EventNode()
         let stream = try node.keep()
@@ -159,11 +179,10 @@ struct EventFileTests {
     @Test func aDeliveryIsRepeatedUntilItIsFinishedAndWaitsForHiddenRows() throws {
         let node = try EventNode(hasEngine: true)
         let stream = try node.keep()
-        func next() throws -> (duty: EngineDuty, text: String)? {
-            guard let duty = try node.file.nextInsert(), case .insert(let rows, _, _) = duty else {
-                return nil
+        func next() throws -> (delivery: Delivery, text: String)? {
+            try node.file.nextDelivery(node.policies).map {
+                ($0, String(decoding: $0.text, as: UTF8.self))
             }
-            return (duty, String(decoding: rows, as: UTF8.self))
         }
         try node.add([node.click(by: "a\tb\\\n")], to: stream)
         try node.add(
@@ -175,7 +194,7 @@ struct EventFileTests {
         #expect(first.text.contains("\t" + #"a\tb\\\n"# + "\t") && !first.text.contains("hidden"))
         try node.restart()
         #expect(try next()?.text == first.text)
-        try node.file.finish(first.duty)
+        try node.file.finish(first.delivery)
         #expect(try next() == nil)
         try node.file.apply([.settle(7, isKept: true)], node.policies, hasRoom: true, now: node.now)
         #expect(try next()?.text.contains("hidden") == true)

@@ -14,6 +14,7 @@ final class EventNode {
     private(set) var file: EventFile!
     var quotas: EventQuotas
     private let hasEngine: Bool
+    private let tallies = OpenTallies(rowsMax: 70)
 
     init(quotas: EventQuotas = EventQuotas(), hasEngine: Bool = false) throws {
         (self.quotas, self.hasEngine) = (quotas, hasEngine)
@@ -111,7 +112,7 @@ final class EventNode {
     func pages(_ request: LocalEventsRequest) throws -> [LocalEventsResponse] {
         var (request, pages) = (request, [LocalEventsResponse]())
         repeat {
-            pages.append(try EventReader.read(request, in: self.folder))
+            pages.append(try EventReader.read(request, in: self.folder, tallies: self.tallies))
             request.after = pages[pages.count - 1].next
         } while !request.after.isEmpty
         return pages

@@ -26,12 +26,36 @@ struct EventSettingsTests {
     }
 
     @Test(arguments: [
+        (
+            "postgres://me@db.example/x?sslmode=require&pgbouncer=true&supa=base-pooler.x", "",
+            "verify-full"
+        ),
+        ("jdbc:postgresql://db.example/x?user=me&ssl=true", "", "verify-full"),
+        ("host=db.example dbname=x sslmode=prefer", "", "verify-full"),
+        ("postgres://me:a?b@localhost/x?hostaddr=192.0.2.1", "", "verify-full"),
+        ("postgres://localhost,db.example/x?requiressl=0", "", "verify-full"),
+        ("postgres://localhost/x?sslmode=disable", #", "ca": "ca.pem""#, "verify-full"),
+        ("postgres://db.example/x?sslmode=require", #", "allow_plaintext": true"#, "require"),
+        ("postgres://db.example/x?sslmode=disable", "", "disable"),
+        ("postgres://127.0.0.1/x", "", "prefer"),
+    ])
+    func noParameterWeakensTLSUnnoticed(engine: String, more: String, mode: String) throws {
+        let address = try #require(
+            try self.read(#"{"engine": "\#(engine)"\#(more)}"#).engine as? Postgres
+        ).address
+        #expect(address.parameters["sslmode"] == mode && address.parameters["dbname"] == "x")
+        #expect(address.isUnprotected == (mode == "disable"))
+    }
+
+    @Test(arguments: [
         (#"{"engine": "http://db.example:8123"}"#, "without TLS"),
         (#"{"engine": "mysql://db.example"}"#, "must look like"),
         (#"{"engine": "https://me:secret@db.example"}"#, "password_file"),
         (#"{"engine": "https://db.example/a;b"}"#, "database"),
         (#"{"engine": "https://db.example", "cluster": "main"}"#, "both cluster and servers"),
-        (#"{"engine": "postgres://me:secret@db.example/x?nonsense=1"}"#, "not a URL"),
+        (#"{"engine": "postgres://me:secret@db.example/x?nonsense=1"}"#, "nonsense"),
+        (#"{"engine": "postgres://me:secret@[db/x"}"#, "not a URL"),
+        (#"{"engine": "postgres://db.example/x?schema=a;b"}"#, "schema"),
         (#"{"user": "me"}"#, "without engine"),
         (#"{"bytes_max": 0}"#, "above 0"),
     ])

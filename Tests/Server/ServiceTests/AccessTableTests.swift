@@ -370,6 +370,7 @@ struct AccessTableTests {
         case .saveMetric:
             SaveMetricRequest(organization: organization, name: "m", definition: "click").encode()
         case .removeMetric: RemoveMetricRequest(organization: organization, name: "m").encode()
+        case .handOverEvents: HandoverRequest().encode()
         case .localEvents: LocalEventsRequest(selection: EventSelection(), reading: .gaps).encode()
         case .releasePlans: ReleasePlansRequest(organization: organization).encode()
         case .fitReleasePlan:

@@ -17,7 +17,7 @@ import Testing
     @Test func onlyReadsOfPeopleAreCounted() throws {
         let uncounted: Set<ClientMethod> = [
             .saveReleasePlan, .removeReleasePlan, .saveMetric, .removeMetric, .putEventSettings,
-            .eraseEvents, .localEvents, .exchangeRosters, .forwardAcknowledgement,
+            .eraseEvents, .localEvents, .handOverEvents, .exchangeRosters, .forwardAcknowledgement,
             .whoAmI, .topology, .evaluate, .evaluateAll, .watch, .write, .administer, .reportUsage,
             .change, .promote, .cloneFlag, .undo, .apply, .transfer,
             .putChannel, .removeChannel, .testChannel, .testNotification, .inject, .invite,

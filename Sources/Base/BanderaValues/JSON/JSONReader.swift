@@ -47,6 +47,8 @@ public struct JSONReader {
     private let source: Source
     var position = 0
     private var valuesCount = 0
+    /// See ``context(_:within:rowsOf:_:)``.
+    private var table: (name: String, visit: ([Value.Field]?) -> Void)?
 
     private init(_ bytes: [UInt8], _ bounds: Bounds, _ source: Source) {
         self.bytes = bytes
@@ -91,6 +93,18 @@ public struct JSONReader {
         try Self.value(bytes, within: bounds, from: .context)
     }
 
+    /// The same, but the elements of one array of the outer object go to `visit`, which spares the tree and its sorting.
+    ///
+    /// It gets the members of each in their order, or `nil` for an element that is no object.
+    package static func context(
+        _ bytes: [UInt8],
+        within bounds: Bounds,
+        rowsOf name: String,
+        _ visit: @escaping ([Value.Field]?) -> Void
+    ) throws(FlagsError) -> Value {
+        try Self.value(bytes, within: bounds, from: .context, table: (name, visit))
+    }
+
     /// Parses a text, and returns each number as a string of its characters.
     package static func spellings(_ bytes: [UInt8]) throws(FlagsError) -> Value {
         try Self.value(bytes, within: Bounds(), from: .spellings)
@@ -113,7 +127,8 @@ public struct JSONReader {
     private static func value(
         _ bytes: [UInt8],
         within bounds: Bounds,
-        from source: Source
+        from source: Source,
+        table: (name: String, visit: ([Value.Field]?) -> Void)? = nil
     ) throws(FlagsError) -> Value {
         guard bytes.count <= bounds.bytesMax else {
             throw FlagsError(
@@ -122,6 +137,7 @@ public struct JSONReader {
             )
         }
         var reader = JSONReader(bytes, bounds, source)
+        reader.table = table
         reader.skipSpace()
         let value = try reader.value(depth: 0)
         reader.skipSpace()
@@ -173,31 +189,59 @@ public struct JSONReader {
         }
     }
 
-    private mutating func object(depth: Int) throws(FlagsError) -> Value {
-        let start = self.position
-        try self.enter(depth)
+    private mutating func rows(_ visit: ([Value.Field]?) -> Void) throws(FlagsError) -> Value {
+        try self.enter(2)
         var fields: [Value.Field] = []
-        if self.skip("}") { return .object(fields) }
+        var isDone = self.skip("]")
+        while !isDone {
+            if self.next == UInt8(ascii: "{") {
+                fields.removeAll(keepingCapacity: true)
+                try self.members(&fields, depth: 3)
+                visit(fields)
+            } else {
+                _ = try self.value(depth: 2)
+                visit(nil)
+            }
+            self.skipSpace()
+            isDone = self.skip("]")
+            if !isDone { try self.comma(or: "]") }
+        }
+        return .array([])
+    }
+
+    private mutating func members(_ fields: inout [Value.Field], depth: Int) throws(FlagsError) {
+        try self.enter(depth)
+        if self.skip("}") { return }
         // Growing to a record's size takes five allocations. A member has about 20 bytes.
         if depth == 1 { fields.reserveCapacity(min(self.bytes.count / 20, 32)) }
-        // What was written in order need not be sorted.
-        var isAscending = true
         while true {
-            guard self.next == UInt8(ascii: "\"") else {
-                throw self.failure(.expectedMemberName)
-            }
+            guard self.next == UInt8(ascii: "\"") else { throw self.failure(.expectedMemberName) }
             let name = try self.string()
             self.skipSpace()
             guard self.skip(":") else { throw self.failure(.expectedColon) }
             self.skipSpace()
-            if isAscending, let last = fields.last { isAscending = last.name < name }
-            fields.append(Value.Field(name: name, value: try self.value(depth: depth)))
+            if depth == 1, let table = self.table, table.name == name,
+                self.next == UInt8(ascii: "[")
+            {
+                fields.append(Value.Field(name: name, value: try self.rows(table.visit)))
+            } else {
+                fields.append(Value.Field(name: name, value: try self.value(depth: depth)))
+            }
             self.skipSpace()
-            if self.skip("}") { break }
+            if self.skip("}") { return }
             try self.comma(or: "}")
-            if self.source == .settings, self.skip("}") { break }
+            if self.source == .settings, self.skip("}") { return }
         }
-        if isAscending { return .object(fields) }
+    }
+
+    private mutating func object(depth: Int) throws(FlagsError) -> Value {
+        let start = self.position
+        var fields: [Value.Field] = []
+        try self.members(&fields, depth: depth)
+        // What was written in order need not be sorted.
+        if fields.indices.dropFirst().allSatisfy({ fields[$0 - 1].name < fields[$0].name }) {
+            return .object(fields)
+        }
         if self.source == .settings {
             var names: Set<String> = []
             fields.removeAll { !names.insert($0.name).inserted }

@@ -120,6 +120,22 @@ extension Refusal {
 }
 
 extension Flag {
+    /// The share of each variation among the units of the audience, the off variation first.
+    package var shares: [WeightedVariation] {
+        let (total, inside) = (UInt64(WeightedVariation.total), UInt64(self.rollout.thousandths))
+        let weights =
+            self.targeting.weights.isEmpty
+            ? WeightedVariation.equal([self.onVariation]) : self.targeting.weights
+        let served = weights.filter { $0.variation != self.offVariation && $0.weight > 0 }.map {
+            WeightedVariation(
+                variation: $0.variation,
+                weight: UInt32(UInt64($0.weight) * inside / total)
+            )
+        }
+        let rest = served.reduce(WeightedVariation.total) { $0 - min($0, $1.weight) }
+        return [WeightedVariation(variation: self.offVariation, weight: rest)] + served
+    }
+
     /// The running experiment; `nil` also for a guarded release.
     package var experiment: Revision? { self.release == nil ? self.phase?.experiment : nil }
 }

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Flags
 
 /// Keeps experiments in step with the phases of their flags.
@@ -43,11 +44,30 @@ extension FlagStore {
                 ]
             }
             (stored.experiment.phase, stored.experiment.phaseStartedAt) = (phase.id, self.time)
-            stored.experiment.adoptArms(of: row.after)
+            self.beginPhase(of: &stored.experiment, with: row.after)
             stored.removeUnits()
             return [.experiment(.unitsRemoved(phase.experiment))] + self.keep(stored, stamp)
         }
         return []
+    }
+
+    /// Gives a new phase its arms, and notes which step of a release it measures.
+    func beginPhase(of experiment: inout Experiment, with flag: Flag) {
+        experiment.adoptArms(of: flag)
+        guard self.rules.recordsMeasuredSteps,
+            let release = self.release(experiment.id, of: experiment.environment.organization)
+        else { return }
+        let step = UInt32(release.step) + 1
+        if let last = experiment.steps.indices.last { experiment.steps[last].endedAt = self.time }
+        experiment.steps.removeAll { $0.step >= step }
+        experiment.steps.append(
+            MeasuredStep(
+                step: step,
+                phase: experiment.phase,
+                startedAt: self.time,
+                variations: flag.shares
+            )
+        )
     }
 
     /// Stores a change of an experiment.

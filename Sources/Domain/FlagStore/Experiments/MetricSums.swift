@@ -17,6 +17,15 @@ package struct MetricSums: Hashable, Sendable {
 
     package init() {}
 
+    /// Takes sums that a database has computed, in the order of the properties; `nil` unless there are eight.
+    package init?(_ sums: [Int128]) {
+        guard sums.count == 8 else { return nil }
+        (self.units, self.nonzeroUnits, self.unitsWithY) = (
+            Int(clamping: sums[0]), Int(clamping: sums[1]), Int(clamping: sums[2])
+        )
+        (self.x, self.y, self.xx, self.yy, self.xy) = (sums[3], sums[4], sums[5], sums[6], sums[7])
+    }
+
     /// Adds a unit `sign` times; -1 removes it.
     package mutating func add(_ value: (x: Int64, y: Int64), sign: Int = 1) {
         self.units += sign
@@ -47,13 +56,15 @@ package struct MetricSums: Hashable, Sendable {
 
 /// Reads the value of one metric from the records of units.
 package struct MetricReader: Hashable, Sendable {
-    private static let limit = Int64(ExperimentLimits.valueMax) * EventTotal.scale
+    /// The largest value of a unit, in thousandths.
+    package static let limit = Int64(ExperimentLimits.valueMax) * EventTotal.scale
 
     package let metric: FlagMetric
     let event: Int
     /// The event of the denominator or of the covariate.
     private let second: Int?
-    private let cap: Int64
+    /// The cap of the metric, in thousandths.
+    package let cap: Int64
 
     /// Creates a reader for records with the totals of `events`.
     package init(_ metric: FlagMetric, events: [String]) {
@@ -67,9 +78,12 @@ package struct MetricReader: Hashable, Sendable {
 
     /// What the unit adds to `MetricSums`.
     package func value(of record: UnitRecord) -> (x: Int64, y: Int64) {
+        self.value(of: record[self.event], second: self.second.map { record[$0] } ?? EventTotal())
+    }
+
+    /// The same for the totals of the metric's event, and of its denominator or covariate.
+    package func value(of total: EventTotal, second: EventTotal) -> (x: Int64, y: Int64) {
         let cap = self.cap
-        let total = record[self.event]
-        let second = self.second.map { record[$0] } ?? EventTotal()
         // The mean, so that a covariate can be reported more than once.
         let covariate = Self.limited(second.sum / Int64(clamping: max(1, second.count)))
         return switch self.metric.aggregation {

@@ -35,6 +35,18 @@ package struct PhaseSummary: Hashable, Sendable {
             ?? self.armUnits.map { _ in MetricSums() }
     }
 
+    /// Adds units of which only one metric is known; without an arm, they were exposed to several.
+    package mutating func add(_ sums: MetricSums, of metric: FlagMetric, to arm: Int?) {
+        guard let arm else {
+            self.multipleExposures += sums.units
+            return
+        }
+        self.armUnits[arm] += sums.units
+        for index in self.readers.indices where self.readers[index].metric == metric {
+            self.sums[index][arm].add(sums)
+        }
+    }
+
     /// Adds a unit `sign` times; -1 removes it.
     ///
     /// Its arms must be those of the plan.

@@ -76,6 +76,8 @@ struct FormatRules {
     var sharesGuardrails: Bool { self.level >= FormatLevel.fourth }
     /// Units keep their slices, their single values and the times of their reports, and steps can end without proof.
     var measuresSlices: Bool { self.level >= FormatLevel.fourth }
+    /// A guarded release keeps the phase of each step, for breakdowns.
+    var recordsMeasuredSteps: Bool { self.level >= FormatLevel.fourth }
     /// A developer can propose what a release manager can change.
     var letsDevelopersPropose: Bool { self.level >= FormatLevel.fourth }
     /// An administrator cannot require more approvals than the other members can give.

@@ -1508,6 +1508,8 @@ package struct Experiment: Hashable, Sendable {
     package var disruptions: [Experiment.Disruption]
     /// Whether a step of the release can end before its guardrails have ruled out harm.
     package var waivesProof: Bool
+    /// The last phase of each step that the release has reached.
+    package var steps: [MeasuredStep]
 
     package init(
         id: Revision,
@@ -1529,7 +1531,8 @@ package struct Experiment: Hashable, Sendable {
         checkpoints: [Experiment.Checkpoint] = [],
         result: ExperimentResult? = nil,
         disruptions: [Experiment.Disruption] = [],
-        waivesProof: Bool = false
+        waivesProof: Bool = false,
+        steps: [MeasuredStep] = []
     ) {
         self.id = id
         self.environment = environment
@@ -1551,6 +1554,7 @@ package struct Experiment: Hashable, Sendable {
         self.result = result
         self.disruptions = disruptions
         self.waivesProof = waivesProof
+        self.steps = steps
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1564,19 +1568,19 @@ package struct Experiment: Hashable, Sendable {
             && lhs.stoppedBy.isSame(as: rhs.stoppedBy) && lhs.winner.isSame(as: rhs.winner)
             && lhs.decisions == rhs.decisions && lhs.checkpoints == rhs.checkpoints
             && lhs.result == rhs.result && lhs.disruptions == rhs.disruptions
-            && lhs.waivesProof == rhs.waivesProof
+            && lhs.waivesProof == rhs.waivesProof && lhs.steps == rhs.steps
     }
 }
 
 extension Experiment: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 20 + self.environment.packedBytesMax + self.flag.packedBytesMax
+        fieldBytesMax * 21 + self.environment.packedBytesMax + self.flag.packedBytesMax
             + self.plan.packedBytesMax + self.startedBy.packedBytesMax + self.slot.packedBytesMax
             + self.previous.packedBytesMax + self.stoppedBy.packedBytesMax
             + self.winner.packedBytesMax + self.decisions.packedBytesMax
             + self.checkpoints.packedBytesMax + self.result.packedBytesMax
-            + self.disruptions.packedBytesMax
+            + self.disruptions.packedBytesMax + self.steps.packedBytesMax
     }
 }
 
@@ -1584,13 +1588,13 @@ extension Experiment: Documented {
     private static let names = [
         "id", "environment", "flag", "plan", "phase", "phase_started_at", "started_at",
         "started_by", "revision", "release_steps", "slot", "previous", "stopped_at", "stopped_by",
-        "winner", "decisions", "checkpoints", "result", "disruptions", "waives_proof",
+        "winner", "decisions", "checkpoints", "result", "disruptions", "waives_proof", "steps",
     ]
 
     /// An object of `id`, `environment`, `flag`, `plan`, `phase`, `phase_started_at`,
     /// `started_at`, `started_by`, `revision`, `release_steps`, `slot`, `previous`,
     /// `stopped_at`, `stopped_by`, `winner`, `decisions`, `checkpoints`, `result`,
-    /// `disruptions`, `waives_proof`.
+    /// `disruptions`, `waives_proof`, `steps`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -1605,6 +1609,7 @@ extension Experiment: Documented {
             "checkpoints": .documents(self.checkpoints),
             "result": self.result.map(\.document) ?? .null,
             "disruptions": .documents(self.disruptions), "waives_proof": .ifTrue(self.waivesProof),
+            "steps": .documents(self.steps),
         ])
     }
 
@@ -1635,7 +1640,70 @@ extension Experiment: Documented {
             checkpoints: try reader.items("checkpoints"),
             result: try reader.itemIfAny("result"),
             disruptions: try reader.items("disruptions"),
-            waivesProof: try reader.bool("waives_proof", default: false)
+            waivesProof: try reader.bool("waives_proof", default: false),
+            steps: try reader.items("steps")
+        )
+    }
+}
+
+/// The phase in which a step of a guarded release was measured.
+package struct MeasuredStep: Hashable, Sendable {
+    /// The step, from 1.
+    package var step: UInt32
+    /// The `phase` of its raw events.
+    package var phase: Revision
+    package var startedAt: Timestamp
+    /// The share of each variation among all units, the off variation first.
+    package var variations: [WeightedVariation]
+    /// The start of the next phase; absent for the last one.
+    package var endedAt: Timestamp?
+
+    package init(
+        step: UInt32,
+        phase: Revision,
+        startedAt: Timestamp,
+        variations: [WeightedVariation],
+        endedAt: Timestamp? = nil
+    ) {
+        self.step = step
+        self.phase = phase
+        self.startedAt = startedAt
+        self.variations = variations
+        self.endedAt = endedAt
+    }
+}
+
+extension MeasuredStep: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 5 + self.variations.packedBytesMax }
+}
+
+extension MeasuredStep: Documented {
+    private static let names = ["step", "phase", "started_at", "variations", "ended_at"]
+
+    /// An object of `step`, `phase`, `started_at`, `variations`, `ended_at`.
+    package var document: Value {
+        .document([
+            "step": .whole(self.step), "phase": .whole(self.phase.rawValue),
+            "started_at": .moment(self.startedAt),
+            "variations": .array(self.variations.map(\.document)),
+            "ended_at": .moment(self.endedAt),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a step", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            step: try reader.whole("step"),
+            phase: try Revision(reader.whole("phase")),
+            startedAt: try reader.moment("started_at"),
+            variations: try reader.items("variations"),
+            endedAt: try reader.momentIfAny("ended_at")
         )
     }
 }

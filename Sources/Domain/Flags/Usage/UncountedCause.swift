@@ -10,6 +10,7 @@ package enum UncountedCause: String, Hashable, Sendable, CaseIterable {
     case duplicateBatch = "duplicate_batch"
     case duplicateEvent = "duplicate_event"
     case diskBudget = "disk_budget"
+    case notKept = "not_kept"
 
     /// One sentence for people.
     package var explanation: Phrase {
@@ -24,6 +25,7 @@ package enum UncountedCause: String, Hashable, Sendable, CaseIterable {
         case .duplicateBatch: .eventOfRepeatedBatch
         case .duplicateEvent: .eventByTwoRoutes
         case .diskBudget: .eventAboveDiskBudget
+        case .notKept: .eventNotKept
         }
     }
 }

@@ -22,6 +22,12 @@ extension Phrase {
         es:
             "La organización agotó su presupuesto de disco. El evento cuenta en los totales y guardrails, pero no por empresa, plan, rol ni región."
     )
+    static let eventNotKept = Phrase(
+        en:
+            "The event counts in usage and experiments, but the node had no room to keep it as a raw event.",
+        es:
+            "El evento cuenta en el uso y los experimentos, pero el nodo no tuvo espacio para guardarlo sin agregar."
+    )
     static let eventBeforePhase = Phrase(
         en: "The event is older than the experiment or the release step.",
         es: "El evento es anterior al experimento o al paso del lanzamiento."

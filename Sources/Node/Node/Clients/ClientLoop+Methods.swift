@@ -95,9 +95,26 @@ extension ClientLoop {
 
     func refusal(ofUnknown environment: EnvironmentID) -> Status { .noEnvironment(environment) }
 
-    /// Has the leader change the members or the leadership.
+    /// Changes the members or the leadership; a node that is to go first hands over its raw events.
     private func administer(_ action: ClusterAction, for call: any ServiceCall) {
         call.isStale = false
+        switch action {
+        case .remove(let node), .replace(let node, _):
+            let successor: UInt64? = if case .replace(_, let new) = action { new } else { nil }
+            let (events, host) = (self.services.features.measurement.events, NodeHost(self))
+            // The change needs the rest of the caller's time.
+            let limit = Duration.milliseconds(call.millisecondsRemaining / 2)
+            self.spawn(for: call) {
+                try await events.release(node, for: successor, on: host, within: limit)
+            } then: { result in
+                if case .failure(let status) = result { return call.refuse(status) }
+                self.propose(action, for: call)
+            }
+        case .add, .promote, .transfer: self.propose(action, for: call)
+        }
+    }
+
+    private func propose(_ action: ClusterAction, for call: any ServiceCall) {
         let completion = PendingCall.Completion.reply { result in
             guard case .administered(let revision) = result else {
                 return call.fail(result.failure)

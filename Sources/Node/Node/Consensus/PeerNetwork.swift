@@ -77,7 +77,7 @@ struct TLSPeerNetwork: PeerNetwork {
         at member: Member
     ) async -> (end: End, node: UInt64) {
         // Pages of raw events are large, and would delay the acknowledgements behind them.
-        guard method == .localEvents else {
+        guard method == .localEvents || method == .handOverEvents else {
             return await self.connections.call(method, body, at: member.clientAddress)
         }
         return await MemberCaller(self.start.configuration).call(

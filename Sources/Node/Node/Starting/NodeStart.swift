@@ -190,7 +190,7 @@ struct NodeStart {
             ledger: ledger,
             workers: Workers(on: runtime),
             events: EventService(keeper: keeper, on: runtime) {
-                await network.call(.localEvents, $0.encode(), at: $1)
+                await network.call($0, $1, at: $2)
             },
             applier: JobThread(on: runtime),
             marks: JobThread(on: runtime),

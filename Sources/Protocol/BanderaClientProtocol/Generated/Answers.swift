@@ -674,6 +674,7 @@ extension EventGaps: JSONAnswer {
         json.member("silent_nodes", self.silentNodes)
         json.member("lost", self.lost)
         json.member("undelivered", self.undelivered)
+        if self.incidents != [] { json.member("incidents", self.incidents) }
         json.endObject()
     }
 }
@@ -683,6 +684,15 @@ extension SilentNode: JSONAnswer {
         json.beginObject()
         json.member("node", self.node)
         json.member("problem", self.problem)
+        json.endObject()
+    }
+}
+
+extension EventIncident: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("cause", self.cause)
+        json.member("time", self.time)
         json.endObject()
     }
 }
@@ -746,6 +756,16 @@ extension LocalEventsResponse: JSONAnswer {
         if self.lost != 0 { json.member("lost", self.lost) }
         if self.undelivered != 0 { json.member("undelivered", self.undelivered) }
         if self.storage != "" { json.member("storage", self.storage) }
+        if self.isTallied { json.member("tallied", self.isTallied) }
+        json.endObject()
+    }
+}
+
+extension HandoverResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        if self.isDone { json.member("done", self.isDone) }
+        if self.heldBytes != 0 { json.member("held_bytes", self.heldBytes) }
         json.endObject()
     }
 }

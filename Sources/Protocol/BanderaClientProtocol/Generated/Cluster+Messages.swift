@@ -431,17 +431,29 @@ package struct NodeEvents: Hashable, Sendable {
     package var isFileFailing: Bool
     /// Whether its last call of the engine failed.
     package var isEngineFailing: Bool
+    /// What else needs an operator in the engine: `replicas`, `deletions`, `encoding` or
+    /// `unknown_events`.
+    ///
+    /// Empty = nothing.
+    package var engineWarning: String
 
-    package init(storage: String, isFileFailing: Bool, isEngineFailing: Bool) {
+    package init(
+        storage: String,
+        isFileFailing: Bool,
+        isEngineFailing: Bool,
+        engineWarning: String = ""
+    ) {
         self.storage = storage
         self.isFileFailing = isFileFailing
         self.isEngineFailing = isEngineFailing
+        self.engineWarning = engineWarning
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.storage.isSame(as: rhs.storage) && lhs.isFileFailing == rhs.isFileFailing
             && lhs.isEngineFailing == rhs.isEngineFailing
+            && lhs.engineWarning.isSame(as: rhs.engineWarning)
     }
 }
 
@@ -454,6 +466,7 @@ extension NodeEvents: WireStruct {
         message.storage = arena.bytes(self.storage)
         message.file_failing = self.isFileFailing ? 1 : 0
         message.engine_failing = self.isEngineFailing ? 1 : 0
+        message.engine_warning = arena.bytes(self.engineWarning)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__NodeEvents>) throws(WireError) {
@@ -461,7 +474,8 @@ extension NodeEvents: WireStruct {
         self.init(
             storage: try raw.storage.identifier("storage"),
             isFileFailing: raw.file_failing != 0,
-            isEngineFailing: raw.engine_failing != 0
+            isEngineFailing: raw.engine_failing != 0,
+            engineWarning: try raw.engine_warning.identifier("engine warning")
         )
     }
 }

@@ -212,15 +212,23 @@ package struct EventGaps: Hashable, Sendable {
     /// The nodes that did not answer.
     package var silentNodes: [SilentNode]
     /// The events of the environment that were ever lost to a full buffer, a quota or a full
-    /// disk.
+    /// disk, or that the engine rejected.
     package var lost: UInt64
     /// The events of the environment that wait on nodes for their delivery to the engine.
     package var undelivered: UInt64
+    /// The incidents that may have cost an unknown number of the period's events.
+    package var incidents: [EventIncident]
 
-    package init(silentNodes: [SilentNode], lost: UInt64, undelivered: UInt64) {
+    package init(
+        silentNodes: [SilentNode],
+        lost: UInt64,
+        undelivered: UInt64,
+        incidents: [EventIncident] = []
+    ) {
         self.silentNodes = silentNodes
         self.lost = lost
         self.undelivered = undelivered
+        self.incidents = incidents
     }
 }
 
@@ -234,6 +242,8 @@ extension EventGaps: WireStruct {
         message.silent_nodes = arena.messages(self.silentNodes)
         message.lost = self.lost
         message.undelivered = self.undelivered
+        message.n_incidents = self.incidents.count
+        message.incidents = arena.messages(self.incidents)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__EventGaps>) throws(WireError) {
@@ -246,7 +256,55 @@ extension EventGaps: WireStruct {
                 "silent nodes"
             ),
             lost: raw.lost,
-            undelivered: raw.undelivered
+            undelivered: raw.undelivered,
+            incidents: try readMessages(
+                raw.n_incidents,
+                raw.incidents,
+                max: ListMax.eventIncident,
+                "incidents"
+            )
+        )
+    }
+}
+
+/// A loss of stored events.
+package struct EventIncident: Hashable, Sendable {
+    /// `node_lost`: a node was removed without a handover, or its file is gone.
+    ///
+    /// `engine_lost`: the engine was restored or replaced. `engine_changed`: the nodes no
+    /// longer use the engine that has the events.
+    package var cause: String
+    /// When it was last noticed.
+    ///
+    /// Later events are not affected.
+    package var time: Timestamp
+
+    package init(cause: String, time: Timestamp) {
+        self.cause = cause
+        self.time = time
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.cause.isSame(as: rhs.cause) && lhs.time == rhs.time
+    }
+}
+
+extension EventIncident: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__EventIncident>?) {
+        bandera__v1__event_incident__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__EventIncident, in arena: Arena) {
+        message.cause = arena.bytes(self.cause)
+        message.time_ms = self.time.milliseconds
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__EventIncident>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            cause: try raw.cause.identifier("cause"),
+            time: Timestamp(milliseconds: raw.time_ms)
         )
     }
 }
@@ -518,6 +576,10 @@ package struct BreakdownRequest: Hashable, Sendable {
     ///
     /// 0 = do not wait.
     package var atLeast: Revision
+    /// If the experiment is a guarded release: its step, from 1.
+    ///
+    /// 0 = the current or last one.
+    package var step: UInt32
 
     package init(
         environment: EnvironmentID,
@@ -528,7 +590,8 @@ package struct BreakdownRequest: Hashable, Sendable {
         flag: String = "",
         experiment: Revision = .zero,
         holdout: String = "",
-        atLeast: Revision = .zero
+        atLeast: Revision = .zero,
+        step: UInt32 = 0
     ) {
         self.environment = environment
         self.from = from
@@ -539,6 +602,7 @@ package struct BreakdownRequest: Hashable, Sendable {
         self.experiment = experiment
         self.holdout = holdout
         self.atLeast = atLeast
+        self.step = step
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -547,6 +611,7 @@ package struct BreakdownRequest: Hashable, Sendable {
             && lhs.metrics.isSame(as: rhs.metrics) && lhs.by == rhs.by
             && lhs.flag.isSame(as: rhs.flag) && lhs.experiment == rhs.experiment
             && lhs.holdout.isSame(as: rhs.holdout) && lhs.atLeast == rhs.atLeast
+            && lhs.step == rhs.step
     }
 }
 
@@ -567,6 +632,7 @@ extension BreakdownRequest: WireStruct {
         message.experiment = self.experiment.rawValue
         message.holdout = arena.bytes(self.holdout)
         message.at_least = self.atLeast.rawValue
+        message.step = self.step
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__BreakdownRequest>) throws(WireError) {
@@ -580,7 +646,8 @@ extension BreakdownRequest: WireStruct {
             flag: try raw.flag.identifier("flag"),
             experiment: Revision(raw.experiment),
             holdout: try raw.holdout.identifier("holdout"),
-            atLeast: Revision(raw.at_least)
+            atLeast: Revision(raw.at_least),
+            step: raw.step
         )
     }
 }
@@ -902,7 +969,7 @@ extension PutEventSettingsRequest: WireMessage {
     }
 }
 
-/// Users whose raw events are to be erased.
+/// Users and companies whose raw events are to be erased.
 package struct EraseEventsRequest: Hashable, Sendable {
     /// The organization.
     package var organization: String
@@ -914,19 +981,30 @@ package struct EraseEventsRequest: Hashable, Sendable {
     package var reason: String
     /// Only check the change.
     package var isDryRun: Bool
+    /// Up to 100 companies.
+    ///
+    /// The history records only their number.
+    package var companies: [String]
 
-    package init(organization: String, users: [String], reason: String = "", isDryRun: Bool = false)
-    {
+    package init(
+        organization: String,
+        users: [String] = [],
+        reason: String = "",
+        isDryRun: Bool = false,
+        companies: [String] = []
+    ) {
         self.organization = organization
         self.users = users
         self.reason = reason
         self.isDryRun = isDryRun
+        self.companies = companies
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.users.isSame(as: rhs.users)
             && lhs.reason.isSame(as: rhs.reason) && lhs.isDryRun == rhs.isDryRun
+            && lhs.companies.isSame(as: rhs.companies)
     }
 }
 
@@ -943,6 +1021,8 @@ extension EraseEventsRequest: WireStruct {
         message.users = arena.strings(self.users)
         message.reason = arena.bytes(self.reason)
         message.dry_run = self.isDryRun ? 1 : 0
+        message.n_companies = self.companies.count
+        message.companies = arena.strings(self.companies)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__EraseEventsRequest>) throws(WireError) {
@@ -951,7 +1031,8 @@ extension EraseEventsRequest: WireStruct {
             organization: try raw.organization.identifier("organization"),
             users: try readTexts(raw.n_users, raw.users, max: 4096, "users"),
             reason: try raw.reason.text("reason"),
-            isDryRun: raw.dry_run != 0
+            isDryRun: raw.dry_run != 0,
+            companies: try readTexts(raw.n_companies, raw.companies, max: 4096, "companies")
         )
     }
 }
@@ -1394,6 +1475,12 @@ package struct LocalEventsRequest: Hashable, Sendable {
     ///
     /// 0 = do not wait.
     package var atLeast: Revision
+    /// Asks for `tallies` instead of the members' `units`, with the totals of these events, by
+    /// the position of their name.
+    ///
+    /// They must have the period of the members, and include their flags. Version 0.3 ignores
+    /// it.
+    package var outcomes: EventSelection?
 
     package init(
         selection: EventSelection,
@@ -1402,7 +1489,8 @@ package struct LocalEventsRequest: Hashable, Sendable {
         limit: UInt32 = 0,
         isByCompany: Bool = false,
         dimension: UsageDimension = .total,
-        atLeast: Revision = .zero
+        atLeast: Revision = .zero,
+        outcomes: EventSelection? = nil
     ) {
         self.selection = selection
         self.reading = reading
@@ -1411,6 +1499,7 @@ package struct LocalEventsRequest: Hashable, Sendable {
         self.isByCompany = isByCompany
         self.dimension = dimension
         self.atLeast = atLeast
+        self.outcomes = outcomes
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1418,7 +1507,7 @@ package struct LocalEventsRequest: Hashable, Sendable {
         lhs.selection == rhs.selection && lhs.reading == rhs.reading
             && lhs.after.isSame(as: rhs.after) && lhs.limit == rhs.limit
             && lhs.isByCompany == rhs.isByCompany && lhs.dimension == rhs.dimension
-            && lhs.atLeast == rhs.atLeast
+            && lhs.atLeast == rhs.atLeast && lhs.outcomes == rhs.outcomes
     }
 }
 
@@ -1437,6 +1526,7 @@ extension LocalEventsRequest: WireStruct {
         message.by_company = self.isByCompany ? 1 : 0
         message.dimension = self.dimension.raw
         message.at_least = self.atLeast.rawValue
+        message.outcomes = self.outcomes?.build(in: arena)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__LocalEventsRequest>) throws(WireError) {
@@ -1448,7 +1538,8 @@ extension LocalEventsRequest: WireStruct {
             limit: raw.limit,
             isByCompany: raw.by_company != 0,
             dimension: try UsageDimension(raw.dimension),
-            atLeast: Revision(raw.at_least)
+            atLeast: Revision(raw.at_least),
+            outcomes: try readMessageIfAny(raw.outcomes)
         )
     }
 }
@@ -1487,6 +1578,13 @@ package struct LocalEventsResponse: Hashable, Sendable {
     package var undelivered: UInt64
     /// As in `EventSettingsResponse`.
     package var storage: String
+    /// Eight numbers for each unit and segment: the hashes of the unit, the segment and the
+    /// variation, the time of the first event, and the count and thousandths of two outcomes.
+    ///
+    /// `labels` has the texts of the hashes.
+    package var tallies: [UInt8]
+    /// Whether the node has added up the `outcomes` of the request.
+    package var isTallied: Bool
 
     package init(
         events: [RawEvent] = [],
@@ -1495,7 +1593,9 @@ package struct LocalEventsResponse: Hashable, Sendable {
         next: String = "",
         lost: UInt64 = 0,
         undelivered: UInt64 = 0,
-        storage: String = ""
+        storage: String = "",
+        tallies: [UInt8] = [],
+        isTallied: Bool = false
     ) {
         self.events = events
         self.units = units
@@ -1504,6 +1604,8 @@ package struct LocalEventsResponse: Hashable, Sendable {
         self.lost = lost
         self.undelivered = undelivered
         self.storage = storage
+        self.tallies = tallies
+        self.isTallied = isTallied
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1511,6 +1613,7 @@ package struct LocalEventsResponse: Hashable, Sendable {
         lhs.events == rhs.events && lhs.units == rhs.units && lhs.labels.isSame(as: rhs.labels)
             && lhs.next.isSame(as: rhs.next) && lhs.lost == rhs.lost
             && lhs.undelivered == rhs.undelivered && lhs.storage.isSame(as: rhs.storage)
+            && lhs.tallies == rhs.tallies && lhs.isTallied == rhs.isTallied
     }
 }
 
@@ -1531,6 +1634,8 @@ extension LocalEventsResponse: WireStruct {
         message.lost = self.lost
         message.undelivered = self.undelivered
         message.storage = arena.bytes(self.storage)
+        message.tallies = arena.bytes(self.tallies)
+        message.tallied = self.isTallied ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__LocalEventsResponse>) throws(WireError) {
@@ -1543,6 +1648,8 @@ extension LocalEventsResponse: WireStruct {
         self.lost = raw.lost
         self.undelivered = raw.undelivered
         self.storage = try raw.storage.identifier("storage")
+        self.tallies = raw.tallies.array()
+        self.isTallied = raw.tallied != 0
     }
 }
 
@@ -1557,6 +1664,142 @@ extension LocalEventsResponse: WireMessage {
     ) throws(WireError) -> LocalEventsResponse {
         try arena.unpack(bytes, with: bandera__v1__local_events_response__unpack) {
             (message) throws(WireError) -> LocalEventsResponse in try LocalEventsResponse(message)
+        }
+    }
+}
+
+/// A step in moving the raw events of a node that is being removed.
+///
+/// Only for nodes.
+package struct HandoverRequest: Hashable, Sendable {
+    /// Events for this node to keep.
+    ///
+    /// Absent = this node is to hand over its own.
+    package var parcel: EventParcel?
+    /// Wait until the node has applied this revision, so that it knows the streams of the
+    /// parcel.
+    package var atLeast: Revision
+
+    package init(parcel: EventParcel? = nil, atLeast: Revision = .zero) {
+        self.parcel = parcel
+        self.atLeast = atLeast
+    }
+}
+
+extension HandoverRequest: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__HandoverRequest>?) {
+        bandera__v1__handover_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__HandoverRequest, in arena: Arena) {
+        message.parcel = self.parcel?.build(in: arena)
+        message.at_least = self.atLeast.rawValue
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__HandoverRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(parcel: try readMessageIfAny(raw.parcel), atLeast: Revision(raw.at_least))
+    }
+}
+
+extension HandoverRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> HandoverRequest {
+        try arena.unpack(bytes, with: bandera__v1__handover_request__unpack) {
+            (message) throws(WireError) -> HandoverRequest in try HandoverRequest(message)
+        }
+    }
+}
+
+/// Events from the file of another node.
+package struct EventParcel: Hashable, Sendable {
+    /// The random ID of that file.
+    package var origin: Int64
+    /// The number of its last row; the receiver skips the rows that it has taken before.
+    package var through: Int64
+    /// Rows as an engine gets them.
+    package var rows: [UInt8]
+    /// Tab-separated rows with a stream, and its lost events.
+    package var losses: [UInt8]
+
+    package init(origin: Int64, through: Int64, rows: [UInt8] = [], losses: [UInt8] = []) {
+        self.origin = origin
+        self.through = through
+        self.rows = rows
+        self.losses = losses
+    }
+}
+
+extension EventParcel: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__EventParcel>?) {
+        bandera__v1__event_parcel__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__EventParcel, in arena: Arena) {
+        message.origin = self.origin
+        message.through = self.through
+        message.rows = arena.bytes(self.rows)
+        message.losses = arena.bytes(self.losses)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__EventParcel>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            origin: raw.origin,
+            through: raw.through,
+            rows: raw.rows.array(),
+            losses: raw.losses.array()
+        )
+    }
+}
+
+/// The progress of a handover.
+package struct HandoverResponse: Hashable, Sendable {
+    /// Whether no event is left that only this node has.
+    package var isDone: Bool
+    /// After a parcel: the bytes of events that the node holds.
+    package var heldBytes: Int64
+
+    package init(isDone: Bool = false, heldBytes: Int64 = 0) {
+        self.isDone = isDone
+        self.heldBytes = heldBytes
+    }
+}
+
+extension HandoverResponse: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__HandoverResponse>?)
+    {
+        bandera__v1__handover_response__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__HandoverResponse, in arena: Arena) {
+        message.done = self.isDone ? 1 : 0
+        message.held_bytes = self.heldBytes
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__HandoverResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(isDone: raw.done != 0, heldBytes: raw.held_bytes)
+    }
+}
+
+extension HandoverResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> HandoverResponse {
+        try arena.unpack(bytes, with: bandera__v1__handover_response__unpack) {
+            (message) throws(WireError) -> HandoverResponse in try HandoverResponse(message)
         }
     }
 }

@@ -628,6 +628,8 @@ extension Experiment: WireStruct {
         message.n_disruptions = self.disruptions.count
         message.disruptions = arena.messages(self.disruptions)
         message.waives_proof = self.waivesProof ? 1 : 0
+        message.n_steps = self.steps.count
+        message.steps = arena.messages(self.steps)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__Experiment>) throws(WireError) {
@@ -668,7 +670,45 @@ extension Experiment: WireStruct {
                 max: ListMax.disruption,
                 "disruptions"
             ),
-            waivesProof: raw.waives_proof != 0
+            waivesProof: raw.waives_proof != 0,
+            steps: try readMessages(raw.n_steps, raw.steps, max: ListMax.measuredStep, "steps")
+        )
+    }
+}
+
+extension MeasuredStep: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__Flags__V1__MeasuredStep>?
+    ) {
+        bandera__flags__v1__measured_step__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__MeasuredStep, in arena: Arena) {
+        message.step = self.step
+        message.phase = self.phase.rawValue
+        message.started_at_ms = self.startedAt.milliseconds
+        message.n_variations = self.variations.count
+        message.variations = arena.messages(self.variations)
+        if let endedAt = self.endedAt {
+            message.ended_case = BANDERA__FLAGS__V1__MEASURED_STEP__ENDED_ENDED_AT_MS
+            message.ended_at_ms = endedAt.milliseconds
+        }
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__MeasuredStep>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            step: raw.step,
+            phase: Revision(raw.phase),
+            startedAt: Timestamp(milliseconds: raw.started_at_ms),
+            variations: try readMessages(
+                raw.n_variations,
+                raw.variations,
+                max: ListMax.weightedVariation,
+                "variations"
+            ),
+            endedAt: raw.ended_case == BANDERA__FLAGS__V1__MEASURED_STEP__ENDED_ENDED_AT_MS
+                ? Timestamp(milliseconds: raw.ended_at_ms) : nil
         )
     }
 }

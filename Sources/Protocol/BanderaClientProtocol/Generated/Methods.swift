@@ -83,6 +83,7 @@ extension ClientMethod {
         case .saveMetric: SaveMetricRequest.self
         case .removeMetric: RemoveMetricRequest.self
         case .localEvents: LocalEventsRequest.self
+        case .handOverEvents: HandoverRequest.self
         case .invite: InviteRequest.self
         case .withdrawInvitation: WithdrawInvitationRequest.self
         case .accounts: AccountsRequest.self
@@ -317,7 +318,7 @@ package enum MethodCall: Hashable, Sendable {
     case eventSettings(EventSettingsRequest)
     /// Set whether an environment keeps raw events, and for how long.
     case putEventSettings(PutEventSettingsRequest)
-    /// Erase the raw events of users in all environments of an organization.
+    /// Erase the raw events of users or companies in all environments of an organization.
     ///
     /// This cannot be undone.
     case eraseEvents(EraseEventsRequest)
@@ -333,6 +334,10 @@ package enum MethodCall: Hashable, Sendable {
     ///
     /// Only for nodes.
     case localEvents(LocalEventsRequest)
+    /// Move the raw events of a node that is being removed.
+    ///
+    /// Only for nodes.
+    case handOverEvents(HandoverRequest)
     /// Create a one-time link with which a member sets up a passkey or a password.
     ///
     /// It replaces the member's earlier link. Using it replaces the member's passkeys and
@@ -467,6 +472,7 @@ package enum MethodCall: Hashable, Sendable {
         case .saveMetric: self = .saveMetric(try SaveMetricRequest.decode(body))
         case .removeMetric: self = .removeMetric(try RemoveMetricRequest.decode(body))
         case .localEvents: self = .localEvents(try LocalEventsRequest.decode(body))
+        case .handOverEvents: self = .handOverEvents(try HandoverRequest.decode(body))
         case .invite: self = .invite(try InviteRequest.decode(body))
         case .withdrawInvitation:
             self = .withdrawInvitation(try WithdrawInvitationRequest.decode(body))
@@ -568,6 +574,7 @@ package enum MethodCall: Hashable, Sendable {
         case .saveMetric(let request): request
         case .removeMetric(let request): request
         case .localEvents(let request): request
+        case .handOverEvents(let request): request
         case .invite(let request): request
         case .withdrawInvitation(let request): request
         case .accounts(let request): request
@@ -666,6 +673,7 @@ package enum MethodCall: Hashable, Sendable {
         case .saveMetric(let request): request.question(own: own)
         case .removeMetric(let request): request.question(own: own)
         case .localEvents(let request): request.question(own: own)
+        case .handOverEvents(let request): request.question(own: own)
         case .invite(let request): request.question(own: own)
         case .withdrawInvitation(let request): request.question(own: own)
         case .accounts(let request): request.question(own: own)
@@ -1733,6 +1741,19 @@ extension LocalEventsRequest: MethodRequest {
 }
 
 extension LocalEventsRequest: JSONRequest {}
+
+extension HandoverRequest: MethodRequest {
+    package typealias Answer = HandoverResponse
+    package static let method = ClientMethod.handOverEvents
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension HandoverRequest: JSONRequest {}
 
 extension InviteRequest: MethodRequest {
     package typealias Answer = InviteResponse

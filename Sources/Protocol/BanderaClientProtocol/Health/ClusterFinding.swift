@@ -104,6 +104,15 @@ extension StatusResponse {
                 advice: .readEventEngineLog
             )
         }
+        findings += EngineWarning.allCases.compactMap { warning in
+            nodes.first { $0.events.engineWarning == warning.rawValue }.map {
+                ClusterFinding(
+                    check: .events,
+                    problem: warning.problem,
+                    advice: .readEngineWarningLog($0.name)
+                )
+            }
+        }
         if let one = nodes.first,
             let other = nodes.first(where: { $0.events.storage != one.events.storage })
         {

@@ -87,6 +87,27 @@ extension Phrase {
         en: "The event 'cannot deliver raw events' in its log has the cause.",
         es: "El evento 'cannot deliver raw events' de su log indica la causa."
     )
+    static let engineReplicaFails = Phrase(
+        en: "A replica of the event engine is down or behind.",
+        es: "Una réplica del motor de eventos está caída o atrasada."
+    )
+    static let engineDeletionsWait = Phrase(
+        en: "The event engine has not finished deleting erased or expired events.",
+        es: "El motor de eventos no ha terminado de eliminar eventos borrados o vencidos."
+    )
+    static let engineLacksUnicode = Phrase(
+        en: "The event engine's database is not in UTF-8, so it rejects some events.",
+        es: "La base de datos del motor de eventos no usa UTF-8, así que rechaza algunos eventos."
+    )
+    static let engineHasUnknownEvents = Phrase(
+        en: "The event engine has events that the restored cluster cannot read or expire.",
+        es:
+            "El motor de eventos tiene eventos que el clúster restaurado no puede leer ni hacer vencer."
+    )
+    static let readEngineWarningLog = Phrase(
+        en: "The event 'the event engine needs attention' in the log of {0} has the details.",
+        es: "El evento 'the event engine needs attention' del log de {0} tiene los detalles."
+    )
     static let eventStoragesDiffer = Phrase(
         en: "Queries of raw events are incomplete: {0} uses {1}, but {2} uses {3}.",
         es: "Las consultas de eventos sin agregar están incompletas: {0} usa {1}, pero {2} usa {3}."

@@ -77,6 +77,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     case saveMetric = "bandera.v1.Events/SaveMetric"
     case removeMetric = "bandera.v1.Events/RemoveMetric"
     case localEvents = "bandera.v1.Events/ReadLocal"
+    case handOverEvents = "bandera.v1.Events/HandOver"
     case invite = "bandera.v1.Invitations/Invite"
     case withdrawInvitation = "bandera.v1.Invitations/Withdraw"
     case accounts = "bandera.v1.Invitations/Accounts"

@@ -76,6 +76,7 @@ package enum ListMax {
     package static let steeringDecision = 1_024
     package static let disruption = 1_024
     package static let experiment = 16_384
+    package static let measuredStep = 1_024
     package static let resource = 4_096
     package static let resourceEdit = 4_096
     package static let changePart = 4_096
@@ -92,6 +93,7 @@ package enum ListMax {
     package static let fileText = 1_000
     package static let objectChange = 125_000
     package static let channelSummary = 1_024
+    package static let eventIncident = 16
     package static let silentNode = 256
     package static let savedMetric = 1_024
     package static let accountSummary = 20_000

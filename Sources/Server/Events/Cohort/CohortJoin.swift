@@ -1,144 +1,153 @@
 package import BanderaClientProtocol
 package import Experiments
+internal import FlagStore
 internal import Flags
 
-/// Answers a `CohortQuery` from the rows of all nodes: first all members, then all outcomes.
+/// Answers a `CohortQuery` from the tallies of all nodes, and then from the outcomes that they could not add up.
 package struct CohortJoin: Sendable {
     /// The numbers of a row in `LocalEventsResponse.units`.
     static let width = 6
 
+    /// The cells of one unit together.
     private struct Unit {
-        var first: Int64
-        var segment: Int32
-        var variation: Int32
-        var totals = SIMD4<Int64>()
-    }
-
-    private struct Group: Hashable {
-        let segment: Int32
-        let variation: Int32
-        let totals: SIMD4<Int64>
+        /// Its totals are those that have no segment of their own.
+        var whole: UnitTally.Cell
+        /// The cell that they count for.
+        var home: Int
     }
 
     private let query: CohortQuery
-    private var units: [Int64: Unit] = [:]
-    /// As bytes, because engines do not equate the forms of Unicode.
-    private var labels = [Array(UnitGroup.mixed.utf8)]
-    private var numbers = [Array(UnitGroup.mixed.utf8): Int32(0)]
+    private var tally = UnitTally()
+    /// Filled once the tally is complete, with the place of each cell's unit.
+    private var units: [Unit] = []
+    private var index = HashIndex()
+    private var owners: [Int] = []
 
     package init(_ query: CohortQuery) { self.query = query }
 
-    /// The number of members so far.
-    package var unitCount: Int { self.units.count }
+    /// Whether it has more units than a node may hold.
+    package var isFull: Bool { self.tally.cells.count > EventLimits.joinedUnitsMax }
 
-    /// Takes a page of `EventReading.members`.
+    /// Takes a page of tallies, or of the member events of a node that makes none.
     package mutating func add(members page: LocalEventsResponse) {
-        let numbers = page.labels.map { self.number(of: $0) }
         let hasVariations = self.query.members.needsVariation
-        let none = self.number(of: "")
-        page.forEachUnit { key, time, first, second, _, _ in
-            let new = Unit(
-                first: time,
-                segment: numbers[first],
-                variation: hasVariations ? numbers[second] : none
+        page.forEachUnit(labels: self.tally.add(page)) { event in
+            self.tally.add(
+                UnitTally.Cell(
+                    unit: event.unit,
+                    segment: event.segment,
+                    variation: hasVariations ? event.variation : UnitTally.none,
+                    joined: event.joined
+                )
             )
-            guard let index = self.units.index(forKey: key) else {
-                self.units[key] = new
-                return
+        }
+    }
+
+    /// Takes a page of one of the query's `events`, after all members.
+    package mutating func add(outcomes page: LocalEventsResponse, of position: Int) {
+        let window = self.query.window(of: self.query.events[position])
+        let mask: SIMD4<Int64> = position == 0 ? [1, 1, 0, 0] : [0, 0, 1, 1]
+        let splitsUnits = self.query.splitsUnits
+        if !splitsUnits { self.gatherUnits() }
+        page.forEachUnit(labels: self.tally.add(page)) { event in
+            let totals = event.totals &* mask
+            if splitsUnits {
+                self.tally.add(
+                    UnitTally.Cell(unit: event.unit, segment: event.segment, totals: totals)
+                )
+            } else if let place = self.index[event.unit] {
+                if let window,
+                    !(0..<window).contains(event.joined &- self.units[place].whole.joined)
+                {
+                    return
+                }
+                self.units[place].whole.totals &+= totals
             }
-            var unit = self.units.values[index]
-            if unit.variation != new.variation { unit.variation = 0 }
-            if time < unit.first
-                || time == unit.first
-                    && self.labels[Int(new.segment)].lexicographicallyPrecedes(
-                        self.labels[Int(unit.segment)]
+        }
+    }
+
+    /// The values of the metric, after all pages.
+    package mutating func finish() -> CohortValues {
+        self.gatherUnits()
+        let reader = MetricReader(self.query.metric, events: [])
+        let (keepsValues, splitsUnits) = (self.query.metric.needsUnitValues, self.query.splitsUnits)
+        var (groups, places) = ([(UnitGroup, GroupValues)](), HashIndex())
+        for (number, cell) in self.tally.cells.enumerated() {
+            let unit = self.units[self.owners[number]]
+            let isOwn = splitsUnits && cell.segment != UnitTally.none
+            guard unit.whole.joined < self.query.joinedBefore.milliseconds,
+                isOwn || unit.home == number
+            else { continue }
+            let totals =
+                (isOwn ? cell.totals : .zero) &+ (unit.home == number ? unit.whole.totals : .zero)
+            let place = places.place(of: unit.whole.variation &+ cell.segment &* 2)
+            if place == groups.count {
+                groups.append(
+                    (
+                        UnitGroup(
+                            segment: self.label(cell.segment),
+                            variation: self.label(unit.whole.variation)
+                        ), GroupValues()
                     )
-            {
-                (unit.first, unit.segment) = (time, new.segment)
+                )
             }
-            self.units.values[index] = unit
+            let value = reader.value(
+                of: EventTotal(count: UInt64(clamping: totals[0]), sum: totals[1]),
+                second: EventTotal(count: UInt64(clamping: totals[2]), sum: totals[3])
+            )
+            groups[place].1.add(value, keepsValue: keepsValues)
         }
+        return groups.reduce(into: [:]) { $0[$1.0, default: GroupValues()].add($1.1) }
     }
 
-    /// Takes a page of `EventReading.outcomes`.
-    package mutating func add(outcomes page: LocalEventsResponse) {
-        let totals = self.query.totals
-        let events = page.labels.map { name in
-            (
-                mask: SIMD4<Int64>(totals.map { $0?.name == name ? 1 : 0 }),
-                window: self.query.window(of: name)
-            )
-        }
-        page.forEachUnit { key, time, name, _, count, sum in
-            guard let index = self.units.index(forKey: key) else { return }
-            if let window = events[name].window,
-                !(0..<window).contains(time &- self.units.values[index].first)
-            {
-                return
+    private mutating func gatherUnits() {
+        guard self.owners.isEmpty else { return }
+        let (cells, splitsUnits) = (self.tally.cells, self.query.splitsUnits)
+        for (number, var cell) in cells.enumerated() {
+            if splitsUnits, cell.segment != UnitTally.none { cell.totals = .zero }
+            let place = self.index.place(of: cell.unit)
+            self.owners.append(place)
+            guard place < self.units.count else {
+                self.units.append(Unit(whole: cell, home: number))
+                continue
             }
-            self.units.values[index].totals &+= events[name].mask &* SIMD4(count, sum, count, sum)
+            self.units[place].whole.add(cell)
+            if self.precedes(cell, cells[self.units[place].home]) {
+                self.units[place].home = number
+            }
         }
     }
 
-    /// The number of units in each group.
-    package var groups: [UnitGroup: Int] {
-        var counts: [Group: Int] = [:]
-        let (isShare, end) = (
-            self.query.metric.aggregation == .share, self.query.joinedBefore.milliseconds
-        )
-        for var unit in self.units.values where unit.first < end {
-            if isShare { unit.totals[0] = min(unit.totals[0], 1) }
-            counts[
-                Group(segment: unit.segment, variation: unit.variation, totals: unit.totals),
-                default: 0
-            ] += 1
+    /// By bytes in the end, as the engines compare.
+    private func precedes(_ a: UnitTally.Cell, _ b: UnitTally.Cell) -> Bool {
+        if self.query.splitsUnits, a.segment == UnitTally.none || b.segment == UnitTally.none {
+            return b.segment == UnitTally.none
         }
-        let texts = self.labels.map { String(decoding: $0, as: UTF8.self) }
-        return counts.reduce(into: [:]) { groups, entry in
-            let (segment, variation) = (
-                texts[Int(entry.key.segment)], texts[Int(entry.key.variation)]
-            )
-            groups[UnitGroup(segment, variation, entry.key.totals), default: 0] += entry.value
-        }
+        return a.joined != b.joined
+            ? a.joined < b.joined
+            : self.label(a.segment).utf8.lexicographicallyPrecedes(self.label(b.segment).utf8)
     }
 
-    private mutating func number(of label: String) -> Int32 {
-        let bytes = Array(label.utf8)
-        if let known = self.numbers[bytes] { return known }
-        self.numbers[bytes] = Int32(self.labels.count)
-        self.labels.append(bytes)
-        return Int32(self.labels.count - 1)
-    }
-}
-
-extension UnitGroup {
-    init(_ segment: String, _ variation: String, _ totals: SIMD4<Int64>) {
-        self.init(
-            segment: segment,
-            variation: variation,
-            first: EventTotal(count: UInt64(clamping: totals[0]), sum: totals[1]),
-            second: EventTotal(count: UInt64(clamping: totals[2]), sum: totals[3])
-        )
-    }
+    private func label(_ hash: Int64) -> String { self.tally.labels[hash] ?? "" }
 }
 
 extension LocalEventsResponse {
-    /// Visits the rows of `units` whose labels exist.
-    fileprivate func forEachUnit(_ visit: (Int64, Int64, Int, Int, Int64, Int64) -> Void) {
-        let (size, labels) = (8 * CohortJoin.width, 0..<Int64(self.labels.count))
-        self.units.withUnsafeBytes { bytes in
-            for start in stride(from: 0, through: bytes.count - size, by: size) {
-                func number(_ index: Int) -> Int64 {
-                    Int64(
-                        littleEndian: bytes.loadUnaligned(
-                            fromByteOffset: start + 8 * index,
-                            as: Int64.self
-                        )
-                    )
-                }
-                guard labels.contains(number(2)), labels.contains(number(3)) else { continue }
-                visit(number(0), number(1), Int(number(2)), Int(number(3)), number(4), number(5))
+    /// Visits the rows of `units` whose labels exist, each as the cell of a member with both outcomes.
+    fileprivate func forEachUnit(labels: [Int64], _ visit: (UnitTally.Cell) -> Void) {
+        self.units.forEachRow(width: CohortJoin.width) { row in
+            let (segment, variation) = (Int(row[2]), Int(row[3]))
+            guard labels.indices.contains(segment), labels.indices.contains(variation) else {
+                return
             }
+            visit(
+                UnitTally.Cell(
+                    unit: row[0],
+                    segment: labels[segment],
+                    variation: labels[variation],
+                    joined: row[1],
+                    totals: SIMD4(row[4], row[5], row[4], row[5])
+                )
+            )
         }
     }
 }

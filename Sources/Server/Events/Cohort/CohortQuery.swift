@@ -4,8 +4,12 @@ package import Flags
 
 /// Asks for the totals of a metric's events in each unit of a cohort.
 ///
-/// A unit's first member event gives it its segment, and begins its window.
+/// With a window, the units are randomized: the first member event gives a unit its segment, and begins its window.
+/// Otherwise each event counts in its own segment, and one without a segment in the first that its unit has.
 package struct CohortQuery: Sendable {
+    /// The time at which a unit without a member event joins.
+    static let never: Int64 = 1 << 60
+
     /// The events that make a unit a member.
     package var members: EventSelection
     /// The events that can count, whatever their names.
@@ -16,7 +20,7 @@ package struct CohortQuery: Sendable {
     /// How long after the first member event outcomes count; `nil` counts all, also earlier ones.
     package var window: Int64?
     /// Only units whose first member event is earlier.
-    package var joinedBefore = Timestamp(milliseconds: 1 << 60)
+    package var joinedBefore = Timestamp(milliseconds: Self.never)
 
     /// Selects all units with one of these events.
     package init(_ selection: EventSelection) {
@@ -26,7 +30,7 @@ package struct CohortQuery: Sendable {
     /// The events of the metric.
     package var outcomes: EventSelection {
         var outcomes = self.candidates
-        outcomes.names = [self.metric.event, self.metric.secondEvent].filter { !$0.isEmpty }
+        outcomes.names = self.events.filter { !$0.isEmpty }
         return outcomes
     }
 
@@ -35,9 +39,20 @@ package struct CohortQuery: Sendable {
         self.metric.timedEvents.contains(name) ? self.window : nil
     }
 
+    /// Whether a unit can be in several segments.
+    var splitsUnits: Bool { self.window == nil && self.dimension != .total }
+
+    /// The metric's event, and its denominator or covariate, which can be empty.
+    package var events: [String] { [self.metric.event, self.metric.secondEvent] }
+
+    /// The outcomes that a node can add up alone; an empty name stands in for one that has a window.
+    package var tallied: EventSelection {
+        var outcomes = self.candidates
+        outcomes.names = self.events.map { self.window(of: $0) == nil ? $0 : "" }
+        return outcomes
+    }
+
     /// The four totals of a unit, each with its event and column; `nil` for those that the metric ignores.
-    ///
-    /// Without them, far more units fall into one group.
     var totals: [(name: String, column: String)?] {
         let (metric, second) = (self.metric, self.metric.secondEvent)
         return [
@@ -53,12 +68,4 @@ package struct CohortQuery: Sendable {
         isByCompany ? ("company", "company") : ("user_id", "user_hash")
     }
 
-    /// The outer query of an engine, given one that has `segment`, `arm` and `t0` to `t3` for each unit.
-    func grouping(_ units: String) -> String {
-        let first = self.metric.aggregation == .share ? "least(t0, 1)" : "t0"
-        return """
-            SELECT segment, arm, \(first) AS g0, t1, t2, t3, count(*) FROM (\(units)) AS units
-            GROUP BY segment, arm, g0, t1, t2, t3
-            """
-    }
 }

@@ -4,64 +4,74 @@ internal import SQLite
 /// A row that an engine has taken; if it lacks it later, its database was replaced or restored.
 package struct DeliveredRow: Sendable {
     fileprivate let stream: UInt64
-    fileprivate let time: Int64
+    fileprivate let position: EventPosition
     fileprivate let userHash: Int64
-    fileprivate let condition: String
-
-    /// Whether no setting, retention or erasure can have deleted it.
-    package func isKept(by policies: EventPolicies, now: Timestamp) -> Bool {
-        guard let kept = policies.streams[self.stream],
-            self.time >= kept.oldest(at: now).milliseconds
-        else { return false }
-        return policies.erasures[self.stream]?.contains { $0.hashes.contains(self.userHash) }
-            != true
-    }
+    fileprivate let company: String
 }
 
 extension EventEngine {
-    /// Whether the engine lacks a row; without one, it only shows that the table can be read.
-    package func lacks(_ row: DeliveredRow?) throws(EventError) -> Bool {
-        var isFound = false
-        try self.select(
-            "SELECT seq FROM \(self.table) WHERE \(row?.condition ?? "stream = 0") LIMIT 1"
-        ) { _ in
-            isFound = true
+    /// The rows that it lacks; without any, it only shows that the table can be read.
+    package func lacking(_ rows: [DeliveredRow]) throws(EventError) -> [DeliveredRow] {
+        let keys = rows.map {
+            "stream = \($0.stream) AND time_ms = \($0.position.time) AND origin = \($0.position.origin) AND seq = \($0.position.sequence)"
         }
-        return row != nil && !isFound
+        let condition = keys.isEmpty ? "stream = 0" : keys.joined(separator: " OR ")
+        var lacking = rows
+        func found(_ row: [String]) { lacking.removeAll { row == ["\($0.position.sequence)"] } }
+        try self.glance(at: "seq", where: condition).forEach(found)
+        guard !lacking.isEmpty else { return [] }
+        // Only a complete answer shows a loss.
+        try self.select("SELECT seq FROM \(self.table) WHERE \(condition)", found)
+        return lacking
     }
 }
 
 extension EventFile {
-    /// The newest delivered row that the file still has.
-    package func lastDeliveredRow() throws -> DeliveredRow? {
-        let row = try self.database.prepare(
-            sql:
-                "SELECT stream, time_ms, origin, seq, user_hash FROM feature_usage WHERE seq <= \(self.delivered) ORDER BY seq DESC LIMIT 1"
+    /// The newest delivered rows that the engine must still have.
+    package func witnesses(_ policies: EventPolicies, now: Timestamp) throws -> [DeliveredRow] {
+        let found = try self.database.prepare(
+            sql: """
+                SELECT stream, time_ms, seq, user_hash, company FROM feature_usage
+                WHERE seq <= \(self.delivered) ORDER BY seq DESC LIMIT \(EventLimits.witnessesMax)
+                """
         )
-        var found: DeliveredRow?
-        while try row.step() {
-            found = DeliveredRow(
-                stream: UInt64(row.integer(0)),
-                time: row.integer(1),
-                userHash: row.integer(4),
-                condition:
-                    "stream = \(row.integer(0)) AND time_ms = \(row.integer(1)) AND origin = \(row.integer(2)) AND seq = \(row.integer(3))"
+        var rows: [DeliveredRow] = []
+        while try found.step() {
+            let position = EventPosition(
+                time: found.integer(1),
+                origin: self.origin,
+                sequence: found.integer(2)
+            )
+            rows.append(
+                DeliveredRow(
+                    stream: UInt64(found.integer(0)),
+                    position: position,
+                    userHash: found.integer(3),
+                    company: found.text(4)
+                )
             )
         }
-        return found
-    }
-
-    /// Makes all rows that the file still has due for delivery again.
-    package func repeatDeliveries(now: Timestamp) throws {
-        let first = try self.database.number(
-            "SELECT coalesce(min(seq), \(self.last + 1)) FROM feature_usage"
+        self.upkeep.witnesses = self.kept(
+            rows.isEmpty ? self.upkeep.witnesses : rows,
+            policies,
+            now: now
         )
-        try self.transaction { self.delivered = min(self.delivered, first - 1) }
-        self.upkeep.delivered = (self.delivered, now)
+        return self.upkeep.witnesses
     }
 
-    /// Makes all erasures due in the engine again: a restored backup brings erased users back.
-    package func repeatErasures() {
-        for stream in self.accounts.keys { self.accounts[stream]?.erasedInEngine = 0 }
+    /// The rows that no setting, retention or erasure can have deleted.
+    package func kept(
+        _ rows: [DeliveredRow],
+        _ policies: EventPolicies,
+        now: Timestamp
+    ) -> [DeliveredRow] {
+        rows.filter { row in
+            row.position.time >= policies.streams[row.stream]?.oldest(at: now).milliseconds ?? .max
+                && !self.erasedEvents(of: row.stream, policies).contains(
+                    user: row.userHash,
+                    company: row.company,
+                    at: row.position.time
+                )
+        }
     }
 }

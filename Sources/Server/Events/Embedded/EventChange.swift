@@ -15,10 +15,9 @@ package enum EventChange: Sendable {
         return .append(stream, [], lost: lost &+ rows.eventCount)
     }
 
-    /// The number of its events.
-    package var eventCount: UInt64 {
-        guard case .append(_, let rows, _, _) = self else { return 0 }
-        return rows.eventCount
+    /// The number of the ticket of its events.
+    package var ticket: UInt64? {
+        if case .append(_, _, _, let ticket) = self { ticket?.number } else { nil }
     }
 
     /// About the bytes that it holds.
@@ -34,11 +33,11 @@ package enum EventChange: Sendable {
 /// whether the cluster has counted this copy, or a retry at any node.
 package struct EventTicket: Sendable {
     package let number: UInt64
-    /// The key of the mark, and its table.
-    let mark: UInt64
+    /// The key of the mark, and its table; `nil` once the report is committed, so that its events are not hidden.
+    let mark: UInt64?
     let table: EventMarks.Table
 
-    package init(number: UInt64, mark: UInt64, table: EventMarks.Table) {
+    package init(number: UInt64, mark: UInt64?, table: EventMarks.Table) {
         (self.number, self.mark, self.table) = (number, mark, table)
     }
 }
@@ -51,6 +50,8 @@ package enum EventLoss: String, Sendable, CaseIterable {
     case quota
     /// The disk was full, or failed.
     case disk
+    /// The engine did not take their content.
+    case rejected
 }
 
 /// How much of a node's disk events may take.

@@ -1,83 +1,88 @@
 package import Flags
 internal import SQLite
 
-/// One step that brings an engine up to date with a node's file; repeating it does no harm.
-package enum EngineDuty: Sendable {
-    /// Insert rows of tab-separated values; `isLast` if no others were settled.
-    case insert([UInt8], through: Int64, isLast: Bool)
-    /// Delete the rows of erased users.
-    case erase(String, stream: UInt64, through: Int64)
-    /// Delete the rows before a time.
-    case expire(stream: UInt64, before: Int64)
-    /// Delete everything of a stream that has ended.
-    case remove(stream: UInt64)
-
-    package var isInsert: Bool { if case .insert = self { true } else { false } }
-
-    /// Whether more rows wait after it.
-    package var leavesRows: Bool {
-        if case .insert(_, _, isLast: false) = self { true } else { false }
+/// Rows on their way out of a node's file; repeating a delivery does no harm.
+package struct Delivery: Sendable {
+    struct Row {
+        let sequence: Int64
+        let stream: UInt64
+        let bytes: Range<Int>
     }
+
+    /// Tab-separated values.
+    package let text: [UInt8]
+    let rows: [Row]
+    let through: Int64
+    /// Whether no others were settled.
+    package let isLast: Bool
 }
 
 extension EventFile {
     /// The next delivery; `nil` if the engine has all settled events.
-    package func nextInsert() throws -> EngineDuty? {
+    package func nextDelivery(_ policies: EventPolicies) throws -> Delivery? {
+        for stream in policies.erasures.keys { try self.erase(in: stream, policies) }
+        let delivery = try self.rows(after: self.delivered, bytesMax: EventLimits.deliveryBytesMax)
+        let streams = Set(delivery.rows.map(\.stream))
+        self.upkeep.delivering = self.accounts.filter { streams.contains($0.key) }.mapValues(
+            \.erased
+        )
+        return delivery.through > self.delivered ? delivery : nil
+    }
+
+    func rows(after start: Int64, bytesMax: Int) throws -> Delivery {
         let settled = try self.database.lastSettledRow()
-        let end = min(settled, self.delivered + Int64(EventLimits.deliveryRowsMax))
-        guard end > self.delivered else { return nil }
-        let rows = try self.database.prepare(
+        let found = try self.database.prepare(
             sql: """
                 SELECT \(SQLDialect.deliveredColumns) FROM feature_usage CROSS JOIN streams USING (stream)
-                WHERE seq > \(self.delivered) AND seq <= \(end) ORDER BY seq
+                WHERE seq > \(start) AND seq <= \(settled) ORDER BY seq
                 """
         )
-        var text = TabSeparatedText()
-        while try rows.step() {
-            for column in rows.columns { text.add(rows.bytes(column)) }
+        var (text, rows) = (TabSeparatedText(), [Delivery.Row]())
+        while try found.step() {
+            let (first, stream, sequence) = (text.bytes.count, found.integer(0), found.integer(5))
+            for column in found.columns { text.add(found.bytes(column)) }
             text.endRow()
-            if text.bytes.count >= EventLimits.deliveryBytesMax {
-                return .insert(text.bytes, through: rows.integer(5), isLast: false)
+            rows.append(
+                Delivery.Row(
+                    sequence: sequence,
+                    stream: UInt64(stream),
+                    bytes: first..<text.bytes.count
+                )
+            )
+            if text.bytes.count >= bytesMax || rows.count == EventLimits.deliveryRowsMax {
+                return Delivery(text: text.bytes, rows: rows, through: sequence, isLast: false)
             }
         }
-        return .insert(text.bytes, through: end, isLast: end == settled)
+        return Delivery(text: text.bytes, rows: rows, through: settled, isLast: true)
     }
 
-    /// The next deletion; `nil` if there is none.
-    ///
-    /// It follows the same deletion in the file, so that no later delivery undoes it.
-    package func nextDeletion(_ policies: EventPolicies, now: Timestamp) -> EngineDuty? {
-        for (id, account) in self.accounts {
-            if policies.hasEnded(id, account), account.bytes <= 0 { return .remove(stream: id) }
-            if let (condition, revision) = policies.erasure(of: id, after: account.erasedInEngine),
-                revision <= account.erased
-            {
-                return .erase(condition, stream: id, through: revision)
-            }
-            // Once a day, because ClickHouse rewrites parts for it. Queries omit expired rows at once.
-            guard let oldest = policies.streams[id]?.oldest(at: now).milliseconds else { continue }
-            let start = oldest - oldest % EventLimits.day
-            if self.upkeep.expiredInEngine[id] != start {
-                return .expire(stream: id, before: start)
-            }
-        }
-        return nil
+    /// Names a row for the log, without personal data.
+    package func describe(_ row: RejectedRow) throws -> String {
+        let time = Timestamp(
+            milliseconds: try self.database.number(
+                "SELECT time_ms FROM feature_usage WHERE seq = \(row.sequence)"
+            )
+        )
+        return
+            "\(self.accounts[row.stream]?.environment.description ?? "") \(self.origin)-\(row.sequence) at \(time.rfc3339), code \(row.code)"
     }
 
-    /// Records that the engine has done a duty.
-    package func finish(_ duty: EngineDuty) throws {
+    /// Records a delivery, and counts the rows that the engine has rejected as lost.
+    package func finish(_ delivery: Delivery, without rejected: [RejectedRow] = []) throws {
         try self.transaction {
-            switch duty {
-            case .insert(_, let last, _): self.delivered = last
-            case .erase(_, let stream, let revision):
-                self.accounts[stream]?.erasedInEngine = revision
-                self.changed.insert(stream)
-            case .expire(let stream, let start):
-                self.upkeep.expiredInEngine[stream] = start
-                // A backup may have been restored unnoticed.
-                self.accounts[stream]?.erasedInEngine = 0
-            case .remove(let stream): self.update(stream, to: nil)
-            }
+            for row in rejected { try self.delete("seq = \(row.sequence)", loss: .rejected) }
+            self.delivered = delivery.through
         }
+        self.upkeep.delivering = [:]
+    }
+
+    /// Makes all rows that the file still has due for delivery again.
+    package func repeatDeliveries(now: Timestamp) throws {
+        let first = try self.database.number(
+            "SELECT coalesce(min(seq), \(self.last + 1)) FROM feature_usage"
+        )
+        for stream in self.accounts.keys { self.accounts[stream]?.erasedInEngine = 0 }
+        try self.transaction { self.delivered = min(self.delivered, first - 1) }
+        (self.upkeep.delivered, self.upkeep.witnesses) = ((self.delivered, now), [])
     }
 }

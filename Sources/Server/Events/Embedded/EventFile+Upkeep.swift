@@ -12,6 +12,12 @@ extension EventFile {
         var delivered: (sequence: Int64, time: Timestamp) = (0, Timestamp(milliseconds: 0))
         /// By stream, the time before which the engine has no rows.
         var expiredInEngine: [UInt64: Int64] = [:]
+        /// By stream, the revision up to which the present engine was seen without the erased rows.
+        var checkedErasures: [UInt64: Int64] = [:]
+        /// While a delivery is under way: by stream, the revision of the erasures that it respects.
+        var delivering: [UInt64: Int64] = [:]
+        /// The last rows that the engine has taken, also after they have left the file.
+        var witnesses: [DeliveredRow] = []
         /// Whether the journal may hold rows that must be gone; after a start, nobody knows.
         var hasTraces = true
     }
@@ -38,7 +44,7 @@ extension EventFile {
                 if policies.hasEnded(id, account) {
                     if account.bytes > 0 { self.upkeep.hasTraces = true }
                     if try self.deleteOldest(of: id, Self.chunk) == 0, !self.hasEngine {
-                        self.update(id, to: nil)
+                        try self.forget(id)
                     }
                 } else if isExpiring, let oldest = policies.streams[id]?.oldest(at: now),
                     try self.deleteOldest(of: id, Self.chunk, before: oldest.milliseconds)
@@ -58,13 +64,22 @@ extension EventFile {
         }
     }
 
-    /// Deletes the events of the users that were erased since the last call.
+    /// Closes the account of a stream, and remembers that an engine must not have it either.
+    func forget(_ stream: UInt64) throws {
+        self.update(stream, to: nil)
+        try self.note("ended \(stream)", 1)
+    }
+
+    /// Whether this node has seen the end of a stream.
+    package func hasEnded(_ stream: UInt64) throws -> Bool { try self.note("ended \(stream)") != 0 }
+
+    /// Deletes the events that were erased since the last call.
     package func erase(in stream: UInt64, _ policies: EventPolicies) throws {
         while let done = self.accounts[stream]?.erased,
-            let (condition, revision) = policies.erasure(of: stream, after: done)
+            let (events, revision) = policies.erasures(of: stream, after: done)
         {
             try self.transaction {
-                try self.delete(condition)
+                try self.delete("stream = \(stream) AND \(events.condition(in: .sqlite))")
                 self.accounts[stream]?.erased = revision
                 self.changed.insert(stream)
             }
@@ -72,9 +87,11 @@ extension EventFile {
         }
     }
 
+    var mayExceedQuota: Bool { self.bytes > min(self.quotas.bytes, self.quotas.organizationBytes) }
+
     /// Deletes the oldest events of the largest organization's largest environment until all fit.
     func evict() throws {
-        while self.bytes > min(self.quotas.bytes, self.quotas.organizationBytes) {
+        while self.mayExceedQuota {
             let organizations = Dictionary(
                 grouping: self.accounts,
                 by: \.value.environment.organization
@@ -93,7 +110,7 @@ extension EventFile {
                 continue
             }
             let count = try self.oldestRows(of: stream, holding: excess)
-            guard try self.deleteOldest(of: stream, count, isLoss: true) > 0 else { return }
+            guard try self.deleteOldest(of: stream, count, loss: .quota) > 0 else { return }
         }
     }
 
@@ -116,18 +133,19 @@ extension EventFile {
         guard now.milliseconds(since: time) >= EventLimits.tailMilliseconds,
             try self.delete(self.firstRows(through: sequence)) < Self.chunk
         else { return }
-        self.upkeep.delivered = (self.delivered, now)
+        // The last ones stay, to show after a restart whether the engine is still the same.
+        self.upkeep.delivered = (self.delivered - Int64(EventLimits.witnessesMax), now)
     }
 
     private func deleteOldest(
         of stream: UInt64,
         _ count: Int,
         before time: Int64 = .max,
-        isLoss: Bool = false
+        loss: EventLoss? = nil
     ) throws -> Int {
         try self.delete(
             "seq IN (SELECT seq FROM feature_usage WHERE stream = \(stream) AND time_ms < \(time) ORDER BY time_ms LIMIT \(count))",
-            isLoss: isLoss
+            loss: loss
         )
     }
 
@@ -150,26 +168,6 @@ extension EventFile {
             if value != nil || store.time > since {
                 try self.settle(ticket, isKept: value == ticket)
             }
-        }
-    }
-}
-
-extension EventPolicies {
-    /// Whether the environment no longer keeps this stream; an earlier state cannot tell.
-    func hasEnded(_ stream: UInt64, _ account: EventFile.Account) -> Bool {
-        self.streams[stream] == nil && self.revision.rawValue >= account.revision
-    }
-
-    /// The rows of the next erasures after a revision, and the revision of the last of them.
-    func erasure(of stream: UInt64, after done: Int64) -> (condition: String, revision: Int64)? {
-        guard let all = self.erasures[stream], all.last?.revision.rawValue ?? 0 > done else {
-            return nil
-        }
-        let next = all.drop { $0.revision.rawValue <= done }.prefix(
-            EventLimits.erasuresPerStatementMax
-        )
-        return next.last.map {
-            ("stream = \(stream) AND \(next.condition)", Int64(clamping: $0.revision.rawValue))
         }
     }
 }

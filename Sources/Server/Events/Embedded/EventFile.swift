@@ -9,6 +9,9 @@ internal import SQLite
 package final class EventFile {
     /// The bookkeeping of one stream.
     struct Account {
+        /// JSON holds it exactly.
+        static let lostMax: Int64 = 1 << 52
+
         let environment: EnvironmentID
         /// A revision at which the stream existed.
         let revision: Int64
@@ -26,6 +29,8 @@ package final class EventFile {
 
     /// The events that were lost since the file was opened; the caller may take them.
     package var losses: [EventLoss: UInt64] = [:]
+    /// The random ID of the file.
+    package let origin: Int64
     /// Whether it did not exist, or was empty.
     package let isNew: Bool
     let database: Database
@@ -39,8 +44,8 @@ package final class EventFile {
     /// The tickets that nobody will settle, and since when.
     var orphans: [UInt64: Timestamp] = [:]
     var upkeep = Upkeep()
-    /// By stream: the newest erasure, and when each user was last erased.
-    private var erasedUsers: [UInt64: (revision: Revision, times: [Int64: Timestamp])] = [:]
+    /// By stream: the newest erasure, and the events of all.
+    private var erased: [UInt64: (revision: Revision, events: ErasedEvents)] = [:]
 
     /// The path of the file in a data folder.
     package static func path(in folder: String) -> String { "\(folder)/events.sqlite" }
@@ -77,6 +82,13 @@ package final class EventFile {
         }
         (self.database, self.quotas, self.hasEngine) = (database, quotas, hasEngine)
         self.isNew = version == 0
+        // Version 0.3 ignores this table, so it needs no new version.
+        try database.execute(
+            sql: "CREATE TABLE IF NOT EXISTS notes (name TEXT PRIMARY KEY, value INTEGER)"
+        )
+        self.origin = try database.number(
+            "SELECT CAST(substr(sql, instr(sql, 'AS (') + 4) AS INTEGER) FROM sqlite_master WHERE name = 'feature_usage'"
+        )
         self.last = try database.number("SELECT last FROM progress")
         self.delivered = try database.number("SELECT delivered FROM progress")
         let rows = try database.prepare(sql: "SELECT * FROM streams")
@@ -124,12 +136,16 @@ package final class EventFile {
     /// Makes changes durable, in one transaction.
     ///
     /// - Parameter hasRoom: whether the disk can take more events.
+    /// - Returns: by ticket, the events that had no room.
+    @discardableResult
     package func apply(
         _ changes: [EventChange],
         _ policies: EventPolicies,
         hasRoom: Bool,
         now: Timestamp
-    ) throws {
+    ) throws -> [UInt64: UInt64] {
+        var dropped: [UInt64: UInt64] = [:]
+        var added: [UInt64: ClosedRange<Int64>] = [:]
         try self.transaction {
             for change in changes {
                 switch change {
@@ -137,16 +153,43 @@ package final class EventFile {
                     self.open(stream, day: now.milliseconds / EventLimits.day)
                     self.lose(lost, of: stream.id, to: .overload)
                     let first = self.last + 1
-                    try self.append(rows, to: stream, policies, hasRoom: hasRoom)
-                    if let ticket, self.last >= first {
-                        try self.hide(first...self.last, of: stream, ticket)
-                    }
+                    let room = hasRoom ? self.roomToday(for: stream) : 0
+                    try self.append(
+                        rows.prefix(room),
+                        to: stream,
+                        policies,
+                        storing: stream.stored(user:)
+                    )
+                    self.accounts[stream.id]?.rows += self.last + 1 - first
+                    let surplus = rows.dropFirst(room).eventCount
+                    self.lose(surplus, of: stream.id, to: hasRoom ? .quota : .disk)
+                    guard let ticket else { continue }
+                    dropped[ticket.number] = surplus
+                    guard self.last >= first else { continue }
+                    added[ticket.number] = first...self.last
+                    try self.hide(first...self.last, of: stream, ticket)
                 case .settle(let ticket, let isKept): try self.settle(ticket, isKept: isKept)
                 case .abandon(let ticket): self.orphans[ticket] = now
                 }
             }
+            // Events with old times can be the first to go.
+            let before = try self.mayExceedQuota ? added.mapValues(self.events) : [:]
             try self.evict()
+            for (ticket, rows) in added {
+                if let count = before[ticket] {
+                    dropped[ticket, default: 0] += count - (try self.events(in: rows))
+                }
+            }
         }
+        return dropped
+    }
+
+    private func events(in rows: ClosedRange<Int64>) throws -> UInt64 {
+        UInt64(
+            try self.database.number(
+                "SELECT sum(occurrences) FROM feature_usage WHERE seq BETWEEN \(rows.lowerBound) AND \(rows.upperBound)"
+            )
+        )
     }
 
     /// Makes an account for a stream, also if this node has none of its events: an engine may have some.
@@ -162,32 +205,40 @@ package final class EventFile {
         self.update(stream.id, to: account)
     }
 
-    private func append(
-        _ rows: [EventRow],
-        to stream: KeptStream,
-        _ policies: EventPolicies,
-        hasRoom: Bool
-    ) throws {
-        guard var account = self.accounts[stream.id], !rows.isEmpty else { return }
+    private func roomToday(for stream: KeptStream) -> Int {
+        guard let account = self.accounts[stream.id] else { return 0 }
         let today = self.accounts.values.reduce(0) {
             $0
                 + ($1.day == account.day
                     && $1.environment.organization == account.environment.organization
                     ? $1.rows : 0)
         }
-        let room = hasRoom ? Int(max(0, self.quotas.organizationEventsPerDay - today)) : 0
-        let erased = self.erasedUsers(of: stream.id, policies)
+        return Int(max(0, self.quotas.organizationEventsPerDay - today))
+    }
+
+    /// Adds the rows that are not erased; `storing` gives the form in which a user is stored.
+    func append(
+        _ rows: ArraySlice<EventRow>,
+        to stream: KeptStream,
+        _ policies: EventPolicies,
+        storing: (String) -> String
+    ) throws {
+        guard var account = self.accounts[stream.id], !rows.isEmpty else { return }
+        let erased = self.erasedEvents(of: stream.id, policies)
         let insert = try self.database.prepare(
             sql: "INSERT INTO feature_usage VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"
         )
         var user = (given: "", stored: "", hash: stream.hash(ofStored: ""))
-        for row in rows.prefix(room) {
+        for row in rows {
             let event = row.event
             if !event.user.isSame(as: user.given) {
-                let stored = stream.stored(user: event.user)
+                let stored = storing(event.user)
                 user = (event.user, stored, stream.hash(ofStored: stored))
             }
-            if let time = erased[user.hash], event.time <= time { continue }
+            if erased.contains(user: user.hash, company: event.company, at: event.time.milliseconds)
+            {
+                continue
+            }
             let size = Int64(row.size - event.user.utf8.count + user.stored.utf8.count)
             self.last += 1
             insert.bind(self.last)
@@ -209,26 +260,22 @@ package final class EventFile {
             insert.bind(size)
             insert.bind(row.metadata)
             try insert.step()
-            (account.bytes, account.rows) = (account.bytes + size, account.rows + 1)
+            account.bytes += size
         }
         self.update(stream.id, to: account)
-        self.lose(rows.dropFirst(room).eventCount, of: stream.id, to: hasRoom ? .quota : .disk)
     }
 
     /// Events can arrive after the erasure of their user.
-    private func erasedUsers(of stream: UInt64, _ policies: EventPolicies) -> [Int64: Timestamp] {
+    func erasedEvents(of stream: UInt64, _ policies: EventPolicies) -> ErasedEvents {
         guard let erasures = policies.erasures[stream], let newest = erasures.last else {
-            return [:]
+            return ErasedEvents()
         }
-        if let known = self.erasedUsers[stream], known.revision == newest.revision {
-            return known.times
+        if let known = self.erased[stream], known.revision == newest.revision {
+            return known.events
         }
-        let times = Dictionary(
-            erasures.flatMap { erasure in erasure.hashes.map { ($0, erasure.time) } },
-            uniquingKeysWith: max
-        )
-        self.erasedUsers[stream] = (newest.revision, times)
-        return times
+        let events = ErasedEvents(erasures)
+        self.erased[stream] = (newest.revision, events)
+        return events
     }
 
     private func hide(
@@ -236,10 +283,11 @@ package final class EventFile {
         of stream: KeptStream,
         _ ticket: EventTicket
     ) throws {
+        guard let mark = ticket.mark else { return }
         let insert = try self.database.prepare(sql: "INSERT INTO pending VALUES (?,?,?,?,?,?)")
         insert.bind(Int64(bitPattern: ticket.number))
         insert.bind(stream.environment.organization)
-        insert.bind(Int64(bitPattern: ticket.mark))
+        insert.bind(Int64(bitPattern: mark))
         insert.bind(Int64(ticket.table.rawValue))
         insert.bind(rows.lowerBound)
         insert.bind(rows.upperBound)
@@ -255,9 +303,9 @@ package final class EventFile {
 
     /// Deletes rows, and returns their number.
     ///
-    /// - Parameter isLoss: whether events that no engine has count as lost.
+    /// - Parameter loss: the cause for which events that no engine has count as lost.
     @discardableResult
-    func delete(_ condition: String, isLoss: Bool = false) throws -> Int {
+    func delete(_ condition: String, loss: EventLoss? = nil) throws -> Int {
         let rows = try self.database.prepare(
             sql:
                 "DELETE FROM feature_usage WHERE \(condition) RETURNING stream, size, seq, occurrences"
@@ -267,19 +315,28 @@ package final class EventFile {
             let stream = UInt64(rows.integer(0))
             self.accounts[stream]?.bytes -= rows.integer(1)
             self.changed.insert(stream)
-            if isLoss, !self.hasEngine || rows.integer(2) > self.delivered {
-                self.lose(UInt64(rows.integer(3)), of: stream, to: .quota)
+            if let loss, !self.hasEngine || rows.integer(2) > self.delivered {
+                self.lose(UInt64(rows.integer(3)), of: stream, to: loss)
             }
             count += 1
         }
         return count
     }
 
-    private func lose(_ count: UInt64, of stream: UInt64, to cause: EventLoss) {
+    func lose(_ count: UInt64, of stream: UInt64, to cause: EventLoss) {
         guard count > 0, var account = self.accounts[stream] else { return }
-        account.lost = min(account.lost + Int64(UInt32(clamping: count)), 1 << 52)
+        account.lost = min(account.lost + Int64(UInt32(clamping: count)), Account.lostMax)
         self.losses[cause, default: 0] &+= UInt64(UInt32(clamping: count))
         self.update(stream, to: account)
+    }
+
+    /// A number that the file remembers; 0 if there is none.
+    func note(_ name: String) throws -> Int64 {
+        try self.database.number("SELECT value FROM notes WHERE name = '\(name)'")
+    }
+
+    func note(_ name: String, _ value: Int64) throws {
+        try self.database.execute(sql: "REPLACE INTO notes VALUES ('\(name)', \(value))")
     }
 
     /// Changes or removes an account, with the next commit.

@@ -12,7 +12,8 @@ package struct EventReader {
     /// Reads a page.
     package static func read(
         _ request: LocalEventsRequest,
-        in folder: String
+        in folder: String,
+        tallies: OpenTallies
     ) throws -> LocalEventsResponse {
         var reader = Self(
             database: try Database(eventsIn: folder),
@@ -36,9 +37,25 @@ package struct EventReader {
             )
             reader.response.next = last?.position.description ?? ""
         case .arrivals: try reader.readArrivals()
+        case .members where request.outcomes != nil:
+            try tallies.advance(
+                request,
+                in: reader.database,
+                visible: try reader.visible,
+                &reader.response
+            )
         case .members, .outcomes: try reader.readUnits()
         }
         return reader.response
+    }
+
+    /// The rows whose report is committed.
+    private var visible: String {
+        get throws {
+            try self.database.number("SELECT count(*) FROM pending") == 0
+                ? "1"
+                : "(seq <= \(try self.database.lastSettledRow()) OR NOT EXISTS (SELECT 1 FROM pending WHERE seq BETWEEN first AND last))"
+        }
     }
 
     private var limit: Int { min(max(1, Int(self.request.limit)), EventLimits.pageRowsMax) }
@@ -54,7 +71,7 @@ package struct EventReader {
         let selection = self.request.selection.narrowed(to: position, isNewestFirst: isNewestFirst)
         return """
             SELECT \(columns) FROM feature_usage WHERE \(SQLDialect.sqlite.condition(selection)) AND \(condition)
-            AND (seq <= \(try self.database.lastSettledRow()) OR NOT EXISTS (SELECT 1 FROM pending WHERE seq BETWEEN first AND last))
+            AND \(try self.visible)
             """
                 + SQLDialect.sqlite.page(
                     after: position,

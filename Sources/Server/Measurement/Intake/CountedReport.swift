@@ -100,7 +100,7 @@ package struct CountedReport: Sendable {
     ///
     /// - Returns: `nil` if there are none; otherwise also the change that takes them back.
     package mutating func stage() -> (change: EventChange, undo: EventChange)? {
-        let rows = self.events.flatMap(\.rows) + self.rows
+        let rows = self.events.isEmpty ? self.rows : self.events.flatMap(\.rows) + self.rows
         guard let stream = self.stream, !rows.isEmpty else { return nil }
         self.ticket = UInt64.random(in: 1...(.max))
         let id = self.id ?? self.ticket
@@ -121,9 +121,13 @@ package struct CountedReport: Sendable {
                 rows[rows.count - event.rows.count].event.total = event.total
             }
         }
+        let ticket =
+            self.ticket == 0
+            ? nil : EventTicket(number: self.ticket, mark: nil, table: self.batchTable)
         return settlement
             + (rows.isEmpty && self.lostRows == 0
-                ? [] : [.append(stream, rows, lost: self.lostRows)])
+                ? []
+                : [.append(stream, rows, lost: self.lostRows, ticket: rows.isEmpty ? nil : ticket)])
     }
 
     /// Counts all events as lost because of an overload, and removes them.

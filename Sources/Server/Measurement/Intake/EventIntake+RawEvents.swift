@@ -13,11 +13,14 @@ extension EventIntake {
     mutating func keepEvents(of report: UsageReport) {
         guard self.report.stream != nil, !self.isPublic else { return }
         self.report.lostRows = report.eventsDropped
+        var rows = exchange(&self.report.rows, with: [])
+        rows.reserveCapacity(rows.count + report.events.count)
+        let hasHoldouts = !self.holdouts.isEmpty
         for var event in report.events where event.count > 0 {
             event.time = self.bounded(event.time) ?? self.now
-            let rows = self.rows(of: event, in: self.flag(FlagKey(event.flag)))
-            self.report.rows += rows
+            self.add(event, in: hasHoldouts ? self.flag(FlagKey(event.flag)) : nil, to: &rows)
         }
+        self.report.rows = rows
     }
 
     /// Takes an event that is no usage.
@@ -59,15 +62,19 @@ extension EventIntake {
         raw.metadata = event.metadata
         raw.revision = flag?.flag.revision ?? .zero
         if let observation, observation.isExposure { raw.phase = observation.phase.id }
-        return self.rows(of: raw, in: flag)
+        var rows: [EventRow] = []
+        self.add(raw, in: flag, to: &rows)
+        return rows
     }
 
-    private mutating func rows(of event: RawEvent, in flag: CompiledFlag?) -> [EventRow] {
+    private mutating func add(_ event: RawEvent, in flag: CompiledFlag?, to rows: inout [EventRow])
+    {
         guard let oldest = self.report.stream?.oldest(at: self.now), event.time >= oldest else {
             self.report.receipt.expired &+= event.count
-            return []
+            return
         }
-        var rows = [EventRow(event)]
+        let first = rows.count
+        rows.append(EventRow(event))
         // SDKs report no evaluations of prerequisites.
         let gates =
             event.name == BuiltInEvent.evaluation.rawValue
@@ -93,7 +100,6 @@ extension EventIntake {
             side.variation = self.view.evaluate(gate.flag, context, now: event.time).variation ?? ""
             rows.append(EventRow(side))
         }
-        for row in rows { self.report.rowBytes += row.size }
-        return rows
+        for index in first..<rows.count { self.report.rowBytes += rows[index].size }
     }
 }

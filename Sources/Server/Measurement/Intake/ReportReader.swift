@@ -42,14 +42,15 @@ private struct ReportReader {
         _ store: FlagStore,
         now: Timestamp
     ) throws(FlagsError) -> UsageReport {
-        let head = try DocumentReader(opening: try Self.parse(json), "the report")
+        let (document, rows) = try Self.parse(json)
+        let head = try DocumentReader(opening: document, "the report")
         let id = try head.text("id", default: "")
         try Self.check(id.utf8.count, MeasurementLimits.reportIDBytesMax, of: "bytes of id")
         let usage = try head.values("usage")
         let users = try head.values("users")
         let observations = try head.values("observations")
-        let events = try head.values("events")
-        let rowCount = usage.count + users.count + observations.count + events.count
+        _ = try head.values("events")
+        let rowCount = usage.count + users.count + observations.count + rows.count
         try Self.check(rowCount, MeasurementLimits.reportRowsMax, of: "rows")
         var reader = Self(
             report: UsageReport(
@@ -79,13 +80,8 @@ private struct ReportReader {
         try Self.check(reader.keyCount, MeasurementLimits.reportKeysMax, of: "keys")
         for row in observations { reader.add(observation: row) }
         reader.report.eventsDropped = try head.whole("events_dropped", default: 0)
-        for row in events {
-            if let event = reader.event(row) {
-                reader.report.events.append(event)
-            } else {
-                reader.report.eventsDropped &+= 1
-            }
-        }
+        reader.report.eventsDropped &+= UInt64(rows.count - rows.events.count)
+        reader.report.events = rows.take(startingAt: reader.report.start)
         return reader.finish()
     }
 
@@ -94,10 +90,14 @@ private struct ReportReader {
         self.phases = phases
     }
 
-    private static func parse(_ json: [UInt8]) throws(FlagsError) -> Value {
-        let bounds = JSONReader.Bounds(bytesMax: MeasurementLimits.reportBytesMax)
-        if let document = try? JSONReader.context(json, within: bounds) { return document }
-        return try JSONReader.context(json.withValidUnicode, within: bounds)
+    private static func parse(_ json: [UInt8]) throws(FlagsError) -> (Value, ReportedEvents) {
+        func parse(_ json: [UInt8]) throws(FlagsError) -> (Value, ReportedEvents) {
+            let rows = ReportedEvents()
+            let bounds = JSONReader.Bounds(bytesMax: MeasurementLimits.reportBytesMax)
+            return (try JSONReader.context(json, within: bounds, rowsOf: "events", rows.add), rows)
+        }
+        if let parsed = try? parse(json) { return parsed }
+        return try parse(json.withValidUnicode)
     }
 
     private static func check(_ count: Int, _ limit: Int, of name: String) throws(FlagsError) {
@@ -150,52 +150,6 @@ private struct ReportReader {
         for case .string(let key) in keys where key.isUnit {
             _ = self.users[use, default: HyperLogLog()].insert(key)
         }
-    }
-
-    // MARK: Raw events
-
-    /// One pass over the members, because a report has thousands of these rows; `nil` if the row is unusable.
-    private func event(_ value: Value) -> RawEvent? {
-        guard case .object(let fields) = value else { return nil }
-        var event = RawEvent(
-            "",
-            EventTotal(count: 1),
-            at: self.report.start,
-            of: EvaluationContext(targetingKey: "")
-        )
-        for field in fields {
-            switch (field.name, field.value) {
-            case (_, .null): continue
-            case ("metadata", let metadata): event.metadata = metadata
-            case (let name, .string(let text)):
-                switch name {
-                case "name": event.name = text
-                case "flag": event.flag = text
-                case "variant": event.variation = text
-                case "user": event.user = text
-                case "company": event.company = text
-                case "plan": event.plan = text
-                case "role": event.role = text
-                case "region": event.region = text
-                case "time", "count", "sum", "revision", "phase": return nil
-                default: continue
-                }
-            case (let name, .number(let number)):
-                switch (name, UInt64(exactly: number)) {
-                case ("sum", _): event.value = number / Double(EventTotal.scale)
-                case ("time", let whole?):
-                    event.time = Timestamp(milliseconds: Int64(clamping: whole))
-                case ("count", let whole?): event.count = whole
-                case ("revision", let whole?): event.revision = Revision(whole)
-                case ("phase", let whole?): event.phase = Revision(whole)
-                case ("time", _), ("count", _), ("revision", _), ("phase", _), ("user", _):
-                    return nil
-                default: continue
-                }
-            default: continue
-            }
-        }
-        return event.name.isEmpty ? nil : event
     }
 
     // MARK: Observations

@@ -112,17 +112,23 @@ extension UsageCounter {
         guard var counted = EventIntake.read(report, from: caller, store, now: now) else {
             throw .noEnvironment(report.environment)
         }
+        guard counted.rowBytes == 0 || !self.keeper.isLeaving else { throw .nodeIsLeaving }
         counted.completion = completion
         if let completion, let (change, undo) = counted.stage() {
             // The sender relies on the answer, so the raw events reach the disk before the log.
             let keeper = self.keeper
             guard keeper.hasRoom else { throw .tooManyEvents }
-            counted.completion = { result in keeper.afterWrites { completion(result) } }
+            counted.completion = { [ticket = counted.ticket] result in
+                keeper.afterWrites {
+                    let dropped = keeper.takeDropped(of: ticket)
+                    completion(result.map { $0.adding(notKept: dropped) })
+                }
+            }
             keeper.submit([change])
             keeper.afterWrites { [counted] in
                 guard !self.queue(for: counted).add(counted) else { return }
                 keeper.submit([undo])
-                completion(.failure(.tooManyEvents))
+                counted.completion?(.failure(.tooManyEvents))
             }
         } else if !self.queue(for: counted).add(counted) {
             throw .tooManyEvents
@@ -134,7 +140,22 @@ extension UsageCounter {
     }
 }
 
+extension UsageReceipt {
+    fileprivate func adding(notKept count: UInt64) -> UsageReceipt {
+        var receipt = self
+        receipt.dropped = self.dropped.addingCapped(count)
+        receipt.uncounted.add(count, .notKept)
+        return receipt
+    }
+}
+
 extension Status {
+    fileprivate static let nodeIsLeaving = Status(
+        code: .unavailable,
+        message: "this node is being removed, so the report was not counted: send it to another",
+        detail: ErrorDetail(reason: .overloaded, retryAfterMilliseconds: 1_000)
+    )
+
     package static let tooManyEvents = Status(
         code: .unavailable,
         message: "too many events wait on this node, so the report was not counted: send it again",

@@ -25,7 +25,7 @@ extension BreakdownRequest {
                 query.dimension = self.by
                 for metric in metrics {
                     query.metric = metric
-                    let groups = try await search.groups(of: query)
+                    let groups = try await search.values(of: query)
                     let (larger, found) = try await source.compute { [breakdown] in
                         var larger = breakdown
                         larger.add(metric, groups)
@@ -51,6 +51,7 @@ extension BreakdownRequest {
         guard [!self.flag.isEmpty, hasExperiment, !self.holdout.isEmpty].count(where: \.self) <= 1,
             !hasExperiment || self.from.milliseconds == 0 && self.to.milliseconds == 0
         else { throw .invalid(.conflictingBreakdown) }
+        guard hasExperiment || self.step == 0 else { throw .invalid(.stepWithoutRelease) }
         guard !hasExperiment else {
             guard
                 let experiment = store.experiment(
@@ -64,7 +65,7 @@ extension BreakdownRequest {
                     message: .noExperimentToBreakDown(self.experiment, self.environment)
                 )
             }
-            return try Cohort(experiment, in: stream, now: context.now)
+            return try Cohort(experiment, step: self.step, in: stream, now: context.now)
         }
         let selection = try stream.selection(from: self.from, to: self.to, now: context.now)
         let key = FlagKey(self.flag + self.holdout)

@@ -28,17 +28,21 @@ struct Cohort: Sendable {
     }
 
     /// The problems that the groups of a metric show.
-    func warnings(about groups: [UnitGroup: Int], of metric: FlagMetric) -> [Phrase] {
+    func warnings(about groups: CohortValues, of metric: FlagMetric) -> [Phrase] {
         guard !groups.isEmpty else { return [self.isHoldout ? .noHoldoutEvents : .noCohortEvents] }
-        let isSilent = groups.keys.allSatisfy { $0.first == EventTotal() }
+        let isSilent = groups.values.allSatisfy {
+            $0.sums.nonzeroUnits == 0 && (metric.aggregation != .mean || $0.sums.unitsWithY == 0)
+        }
         var warnings: [Phrase] = isSilent ? [.noMetricEvents(metric.event)] : []
         if let end = self.endedAt { warnings.append(.holdoutEnded(end.rfc3339)) }
         guard let plan = self.plan else { return warnings }
-        let sizes = groups.reduce(into: [String: Int]()) {
-            $0[$1.key.variation, default: 0] += $1.value
-        }
+        let sizes = groups.units(by: \.variation)
         if let mixed = sizes[UnitGroup.mixed] { warnings.append(.mixedUnits(mixed)) }
-        if plan.variations[0].weight > 0, plan.hasBrokenSplit(sizes) {
+        // A release of version 0.3 has not recorded the shares of further variations.
+        let isPlanned = Set(sizes.keys).isSubset(
+            of: plan.variations.map(\.variation) + [UnitGroup.mixed]
+        )
+        if isPlanned, plan.variations[0].weight > 0, plan.hasBrokenSplit(sizes) {
             warnings.append(.brokenCohortSplit)
         }
         return warnings
@@ -54,8 +58,14 @@ extension Cohort {
         self.query.candidates.flags = [flag.rawValue, ""]
     }
 
-    /// The units of an experiment's current or last phase.
-    init(_ experiment: Experiment, in stream: KeptStream, now: Timestamp) throws(Status) {
+    /// The units of an experiment's current or last phase, or with a `step` those of that step of a release.
+    init(
+        _ whole: Experiment,
+        step: UInt32 = 0,
+        in stream: KeptStream,
+        now: Timestamp
+    ) throws(Status) {
+        let experiment = try whole.limited(to: step)
         let plan = experiment.plan
         guard plan.bandit == nil else { throw .invalid(.banditBreakdown) }
         // The clocks of SDKs can be behind.
@@ -70,6 +80,9 @@ extension Cohort {
         let kept = max(stream.since, stream.oldest(at: now))
         if kept > experiment.phaseStartedAt {
             self.warnings.append(.eventsBeginLater(kept.rfc3339))
+        }
+        if plan.variations[0].weight == 0, whole.steps.count > 1 {
+            self.warnings.append(.stepWithoutControl)
         }
         if plan.serversOnly { self.warnings.append(.breakdownHasClients) }
         if experiment.isRunning, plan.hasWindow { self.warnings.append(.openWindows) }
@@ -102,5 +115,23 @@ extension Cohort {
             throw .invalid(.unitNotKept(unit))
         }
         return unit == "company"
+    }
+}
+
+extension Experiment {
+    /// The release as if it had ended with a step, with an arm for each variation; 0 stands for its last step.
+    fileprivate func limited(to step: UInt32) throws(Status) -> Experiment {
+        guard let measured = self.steps.last(where: { step == 0 || $0.step == step }) else {
+            guard step > 0 else { return self }
+            let known = self.steps.map { "\($0.step)" }.joined(separator: ", ")
+            throw .invalid(known.isEmpty ? .stepWithoutRelease : .stepNotMeasured(step, known))
+        }
+        var part = self
+
+        (part.phase, part.phaseStartedAt, part.plan.variations) = (
+            measured.phase, measured.startedAt, measured.variations
+        )
+        part.stoppedAt = measured.endedAt ?? self.stoppedAt
+        return part
     }
 }

@@ -3,6 +3,8 @@ internal import BanderaWire
 internal import Events
 internal import FlagStore
 internal import Flags
+internal import PeerProtocol
+internal import Replica
 internal import Service
 
 extension EraseEventsRequest {
@@ -10,7 +12,9 @@ extension EraseEventsRequest {
         in context: ServiceContext,
         _ events: EventService
     ) async throws(Status) -> WriteResponse {
-        guard (1...EventLimits.erasedUsersMax).contains(self.users.count), !self.users.contains("")
+        let named = self.users + self.companies
+        guard !named.isEmpty, !named.contains(""),
+            max(self.users.count, self.companies.count) <= EventLimits.erasedUsersMax
         else {
             throw .invalid(.erasedUsersOutOfRange(EventLimits.erasedUsersMax))
         }
@@ -24,9 +28,11 @@ extension EraseEventsRequest {
         }
         let store = context.store
         let now = context.now
-        let streams = store.environments(of: self.organization).compactMap {
-            store.keptStream(in: $0.id)
+        // Nodes of earlier releases would keep the events of companies.
+        guard self.companies.isEmpty || store.cluster.format >= FormatLevel.fourth else {
+            throw .formatTooLow
         }
+        let streams = store.keptStreams(of: self.organization)
         // An erasure is needed for as long as a node that was down can return with such events.
         let spent = store.resources(EventKind.erasure, of: self.organization).lazy.filter {
             resource in
@@ -36,11 +42,14 @@ extension EraseEventsRequest {
         // One row of the history stands for all environments.
         let summary = Value.document([
             "users": .number(Double(self.users.count)), "until": .string(now.rfc3339),
+            "companies": self.companies.isEmpty ? .null : .number(Double(self.companies.count)),
         ])
         let record = Resource(kind: EventKind.erasure, name: self.organization, content: summary)
         var edits = [ResourceEdit(resource: record, isUnconditional: true)]
         edits += spent.map { ResourceEdit(resource: $0, isRemoval: true, isUnconditional: true) }
-        edits += streams.map { ResourceEdit(resource: $0.erasure(of: self.users, now: now)) }
+        edits += streams.map {
+            ResourceEdit(resource: $0.erasure(of: self.users, companies: self.companies, now: now))
+        }
         return try await context.write(
             ResourceChange(edits, of: self.organization, needing: .manageTenancy),
             reason: self.reason,
@@ -64,8 +73,11 @@ extension EraseEventsRequest {
         let (findings, sink) = AsyncStream.makeStream(of: Finding.self)
         let runtime = source.host.runtime
         let search = runtime.spawn {
-            for user in self.users where !Task.isCancelled {
-                sink.yield(await Self.find(user, in: streams, source, at: revision, now: now))
+            let subjects =
+                self.users.map { (user: $0, company: "") }
+                + self.companies.map { (user: "", company: $0) }
+            for subject in subjects where !Task.isCancelled {
+                sink.yield(await Self.find(subject, in: streams, source, at: revision, now: now))
             }
             sink.finish()
         }
@@ -75,11 +87,29 @@ extension EraseEventsRequest {
         }
         defer { for task in [search, timer] { task.cancel() } }
         let found = await findings.reduce(into: [Finding]()) { $0.append($1) }
-        let places = found.indices.filter { found[$0] == .absent }.map { "\($0 + 1)" }.joined(
+        let absent = found.indices.filter { found[$0] == .absent }
+        let places = absent.filter { $0 < self.users.count }.map { "\($0 + 1)" }.joined(
             separator: ", "
         )
-        return (places.isEmpty ? [] : [.erasedUsersWithoutEvents(places, self.users.count)])
-            + (found.contains(.unreachable) ? [.erasurePending] : [])
+        let companies = absent.filter { $0 >= self.users.count }.map {
+            TextRules.quoted(self.companies[$0 - self.users.count])
+        }
+        let incidents = streams.flatMap { source.incidents(of: $0, since: $0.since) }
+        var warnings: [Phrase] =
+            places.isEmpty ? [] : [.erasedUsersWithoutEvents(places, self.users.count)]
+        if !companies.isEmpty {
+            warnings.append(.erasedCompaniesWithoutEvents(companies.joined(separator: ", ")))
+        }
+        if found.contains(.unreachable) { warnings.append(.erasurePending) }
+        if incidents.contains(where: { $0.cause == EventIncident.Cause.engineChanged.rawValue }) {
+            warnings.append(.formerEngineKeepsEvents)
+        }
+        if source.members.contains(where: {
+            $0.vitals?.activity?.events?.engineWarning == EngineWarning.unknownEvents.rawValue
+        }) {
+            warnings.append(.erasesForgottenEvents)
+        }
+        return warnings
     }
 
     private enum Finding {
@@ -89,7 +119,7 @@ extension EraseEventsRequest {
     }
 
     private static func find(
-        _ user: String,
+        _ subject: (user: String, company: String),
         in streams: [KeptStream],
         _ source: EventSource,
         at revision: Revision,
@@ -100,7 +130,8 @@ extension EraseEventsRequest {
             guard var selection = try? stream.selection(from: open, to: open, now: now) else {
                 return .possible
             }
-            selection.user = stream.stored(named: user)
+            selection.user = stream.stored(named: subject.user)
+            selection.company = subject.company.storable
             var search = EventSearch(source, of: stream, at: revision)
             let page = try? await search.page(
                 LocalEventsRequest(selection: selection, reading: .newest, limit: 1)

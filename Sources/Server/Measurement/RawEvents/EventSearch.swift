@@ -10,15 +10,16 @@ internal import Synchronization
 /// Asks the nodes or the engine about one stream, and notes the events that the answers lack.
 struct EventSearch {
     private let source: EventSource
-    private let stream: UInt64
+    private let stream: KeptStream
     /// The nodes must know all erasures up to it.
     private let revision: Revision
+    private var incidents: [EventIncident] = []
     private var silent: [UInt64: String] = [:]
     private var counts: [UInt64: (lost: UInt64, undelivered: UInt64)] = [:]
 
     init(_ source: EventSource, of stream: KeptStream, at revision: Revision) {
         self.source = source
-        self.stream = stream.id
+        self.stream = stream
         self.revision = revision
     }
 
@@ -28,7 +29,8 @@ struct EventSearch {
                 SilentNode(node: $0, problem: $1)
             },
             lost: self.counts.values.reduce(0) { $0 &+ $1.lost },
-            undelivered: self.counts.values.reduce(0) { $0 &+ $1.undelivered }
+            undelivered: self.counts.values.reduce(0) { $0 &+ $1.undelivered },
+            incidents: self.incidents
         )
     }
 
@@ -36,13 +38,14 @@ struct EventSearch {
     mutating func page(
         _ request: LocalEventsRequest
     ) async throws(Status) -> (events: [RawEvent], hasMore: Bool) {
+        self.incidents = self.source.incidents(of: self.stream, since: request.selection.from)
         let pages: [LocalEventsResponse]
         if self.source.storage == .sqlite {
             pages = Array(try await self.readAll { _ in request }.values)
         } else {
             try await self.countBacklog(of: request.selection)
             pages = [
-                try await self.source.ask(about: self.stream) {
+                try await self.source.ask(about: self.stream.id) {
                     engine,
                     erasures throws(EventError) in try engine.read(request, without: erasures)
                 }
@@ -98,51 +101,57 @@ struct EventSearch {
         return events.map { ($0.position, $0) }.sorted { $0.0 < $1.0 }.map(\.1)
     }
 
-    /// The number of units in each group of a cohort.
-    mutating func groups(of query: CohortQuery) async throws(Status) -> [UnitGroup: Int] {
+    /// The values of a metric in a cohort.
+    mutating func values(of query: CohortQuery) async throws(Status) -> CohortValues {
+        self.incidents = self.source.incidents(of: self.stream, since: query.members.from)
         guard self.source.storage == .sqlite else {
             try await self.countBacklog(of: query.members)
-            return try await self.source.ask(about: self.stream) {
+            return try await self.source.ask(about: self.stream.id) {
                 engine,
-                erasures throws(EventError) in
-                try engine.groups(of: query, without: erasures)
+                erased throws(EventError) in try engine.values(of: query, without: erased)
             }
         }
         let join = SharedJoin(query)
-        try await self.scan(.members, query.members, of: query) { page in
-            join.state.withLock {
-                $0.add(members: page)
-                return $0.unitCount <= EventLimits.joinedUnitsMax
+        var request = LocalEventsRequest(
+            selection: query.members,
+            reading: .members,
+            isByCompany: query.isByCompany,
+            dimension: query.dimension,
+            outcomes: query.tallied
+        )
+        let untallied = try await self.scan(request, at: self.source.nodes, into: join) {
+            $0.add(members: $1)
+        }
+        (request.selection, request.outcomes) = (query.candidates, nil)
+        // Only here is it known when the window of a unit begins.
+        for (position, name) in query.events.enumerated() where !name.isEmpty {
+            request.selection.names = [name]
+            let nodes = query.tallied.names[position].isEmpty ? self.source.nodes : untallied
+            _ = try await self.scan(request, at: nodes, into: join) {
+                $0.add(outcomes: $1, of: position)
             }
         }
-        try await self.scan(.outcomes, query.outcomes, of: query) { page in
-            join.state.withLock { $0.add(outcomes: page) }
-            return true
-        }
-        return try await self.source.compute { join.state.withLock { $0.groups } }
+        return try await self.source.compute { join.state.withLock { $0.finish() } }
     }
 
-    /// Hands all pages of all nodes to `add`, which tells whether it has room for more.
+    /// Adds all pages of some nodes to a join, and returns the nodes that have sent single events.
     private mutating func scan(
-        _ reading: EventReading,
-        _ selection: EventSelection,
-        of query: CohortQuery,
-        _ add: @escaping @Sendable (LocalEventsResponse) -> Bool
-    ) async throws(Status) {
-        var positions = Dictionary(self.source.nodes.map { ($0, "") }) { first, _ in first }
-        while !positions.isEmpty {
-            let pages = try await self.readAll { [positions] node in
-                positions[node].map {
-                    LocalEventsRequest(
-                        selection: selection,
-                        reading: reading,
-                        after: $0,
-                        isByCompany: query.isByCompany,
-                        dimension: query.dimension
-                    )
+        _ request: LocalEventsRequest,
+        at nodes: [UInt64],
+        into join: SharedJoin,
+        _ add: @escaping @Sendable (inout CohortJoin, LocalEventsResponse) -> Void
+    ) async throws(Status) -> [UInt64] {
+        var requests = Dictionary(nodes.map { ($0, request) }) { $1 }
+        var untallied: Set<UInt64> = []
+        while !requests.isEmpty {
+            let pages = try await self.readAll { [requests] in requests[$0] }
+            let isFull = try await self.source.compute {
+                join.state.withLock { join in
+                    for page in pages.values { add(&join, page) }
+                    return join.isFull
                 }
             }
-            guard try await self.source.compute({ pages.values.allSatisfy(add) }) else {
+            guard !isFull else {
                 throw Status(
                     Refusal(
                         code: .limitExceeded,
@@ -150,8 +159,14 @@ struct EventSearch {
                     )
                 )
             }
-            positions = pages.compactMapValues { $0.next.isEmpty ? nil : $0.next }
+            untallied.formUnion(pages.filter { !$1.isTallied }.keys)
+            requests = pages.compactMapValues { page in
+                var next = request
+                next.after = page.next
+                return page.next.isEmpty ? nil : next
+            }
         }
+        return Array(untallied)
     }
 
     private mutating func countBacklog(of selection: EventSelection) async throws(Status) {

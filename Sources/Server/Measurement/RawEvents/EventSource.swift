@@ -22,6 +22,13 @@ struct EventSource: Sendable {
     /// Where this node stores events.
     var storage: SQLDialect { self.events.storage }
 
+    /// The incidents that can have cost events of a stream from a time on, with those that the leader has yet to record.
+    func incidents(of stream: KeptStream, since start: Timestamp) -> [EventIncident] {
+        var custody = EventCustody(in: self.store)
+        custody.keep(self.nodes, now: self.host.now)
+        return custody.incidents(since: max(start, stream.since))
+    }
+
     /// Reads from a node's disk.
     func read(
         _ request: LocalEventsRequest,
@@ -29,13 +36,17 @@ struct EventSource: Sendable {
     ) async throws(Status) -> LocalEventsResponse {
         guard !Task.isCancelled else { throw Status(code: .cancelled) }
         guard id != self.host.node.id else {
-            return try await self.events.read(request, following: self.store)
+            return try await self.events.read(request, following: self.store, on: self.host)
         }
         let silence = Status(code: .unavailable, message: "it cannot be reached")
         guard let view = self.members.first(where: { $0.member.id.rawValue == id }),
             view.isReachable
         else { throw silence }
-        let (end, answering) = await self.events.askPeer(request, view.member)
+        let (end, answering) = await self.events.askPeer(
+            .localEvents,
+            request.encode(),
+            view.member
+        )
         // Behind a load balancer, another node could answer, and its events would count twice.
         if end.status.code == .ok, answering == id,
             let page = try? LocalEventsResponse.decode(end.body)
@@ -57,18 +68,24 @@ struct EventSource: Sendable {
     /// Asks the engine, given the erasures of a stream that it may not have finished.
     func ask<Found: Sendable>(
         about stream: UInt64,
-        _ query: @escaping @Sendable (any EventEngine, [Erasure]) throws(EventError) -> Found
+        _ query: @escaping @Sendable (any EventEngine, ErasedEvents) throws(EventError) -> Found
     ) async throws(Status) -> Found {
         let keeper = self.events.keeper
-        let now = self.host.now
+
         guard let engine = keeper.settings.engine, !Task.isCancelled else {
             throw Status(code: .cancelled)
         }
         do throws(EventError) {
-            let erasures = try await keeper.withFile(following: self.store) { _, policies in
-                policies.recentErasures(of: stream, now: now)
+            // Without its file, the node does not know which erasures are done.
+            let known = try? await keeper.withFile(following: self.store) {
+                $0.hidden(in: stream, $1)
             }
-            return try await self.events.queries.attempt { try query(engine, erasures ?? []) }
+            return try await self.events.queries.attempt {
+                try query(
+                    engine,
+                    try known?.get() ?? EventPolicies(self.store).hidden(in: stream, after: 0)
+                )
+            }
         } catch {
             guard !Task.isCancelled else { throw Status(code: .cancelled) }
             self.host.node.logger.warning(

@@ -22,15 +22,17 @@ extension Experiment {
         var query = try Cohort(self, in: stream, now: now).query
         query.metric = goal
         var search = EventSearch(source, of: stream, at: revision)
-        let all = try await search.groups(of: query)
+        let all = try await search.values(of: query)
+        // A lost node takes only its last seconds with it, from all arms alike.
         guard
-            all.values.reduce(0, +) > replicated.quality.units
+            search.gaps.incidents.allSatisfy({ $0.cause == EventIncident.Cause.nodeLost.rawValue }),
+            all.units > replicated.quality.units
                 + replicated.quality.multipleExposures
         else { return nil }
         // A decision rests only on units whose window has ended.
         query.joinedBefore = (self.stoppedAt ?? now).advanced(by: -self.plan.windowMilliseconds)
         let closed =
-            query.joinedBefore > self.phaseStartedAt ? try await search.groups(of: query) : [:]
+            query.joinedBefore > self.phaseStartedAt ? try await search.values(of: query) : [:]
         return try await source.compute {
             self.reanalyzed(replicated, all: all, closed: closed, now: now)
         }

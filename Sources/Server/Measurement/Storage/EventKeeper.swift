@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 package import Events
 internal import FlagStore
 package import Flags
@@ -23,15 +24,25 @@ package final class EventKeeper: Sendable {
         var policies = EventPolicies()
         /// Until a restart, since nobody could read or erase what is added.
         var isDamaged = false
+        /// By stream, the lost events that the file could not count yet.
+        var uncounted: [UInt64: (stream: KeptStream, lost: UInt64)] = [:]
     }
+
+    /// How long a node goes on with a handover that nobody asks about.
+    private static let leaveTime = Duration.seconds(20)
 
     let settings: EventSettings
     let folder: String
     let metrics = Mutex(EventMetrics())
+    private let runtime: any Runtime
     private let now: @Sendable () -> Timestamp
     private let freeBytes: @Sendable () -> UInt64
     private let logger: Logger
     private let disk = Mutex(Disk())
+    /// The uptimes between which the node is being removed.
+    private let leaving = Mutex(Duration.zero..<Duration.zero)
+    /// By ticket, the events that are not on the disk, until their sender is told.
+    private let dropped = Mutex([UInt64: UInt64]())
     private let queuedBytes = Atomic(0)
     private let worker = Mutex<SerialWorker<Job>?>(nil)
 
@@ -46,6 +57,7 @@ package final class EventKeeper: Sendable {
     ) {
         self.settings = settings
         self.folder = folder
+        self.runtime = runtime
         self.logger = logger
         self.now = now
         self.freeBytes = freeBytes
@@ -55,22 +67,52 @@ package final class EventKeeper: Sendable {
 
     /// The state that the node tells the others.
     package var vitals: Vitals.Events {
-        self.metrics.withLock {
-            Vitals.Events(
-                storage: self.settings.storage.rawValue,
-                isFileFailing: $0.diskProblem != nil,
-                isEngineFailing: $0.engineProblem != nil
-            )
-        }
+        let metrics = self.metrics.withLock { $0 }
+        let warning =
+            metrics.engineProblem == nil
+            ? EngineWarning.allCases.first(where: metrics.warnings.values.flatMap(\.keys).contains)
+            : nil
+        return Vitals.Events(
+            storage: self.settings.storage.rawValue,
+            isFileFailing: metrics.diskProblem != nil,
+            isEngineFailing: metrics.engineProblem != nil,
+            engineWarning: warning?.rawValue ?? ""
+        )
     }
 
     /// Whether more events may wait for the disk.
     var hasRoom: Bool { self.queuedBytes.load(ordering: .relaxed) < EventLimits.queuedBytesMax }
 
+    /// Whether the disk can take more events.
+    var hasSpace: Bool { self.freeBytes() >= EventLimits.freeBytesMin }
+
+    /// Whether the node is being removed, and takes no reports with raw events.
+    var isLeaving: Bool { self.leaving.withLock { $0 }.contains(self.runtime.uptime) }
+
+    /// Whether it has been leaving for so long that the reports from before are on the disk.
+    var hasSettledForLeaving: Bool {
+        self.isLeaving
+            && self.runtime.uptime - self.leaving.withLock { $0.lowerBound } >= .seconds(1)
+    }
+
+    /// Starts or prolongs the handover.
+    func leave() {
+        let now = self.runtime.uptime
+        self.leaving.withLock {
+            $0 = ($0.contains(now) ? $0.lowerBound : now)..<now + Self.leaveTime
+        }
+    }
+
+    /// The events of a ticket that did not reach the disk; ask once, after its writes.
+    func takeDropped(of ticket: UInt64) -> UInt64 {
+        self.dropped.withLock { $0.removeValue(forKey: ticket) } ?? 0
+    }
+
     /// Queues changes; without room, their events count as lost.
     func submit(_ changes: [EventChange]) {
         guard !changes.isEmpty else { return }
-        let taken = self.hasRoom ? changes : changes.map(\.withoutRows)
+        // Reports with a ticket were admitted before, and their senders wait.
+        let taken = self.hasRoom ? changes : changes.map { $0.ticket == nil ? $0.withoutRows : $0 }
         let bytes = taken.reduce(0) { $0 + $1.size }
         self.queuedBytes.add(bytes, ordering: .relaxed)
         self.submit(.change(taken, bytes: bytes))
@@ -110,19 +152,33 @@ package final class EventKeeper: Sendable {
             changes += more
             self.queuedBytes.subtract(bytes, ordering: .relaxed)
         }
-        if !changes.isEmpty {
-            let hasRoom = self.freeBytes() >= EventLimits.freeBytesMin
-            let now = self.now()
-            let result = self.attempt(following: nil) { [changes] file, policies in
-                try file.apply(changes, policies, hasRoom: hasRoom, now: now)
-            }
-            if case .failure = result {
-                self.metrics.withLock {
-                    $0.losses[.disk, default: 0] &+= changes.reduce(0) { $0 &+ $1.eventCount }
+        if !changes.isEmpty { self.write(changes) }
+        for case .run(let job) in jobs { job() }
+    }
+
+    private func write(_ changes: [EventChange]) {
+        let (hasSpace, now) = (self.hasSpace, self.now())
+        let result = self.attempt(following: nil) { file, policies in
+            try file.apply(changes, policies, hasRoom: hasSpace, now: now)
+        }
+        var dropped = (try? result.get()) ?? [:]
+        if case .failure = result {
+            for case .append(let stream, let rows, let lost, let ticket) in changes {
+                if let ticket { dropped[ticket.number] = rows.eventCount }
+                self.metrics.withLock { $0.losses[.disk, default: 0] &+= rows.eventCount }
+                self.disk.withLock {
+                    $0.uncounted[stream.id, default: (stream, 0)].lost &+= lost &+ rows.eventCount
                 }
             }
         }
-        for case .run(let job) in jobs { job() }
+        self.dropped.withLock { [dropped] in $0.merge(dropped) { $1 } }
+    }
+
+    private func report(_ problem: String?) {
+        guard self.metrics.withLock({ exchange(&$0.diskProblem, with: problem) }) != problem,
+            let problem
+        else { return }
+        self.logger.error("cannot keep raw events", metadata: ["error": "\(problem)"])
     }
 
     /// Opens the file if it is needed; changes, which come without a store, always need it.
@@ -149,6 +205,16 @@ package final class EventKeeper: Sendable {
                     }
                 }
                 guard let file = disk.file else { return .success(nil) }
+                if !disk.uncounted.isEmpty {
+                    try file.apply(
+                        disk.uncounted.values.map { .append($0.stream, [], lost: $0.lost) },
+                        disk.policies,
+                        hasRoom: true,
+                        now: self.now()
+                    )
+                    // The metrics have them already.
+                    (disk.uncounted, file.losses) = ([:], [:])
+                }
                 let found = try use(file, disk.policies)
                 let losses = exchange(&file.losses, with: [:])
                 let bytes = file.bytes
@@ -157,21 +223,18 @@ package final class EventKeeper: Sendable {
                     $0.losses.merge(losses, uniquingKeysWith: &+)
                     $0.bytes = bytes
                     $0.backlog = backlog
-                    $0.diskProblem = nil
                 }
+                self.report(
+                    disk.policies.streams.isEmpty || self.hasSpace
+                        ? nil
+                        : "less than \(EventLimits.freeBytesMin >> 20) MiB of the disk is free"
+                )
                 return .success(found)
             } catch {
                 let error = EventError(wrapping: error)
                 disk.file = nil
                 disk.isDamaged = error == .damaged
-                if self.metrics.withLock({ exchange(&$0.diskProblem, with: error.message) })
-                    != error.message
-                {
-                    self.logger.error(
-                        "cannot keep raw events",
-                        metadata: ["error": "\(error.message)"]
-                    )
-                }
+                self.report(error.message)
                 return .failure(error)
             }
         }

@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import Events
 internal import Service
 
@@ -9,6 +10,8 @@ struct EventMetrics: Sendable {
     /// Why the file, or the engine, last failed; `nil` if it works.
     var diskProblem: String?
     var engineProblem: String?
+    /// The warnings of each part of the background work, with their details.
+    var warnings: [EventService.Duty: [EngineWarning: String]] = [:]
     /// When the engine last had all settled events of this node.
     var caughtUp = ContinuousClock.now
 

@@ -11,16 +11,20 @@ internal import Synchronization
 package final class EventService: Sendable {
     /// Sends a request to another node, and returns the response with the ID of the node that answered, or 0.
     package typealias PeerCall =
-        @Sendable (LocalEventsRequest, Member) async -> (end: End, node: UInt64)
+        @Sendable (ClientMethod, [UInt8], Member) async -> (end: End, node: UInt64)
 
     package let keeper: EventKeeper
     /// Read the file, and compute answers.
     let readers: any ThreadPool
-    /// Wait for the engine: one delivers, and the others query.
+    /// Wait for the engine: one delivers, one deletes, and the others query.
     let delivery: any ThreadPool
+    let deletion: any ThreadPool
     let queries: any ThreadPool
     /// The breakdowns that are running.
     let breakdowns = Atomic(0)
+    let tallies = OpenTallies()
+    /// Whether the engine may have streams again that had ended.
+    let needsSweep = Atomic(false)
     let askPeer: PeerCall
     let results = EngineResults()
     private let calls = ConcurrencyLimit(refusal: .tooManyEventQueries)
@@ -35,6 +39,7 @@ package final class EventService: Sendable {
         self.askPeer = askPeer
         self.readers = runtime.makePool(threads: 2)
         self.delivery = hasEngine ? runtime.makePool(threads: 1) : self.readers
+        self.deletion = hasEngine ? runtime.makePool(threads: 1) : self.readers
         self.queries = hasEngine ? runtime.makePool(threads: 4) : self.readers
     }
 
@@ -42,7 +47,7 @@ package final class EventService: Sendable {
 
     /// Finishes the writes, and waits for no query and no engine.
     package func stop() async {
-        for pool in [self.readers, self.delivery, self.queries] { pool.stop {} }
+        for pool in [self.readers, self.delivery, self.deletion, self.queries] { pool.stop {} }
         await self.keeper.stop()
     }
 
@@ -75,22 +80,53 @@ package final class EventService: Sendable {
     ) async throws(Status) -> LocalEventsResponse {
         try context.enter(self.peerCalls, for: "")
         context.encodeAnswer(on: self.readers)
-        return try await self.read(request, following: context.store)
+        return try await self.read(request, following: context.store, on: context.host)
+    }
+
+    /// The latest delivered rows that the engine no longer has.
+    func lostRows(
+        following store: FlagStore,
+        now: Timestamp,
+        on pool: any ThreadPool
+    ) async throws(EventError) -> [DeliveredRow] {
+        guard let engine = self.keeper.settings.engine else { return [] }
+        let rows = try await self.keeper.withFile(following: store) {
+            try $0.witnesses($1, now: now)
+        }
+        return try await pool.attempt { try engine.lacking(rows ?? []) }
     }
 
     /// Reads this node's file, with all earlier writes, and without the users that `store` erases.
     func read(
         _ request: LocalEventsRequest,
-        following store: FlagStore
+        following store: FlagStore,
+        on host: any FeatureHost
     ) async throws(Status) -> LocalEventsResponse {
         do throws(EventError) {
-            let exists: Void? = try await self.keeper.withFile(following: store) { file, policies in
+            let file = try await self.keeper.withFile(following: store) { file, policies in
                 try file.erase(in: request.selection.stream, policies)
+                return (origin: file.origin, heir: try file.heir)
             }
             var page = LocalEventsResponse()
-            if exists != nil {
+            if let file {
+                let holding = EventCustody.Holding(
+                    origin: file.origin,
+                    storage: self.storage.rawValue
+                )
+                guard EventCustody(in: store).losses(shownBy: holding, of: host.node.id).isEmpty
+                else { throw EventError("it has lost events") }
+                guard file.heir == nil, self.storage != .sqlite || !self.keeper.isLeaving else {
+                    throw EventError("it hands its events over to another node")
+                }
+                // A failure of the engine is the query's to report.
+                if request.reading == .gaps,
+                    (try? await self.lostRows(following: store, now: host.now, on: self.queries))?
+                        .isEmpty == false
+                {
+                    throw EventError("the engine lacks events that it has delivered")
+                }
                 page = try await self.readers.attempt {
-                    try EventReader.read(request, in: self.keeper.folder)
+                    try EventReader.read(request, in: self.keeper.folder, tallies: self.tallies)
                 }
             }
             page.storage = self.keeper.settings.storage.rawValue

@@ -148,14 +148,50 @@ extension Phrase {
             "{0} y no se puede deshacer: confírmalo con la opción discard (--discard en la línea de comandos)"
     )
     static let erasedUsersOutOfRange = Phrase(
-        en: "name 1 to {0} users, none of them empty",
-        es: "indica de 1 a {0} usuarios, ninguno vacío"
+        en: "name 1 to {0} users or companies, none of them empty",
+        es: "indica de 1 a {0} usuarios o empresas, ninguno vacío"
     )
     static let erasedUsersWithoutEvents = Phrase(
         en:
             "no events were found for the users at these places among the {1}: {0}; an ID must match exactly, and each is an argument or element of its own",
         es:
             "no se encontraron eventos de los usuarios en estas posiciones entre los {1}: {0}; el ID debe coincidir exactamente, y cada uno es un argumento o elemento aparte"
+    )
+    static let erasedCompaniesWithoutEvents = Phrase(
+        en: "no events were found for these companies: {0}; a name must match exactly",
+        es: "no se encontraron eventos de estas empresas: {0}; el nombre debe coincidir exactamente"
+    )
+    static let formerEngineKeepsEvents = Phrase(
+        en:
+            "an event engine that the nodes used before keeps its copies, unless an operator has dropped its tables or configured it again",
+        es:
+            "un motor de eventos que los nodos usaron antes conserva sus copias, salvo que un operador haya eliminado sus tablas o lo haya vuelto a configurar"
+    )
+    static let erasesForgottenEvents = Phrase(
+        en:
+            "this also deletes any events of the organization that have been unreadable since the cluster was restored, whoever their users are",
+        es:
+            "esto también elimina los eventos de la organización que no se puedan leer desde que se restauró el clúster, sean de quien sean"
+    )
+    static let handsOverEvents = Phrase(
+        en:
+            "node {0} is still handing over its raw events: repeat the request, as --wait 10m does; to remove it without them, stop it first",
+        es:
+            "el nodo {0} todavía está entregando sus eventos sin agregar: repite la solicitud, como hace --wait 10m; para quitarlo sin ellos, detenlo primero"
+    )
+    static let stepWithoutRelease = Phrase(
+        en:
+            "a step needs the experiment of a release with guardrails that ran with version 0.4 or later",
+        es:
+            "un paso requiere el experimento de un lanzamiento con guardrails ejecutado con la versión 0.4 o posterior"
+    )
+    static let stepNotMeasured = Phrase(
+        en: "the release has not measured step {0}: choose among {1}",
+        es: "el lanzamiento no ha medido el paso {0}: elige entre {1}"
+    )
+    static let stepWithoutControl = Phrase(
+        en: "this step has no control group: choose an earlier step to compare",
+        es: "este paso no tiene grupo de control: elige un paso anterior para comparar"
     )
     static let holdoutEnded = Phrase(
         en: "the holdout has ended, so the comparison stops at its last change, {0}",
@@ -201,7 +237,8 @@ extension Phrase {
         let entries: [Phrase] = [
             .noCohortEvents, .noMetricEvents, .mixedUnits, .brokenCohortSplit, .eventsBeginLater,
             .breakdownHasClients, .openWindows, .holdoutEnded, .noHoldoutEvents,
-            .erasedUsersWithoutEvents, .erasurePending,
+            .erasedUsersWithoutEvents, .erasurePending, .erasedCompaniesWithoutEvents,
+            .formerEngineKeepsEvents, .erasesForgottenEvents, .stepWithoutControl,
         ]
         return Phrase(stored: english, among: entries)
     }

@@ -35,7 +35,8 @@ extension Caller {
     package func read(by call: MethodCall, at format: UInt32) -> CallCount? {
         guard self.authority.role.isHuman, format >= FormatLevel.epochs else { return nil }
         switch call {
-        case .reportUsage, .localEvents, .exchangeRosters, .forwardAcknowledgement, .transfer:
+        case .reportUsage, .localEvents, .handOverEvents, .exchangeRosters, .forwardAcknowledgement,
+            .transfer:
             return nil
         case .apply(let request) where request.comparesOnly: break
         // Programs call these all the time, and they show nothing that is stored.

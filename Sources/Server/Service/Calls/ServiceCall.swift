@@ -73,6 +73,8 @@ package struct PackedAnswer: Sendable {
     package var tag = ""
     /// The parameter by which the next portion of a list is asked for; `nil` when there is none.
     package var next: (name: String, value: String)?
+    /// What a file of events can lack, as JSON; empty if nothing.
+    package var gaps = ""
     /// The media type of the body in HTTP.
     package var type = "application/json"
     /// Whether it repeats the answer to an earlier request with the same idempotency key.

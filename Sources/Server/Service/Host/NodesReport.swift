@@ -71,7 +71,8 @@ extension NodesReport {
                 NodeEvents(
                     storage: $0.storage,
                     isFileFailing: $0.isFileFailing,
-                    isEngineFailing: $0.isEngineFailing
+                    isEngineFailing: $0.isEngineFailing,
+                    engineWarning: $0.engineWarning
                 )
             }
             status.timing = NodeTiming(

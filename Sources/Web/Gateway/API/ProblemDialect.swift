@@ -13,6 +13,7 @@ package struct ProblemDialect: WebDialect {
         var headers: [WebResponse.Field] = []
         if !tag.isEmpty { headers.append(("etag", "\"\(tag)\"")) }
         if isRead { headers.append(("cache-control", "private, no-cache")) }
+        if !answer.gaps.isEmpty { headers.append(("bandera-gaps", answer.gaps)) }
         if let next = answer.next {
             headers.append(
                 (

@@ -1195,7 +1195,7 @@ extension APIRoute {
         body: .none,
         names: [
             "environment", "from", "to", "metrics", "by", "flag", "experiment", "holdout",
-            "at_least",
+            "at_least", "step",
         ]
     ) { reader throws(FlagsError) in
         .read(
@@ -1208,7 +1208,8 @@ extension APIRoute {
                 flag: try reader.text("flag", default: ""),
                 experiment: try reader.revision("experiment"),
                 holdout: try reader.text("holdout", default: ""),
-                atLeast: try reader.revision("at_least")
+                atLeast: try reader.revision("at_least"),
+                step: try reader.whole("step", default: 0)
             ),
             MethodCall.breakdown
         )
@@ -1253,14 +1254,15 @@ extension APIRoute {
         .post,
         [.word("organizations"), .name("organization"), .word("event-erasures")],
         body: .members,
-        names: ["organization", "users", "reason", "dry_run"]
+        names: ["organization", "users", "reason", "dry_run", "companies"]
     ) { reader throws(FlagsError) in
         .read(
             EraseEventsRequest(
                 organization: try reader.text("organization"),
                 users: try reader.texts("users"),
                 reason: try reader.text("reason", default: ""),
-                isDryRun: try reader.bool("dry_run", default: false)
+                isDryRun: try reader.bool("dry_run", default: false),
+                companies: try reader.texts("companies")
             ),
             MethodCall.eraseEvents
         )

@@ -28,7 +28,8 @@ struct BreakdownPage: PanelPage {
             flag: isHoldout ? "" : key,
             experiment: experiment,
             holdout: isHoldout ? key : "",
-            atLeast: context.store.applied
+            atLeast: context.store.applied,
+            step: UInt32(context.parameter("step")) ?? 0
         )
         guard self.frame.isKeeping else { return }
         // A mistyped metric must leave the form in place.
@@ -46,13 +47,18 @@ struct BreakdownPage: PanelPage {
 
     var contents: HTML {
         let id = self.request.experiment.description
+        let steps =
+            self.storedExperiment(self.request.experiment)?.steps.map {
+                ("\($0.step)", self.say("Step \($0.step)", "Paso \($0.step)"))
+            } ?? []
+        let choice = self.filter("step", any: self.say("Latest step", "Último paso"), steps)
         let scope: HTML =
             self.request.experiment == .zero
             ? """
             \(self.frame.input("flag", "Flag"))\(self.filter("as", any: self.say("By variation", "Por variación"), [("holdout", self.say("As a holdout", "Como holdout"))]))\
             \(self.frame.periodFilter)
             """
-            : "\(HTML.hidden([("experiment", id)]))<a href=\"\(self.link(.experiments, id))\">\(self.say("Experiment", "Experimento")) \(id)</a>"
+            : "\(HTML.hidden([("experiment", id)]))\(if: steps.count > 1, choice)<a href=\"\(self.link(.experiments, id))\">\(self.say("Experiment", "Experimento")) \(id)</a>"
         return self.frame.html(
             """
             <form class="filters" id="breakdown">\(self.frame.input("metrics", self.say("Metrics, such as conversion, sum(order)", "Métricas, como conversion, sum(order)")))

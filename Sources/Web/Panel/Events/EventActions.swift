@@ -81,22 +81,33 @@ struct EventEraseAction: PanelAction {
             self.say("User IDs, one per line", "ID de usuario, uno por línea"),
             "users",
             "",
-            "required",
             hint: hint
+        )
+        let companies = HTML.textArea(
+            self.say("Companies, one per line", "Empresas, una por línea"),
+            "companies",
+            ""
         )
         return self.dialog(
             Self.name,
             title: self.title,
             Self.self,
-            users,
+            "\(users)\(companies)",
             verb: self.say("Erase their events", "Borrar sus eventos")
         )
     }
 
     func change(_ form: PanelForm) throws -> PanelChange {
-        let users = form["users"].split(whereSeparator: \.isNewline).map { String($0).trimmed }
-            .filter { !$0.isEmpty }
-        let request = EraseEventsRequest(organization: self.environment.organization, users: users)
+        func lines(_ name: String) -> [String] {
+            form[name].split(whereSeparator: \.isNewline).map { String($0).trimmed }.filter {
+                !$0.isEmpty
+            }
+        }
+        let request = EraseEventsRequest(
+            organization: self.environment.organization,
+            users: lines("users"),
+            companies: lines("companies")
+        )
         var change = PanelChange(
             title: self.say("Events erased", "Eventos borrados"),
             verb: self.title,

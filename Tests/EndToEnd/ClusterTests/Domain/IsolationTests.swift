@@ -73,6 +73,7 @@ extension ClusterTests {
             }
             for method in [
                 ClientMethod.administer, .stateHash, .startBackup, .readBackup, .localEvents,
+                .handOverEvents,
                 .exchangeRosters,
             ] {
                 _ = try await Self.refusal("\(role) \(method)") {

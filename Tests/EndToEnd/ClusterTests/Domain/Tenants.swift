@@ -233,6 +233,8 @@ enum EveryMethod {
             )
         case .removeMetric:
             _ = try await client.call(RemoveMetricRequest(organization: owner, name: "m"))
+        case .handOverEvents:
+            _ = try await client.call(HandoverRequest(parcel: EventParcel(origin: 0, through: 0)))
         case .localEvents:
             _ = try await client.call(
                 LocalEventsRequest(selection: EventSelection(), reading: .gaps)
@@ -328,7 +330,7 @@ enum EveryMethod {
         .whoAmI, .topology, .status, .clusterHealth, .administer, .stateHash, .revocations, .inject,
         .finalizeUpgrade,
         .signInLink,
-        .startBackup, .readBackup, .transfer, .localEvents, .exchangeRosters,
+        .startBackup, .readBackup, .transfer, .localEvents, .handOverEvents, .exchangeRosters,
     ]
 }
 

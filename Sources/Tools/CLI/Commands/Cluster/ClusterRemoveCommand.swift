@@ -7,7 +7,9 @@ struct ClusterRemoveCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
         abstract: "Remove a node permanently. Its ID cannot be used again.",
-        discussion: "If you remove the leader, it transfers leadership first.\n\n"
+        discussion:
+            "If you remove the leader, it transfers leadership first. A running node first hands over "
+            + "its raw events; use --wait if it has many.\n\n"
             + "JSON fields: action, id, revision, leader."
     )
 

@@ -55,6 +55,9 @@ struct BreakdownCommand: AsyncParsableCommand {
     @Option(help: "The ID of an earlier experiment of that flag.")
     var id: UInt64?
 
+    @Option(help: "The step of a guarded release, from 1 (default: the current or last one).")
+    var step: UInt32?
+
     @Option(
         help: ArgumentHelp("Compare the units of this holdout with all others.", valueName: "key")
     )
@@ -77,6 +80,9 @@ struct BreakdownCommand: AsyncParsableCommand {
         guard self.id == nil || self.experiment != nil else {
             throw CommandFailure.usage("--id requires --experiment")
         }
+        guard self.step == nil || self.step != 0 && self.experiment != nil else {
+            throw CommandFailure.usage("--step counts from 1, and requires --experiment")
+        }
         let language = try self.language.checked()
         let rendering = ExperimentRendering(language)
         let (from, to) = try self.period.moments(in: await self.period.zone(self.connection))
@@ -89,14 +95,22 @@ struct BreakdownCommand: AsyncParsableCommand {
                 metrics: self.metrics,
                 by: dimension,
                 flag: self.flag,
-                holdout: self.holdout
+                holdout: self.holdout,
+                step: self.step ?? 0
             )
             if let key = self.experiment {
-                request.experiment = try await session.client.experiment(
+                let experiment = try await session.client.experiment(
                     self.id.map { Revision($0) },
                     of: FlagKey(key),
                     in: request.environment
-                ).id
+                )
+                // A node of version 0.3 would answer for the last step.
+                guard self.step == nil || !experiment.steps.isEmpty else {
+                    throw CommandFailure.usage(
+                        "--step needs a release with guardrails that ran with version 0.4 or later"
+                    )
+                }
+                request.experiment = experiment.id
             }
             if self.experiment == nil || !self.period.isDefault {
                 (request.from, request.to) = (from, to ?? request.to)

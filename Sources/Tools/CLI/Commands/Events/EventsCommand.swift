@@ -163,7 +163,9 @@ struct EventsCommand: AsyncParsableCommand {
                 repeat {
                     let part = try await session.client.call(request)
                     StandardStreams.output(part.content)
-                    if request.after.isEmpty || part.gaps.silentNodes != gaps.silentNodes {
+                    if request.after.isEmpty || part.gaps.silentNodes != gaps.silentNodes
+                        || part.gaps.incidents != gaps.incidents
+                    {
                         EventRendering.warn(of: part.gaps)
                     }
                     (request.after, gaps) = (part.next, part.gaps)

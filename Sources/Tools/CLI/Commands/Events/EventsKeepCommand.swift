@@ -80,35 +80,62 @@ struct EventsKeepCommand: AsyncParsableCommand {
 struct EventsEraseCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "erase",
-        abstract: "Erase the raw events of users in all environments of an organization.",
-        discussion: "This cannot be undone. Later events of these users are kept again."
+        abstract: "Erase the raw events of users or companies in all environments.",
+        discussion: "This cannot be undone. Their later events are kept again."
     )
 
     @Argument(help: ArgumentHelp("Up to 100 targeting keys.", valueName: "user"))
-    var users: [String]
+    var users: [String] = []
+
+    @Option(
+        name: .customLong("company"),
+        help: ArgumentHelp(
+            "A company whose events are erased; repeat it for up to 100.",
+            valueName: "name"
+        )
+    )
+    var companies: [String] = []
 
     @OptionGroup var owner: OrganizationOption
     @OptionGroup var why: ReasonOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
+        guard !self.users.isEmpty || !self.companies.isEmpty else {
+            throw CommandFailure.usage("name a user, or a company with --company")
+        }
         try await ClusterSession.run(self.connection, doing: Texts.cannot("erase", "events")) {
             session in
             let request = EraseEventsRequest(
                 organization: try self.owner.id(session.settings),
                 users: self.users,
                 reason: self.why.reason,
-                isDryRun: self.why.trial.isDryRun
+                isDryRun: self.why.trial.isDryRun,
+                companies: self.companies
             )
+            // A node of version 0.3 would erase only the users, and confirm it.
+            if !self.users.isEmpty, !self.companies.isEmpty {
+                _ = try await session.client.call(
+                    EraseEventsRequest(
+                        organization: request.organization,
+                        reason: request.reason,
+                        isDryRun: true,
+                        companies: self.companies
+                    )
+                )
+            }
             let response = try await session.client.call(request)
             response.warnings.forEach(StandardStreams.warn)
             let answer = request.document(of: response)
-            let users = self.users.count == 1 ? "1 user" : "\(self.users.count) users"
+            let subjects = [
+                (self.users.count, "user", "users"), (self.companies.count, "company", "companies"),
+            ]
+            .filter { $0.0 > 0 }.map { "\($0) \($0 == 1 ? $1 : $2)" }.joined(separator: " and ")
             let verb = request.isDryRun ? "Would erase" : "Erased"
             session.answer(
                 Document(
                     text:
-                        "\(verb) any events of \(users) in all environments of \(request.organization).",
+                        "\(verb) any events of \(subjects) in all environments of \(request.organization).",
                     json: answer
                 )
             )

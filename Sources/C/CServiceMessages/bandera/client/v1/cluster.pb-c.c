@@ -1653,7 +1653,7 @@ const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
   (ProtobufCMessageInit) bandera__v1__node_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__node_events__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__node_events__field_descriptors[4] =
 {
   {
     "storage",
@@ -1691,16 +1691,29 @@ static const ProtobufCFieldDescriptor bandera__v1__node_events__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "engine_warning",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeEvents, engine_warning),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__node_events__field_indices_by_name[] = {
   2,   /* field[2] = engine_failing */
+  3,   /* field[3] = engine_warning */
   1,   /* field[1] = file_failing */
   0,   /* field[0] = storage */
 };
 static const ProtobufCIntRange bandera__v1__node_events__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__node_events__descriptor =
 {
@@ -1710,7 +1723,7 @@ const ProtobufCMessageDescriptor bandera__v1__node_events__descriptor =
   "Bandera__V1__NodeEvents",
   "bandera.v1",
   sizeof(Bandera__V1__NodeEvents),
-  3,
+  4,
   bandera__v1__node_events__field_descriptors,
   bandera__v1__node_events__field_indices_by_name,
   1,  bandera__v1__node_events__number_ranges,

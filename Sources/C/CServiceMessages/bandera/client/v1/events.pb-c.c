@@ -142,6 +142,51 @@ void   bandera__v1__event_gaps__free_unpacked
   assert(message->base.descriptor == &bandera__v1__event_gaps__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__event_incident__init
+                     (Bandera__V1__EventIncident         *message)
+{
+  static const Bandera__V1__EventIncident init_value = BANDERA__V1__EVENT_INCIDENT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__event_incident__get_packed_size
+                     (const Bandera__V1__EventIncident *message)
+{
+  assert(message->base.descriptor == &bandera__v1__event_incident__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__event_incident__pack
+                     (const Bandera__V1__EventIncident *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__event_incident__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__event_incident__pack_to_buffer
+                     (const Bandera__V1__EventIncident *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__event_incident__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__EventIncident *
+       bandera__v1__event_incident__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__EventIncident *)
+     protobuf_c_message_unpack (&bandera__v1__event_incident__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__event_incident__free_unpacked
+                     (Bandera__V1__EventIncident *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__event_incident__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__silent_node__init
                      (Bandera__V1__SilentNode         *message)
 {
@@ -907,6 +952,141 @@ void   bandera__v1__local_events_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__local_events_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__handover_request__init
+                     (Bandera__V1__HandoverRequest         *message)
+{
+  static const Bandera__V1__HandoverRequest init_value = BANDERA__V1__HANDOVER_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__handover_request__get_packed_size
+                     (const Bandera__V1__HandoverRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__handover_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__handover_request__pack
+                     (const Bandera__V1__HandoverRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__handover_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__handover_request__pack_to_buffer
+                     (const Bandera__V1__HandoverRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__handover_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__HandoverRequest *
+       bandera__v1__handover_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__HandoverRequest *)
+     protobuf_c_message_unpack (&bandera__v1__handover_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__handover_request__free_unpacked
+                     (Bandera__V1__HandoverRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__handover_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__event_parcel__init
+                     (Bandera__V1__EventParcel         *message)
+{
+  static const Bandera__V1__EventParcel init_value = BANDERA__V1__EVENT_PARCEL__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__event_parcel__get_packed_size
+                     (const Bandera__V1__EventParcel *message)
+{
+  assert(message->base.descriptor == &bandera__v1__event_parcel__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__event_parcel__pack
+                     (const Bandera__V1__EventParcel *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__event_parcel__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__event_parcel__pack_to_buffer
+                     (const Bandera__V1__EventParcel *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__event_parcel__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__EventParcel *
+       bandera__v1__event_parcel__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__EventParcel *)
+     protobuf_c_message_unpack (&bandera__v1__event_parcel__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__event_parcel__free_unpacked
+                     (Bandera__V1__EventParcel *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__event_parcel__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__handover_response__init
+                     (Bandera__V1__HandoverResponse         *message)
+{
+  static const Bandera__V1__HandoverResponse init_value = BANDERA__V1__HANDOVER_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__handover_response__get_packed_size
+                     (const Bandera__V1__HandoverResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__handover_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__handover_response__pack
+                     (const Bandera__V1__HandoverResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__handover_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__handover_response__pack_to_buffer
+                     (const Bandera__V1__HandoverResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__handover_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__HandoverResponse *
+       bandera__v1__handover_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__HandoverResponse *)
+     protobuf_c_message_unpack (&bandera__v1__handover_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__handover_response__free_unpacked
+                     (Bandera__V1__HandoverResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__handover_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 static const ProtobufCFieldDescriptor bandera__v1__raw_events_request__field_descriptors[11] =
 {
   {
@@ -1152,7 +1332,7 @@ const ProtobufCMessageDescriptor bandera__v1__raw_events_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__raw_events_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__event_gaps__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__event_gaps__field_descriptors[4] =
 {
   {
     "silent_nodes",
@@ -1190,8 +1370,21 @@ static const ProtobufCFieldDescriptor bandera__v1__event_gaps__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "incidents",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__EventGaps, n_incidents),
+    offsetof(Bandera__V1__EventGaps, incidents),
+    &bandera__v1__event_incident__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__event_gaps__field_indices_by_name[] = {
+  3,   /* field[3] = incidents */
   1,   /* field[1] = lost */
   0,   /* field[0] = silent_nodes */
   2,   /* field[2] = undelivered */
@@ -1199,7 +1392,7 @@ static const unsigned bandera__v1__event_gaps__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__v1__event_gaps__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__event_gaps__descriptor =
 {
@@ -1209,11 +1402,62 @@ const ProtobufCMessageDescriptor bandera__v1__event_gaps__descriptor =
   "Bandera__V1__EventGaps",
   "bandera.v1",
   sizeof(Bandera__V1__EventGaps),
-  3,
+  4,
   bandera__v1__event_gaps__field_descriptors,
   bandera__v1__event_gaps__field_indices_by_name,
   1,  bandera__v1__event_gaps__number_ranges,
   (ProtobufCMessageInit) bandera__v1__event_gaps__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__event_incident__field_descriptors[2] =
+{
+  {
+    "cause",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EventIncident, cause),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "time_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EventIncident, time_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__event_incident__field_indices_by_name[] = {
+  0,   /* field[0] = cause */
+  1,   /* field[1] = time_ms */
+};
+static const ProtobufCIntRange bandera__v1__event_incident__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__event_incident__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.EventIncident",
+  "EventIncident",
+  "Bandera__V1__EventIncident",
+  "bandera.v1",
+  sizeof(Bandera__V1__EventIncident),
+  2,
+  bandera__v1__event_incident__field_descriptors,
+  bandera__v1__event_incident__field_indices_by_name,
+  1,  bandera__v1__event_incident__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__event_incident__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__silent_node__field_descriptors[2] =
@@ -1499,7 +1743,7 @@ const ProtobufCMessageDescriptor bandera__v1__export_events_response__descriptor
   (ProtobufCMessageInit) bandera__v1__export_events_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__breakdown_request__field_descriptors[9] =
+static const ProtobufCFieldDescriptor bandera__v1__breakdown_request__field_descriptors[10] =
 {
   {
     "environment",
@@ -1609,6 +1853,18 @@ static const ProtobufCFieldDescriptor bandera__v1__breakdown_request__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "step",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__BreakdownRequest, step),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__breakdown_request__field_indices_by_name[] = {
   8,   /* field[8] = at_least */
@@ -1619,12 +1875,13 @@ static const unsigned bandera__v1__breakdown_request__field_indices_by_name[] = 
   1,   /* field[1] = from_ms */
   7,   /* field[7] = holdout */
   3,   /* field[3] = metrics */
+  9,   /* field[9] = step */
   2,   /* field[2] = to_ms */
 };
 static const ProtobufCIntRange bandera__v1__breakdown_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor bandera__v1__breakdown_request__descriptor =
 {
@@ -1634,7 +1891,7 @@ const ProtobufCMessageDescriptor bandera__v1__breakdown_request__descriptor =
   "Bandera__V1__BreakdownRequest",
   "bandera.v1",
   sizeof(Bandera__V1__BreakdownRequest),
-  9,
+  10,
   bandera__v1__breakdown_request__field_descriptors,
   bandera__v1__breakdown_request__field_indices_by_name,
   1,  bandera__v1__breakdown_request__number_ranges,
@@ -1962,7 +2219,7 @@ const ProtobufCMessageDescriptor bandera__v1__put_event_settings_request__descri
   (ProtobufCMessageInit) bandera__v1__put_event_settings_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__erase_events_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__erase_events_request__field_descriptors[5] =
 {
   {
     "organization",
@@ -2012,8 +2269,21 @@ static const ProtobufCFieldDescriptor bandera__v1__erase_events_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "companies",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__EraseEventsRequest, n_companies),
+    offsetof(Bandera__V1__EraseEventsRequest, companies),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__erase_events_request__field_indices_by_name[] = {
+  4,   /* field[4] = companies */
   3,   /* field[3] = dry_run */
   0,   /* field[0] = organization */
   2,   /* field[2] = reason */
@@ -2022,7 +2292,7 @@ static const unsigned bandera__v1__erase_events_request__field_indices_by_name[]
 static const ProtobufCIntRange bandera__v1__erase_events_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__erase_events_request__descriptor =
 {
@@ -2032,7 +2302,7 @@ const ProtobufCMessageDescriptor bandera__v1__erase_events_request__descriptor =
   "Bandera__V1__EraseEventsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__EraseEventsRequest),
-  4,
+  5,
   bandera__v1__erase_events_request__field_descriptors,
   bandera__v1__erase_events_request__field_indices_by_name,
   1,  bandera__v1__erase_events_request__number_ranges,
@@ -2514,7 +2784,7 @@ const ProtobufCMessageDescriptor bandera__v1__event_selection__descriptor =
   (ProtobufCMessageInit) bandera__v1__event_selection__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__local_events_request__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__v1__local_events_request__field_descriptors[8] =
 {
   {
     "selection",
@@ -2600,6 +2870,18 @@ static const ProtobufCFieldDescriptor bandera__v1__local_events_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "outcomes",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__LocalEventsRequest, outcomes),
+    &bandera__v1__event_selection__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__local_events_request__field_indices_by_name[] = {
   2,   /* field[2] = after */
@@ -2607,13 +2889,14 @@ static const unsigned bandera__v1__local_events_request__field_indices_by_name[]
   4,   /* field[4] = by_company */
   5,   /* field[5] = dimension */
   3,   /* field[3] = limit */
+  7,   /* field[7] = outcomes */
   1,   /* field[1] = reading */
   0,   /* field[0] = selection */
 };
 static const ProtobufCIntRange bandera__v1__local_events_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__v1__local_events_request__descriptor =
 {
@@ -2623,14 +2906,14 @@ const ProtobufCMessageDescriptor bandera__v1__local_events_request__descriptor =
   "Bandera__V1__LocalEventsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__LocalEventsRequest),
-  7,
+  8,
   bandera__v1__local_events_request__field_descriptors,
   bandera__v1__local_events_request__field_indices_by_name,
   1,  bandera__v1__local_events_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__local_events_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__local_events_response__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__v1__local_events_response__field_descriptors[9] =
 {
   {
     "events",
@@ -2716,6 +2999,30 @@ static const ProtobufCFieldDescriptor bandera__v1__local_events_response__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "tallies",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__LocalEventsResponse, tallies),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "tallied",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__LocalEventsResponse, tallied),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__local_events_response__field_indices_by_name[] = {
   0,   /* field[0] = events */
@@ -2723,13 +3030,15 @@ static const unsigned bandera__v1__local_events_response__field_indices_by_name[
   4,   /* field[4] = lost */
   3,   /* field[3] = next */
   6,   /* field[6] = storage */
+  8,   /* field[8] = tallied */
+  7,   /* field[7] = tallies */
   5,   /* field[5] = undelivered */
   1,   /* field[1] = units */
 };
 static const ProtobufCIntRange bandera__v1__local_events_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__local_events_response__descriptor =
 {
@@ -2739,11 +3048,190 @@ const ProtobufCMessageDescriptor bandera__v1__local_events_response__descriptor 
   "Bandera__V1__LocalEventsResponse",
   "bandera.v1",
   sizeof(Bandera__V1__LocalEventsResponse),
-  7,
+  9,
   bandera__v1__local_events_response__field_descriptors,
   bandera__v1__local_events_response__field_indices_by_name,
   1,  bandera__v1__local_events_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__local_events_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__handover_request__field_descriptors[2] =
+{
+  {
+    "parcel",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__HandoverRequest, parcel),
+    &bandera__v1__event_parcel__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_least",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__HandoverRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__handover_request__field_indices_by_name[] = {
+  1,   /* field[1] = at_least */
+  0,   /* field[0] = parcel */
+};
+static const ProtobufCIntRange bandera__v1__handover_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__handover_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.HandoverRequest",
+  "HandoverRequest",
+  "Bandera__V1__HandoverRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__HandoverRequest),
+  2,
+  bandera__v1__handover_request__field_descriptors,
+  bandera__v1__handover_request__field_indices_by_name,
+  1,  bandera__v1__handover_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__handover_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__event_parcel__field_descriptors[4] =
+{
+  {
+    "origin",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EventParcel, origin),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "through",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EventParcel, through),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "rows",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EventParcel, rows),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "losses",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EventParcel, losses),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__event_parcel__field_indices_by_name[] = {
+  3,   /* field[3] = losses */
+  0,   /* field[0] = origin */
+  2,   /* field[2] = rows */
+  1,   /* field[1] = through */
+};
+static const ProtobufCIntRange bandera__v1__event_parcel__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__event_parcel__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.EventParcel",
+  "EventParcel",
+  "Bandera__V1__EventParcel",
+  "bandera.v1",
+  sizeof(Bandera__V1__EventParcel),
+  4,
+  bandera__v1__event_parcel__field_descriptors,
+  bandera__v1__event_parcel__field_indices_by_name,
+  1,  bandera__v1__event_parcel__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__event_parcel__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__handover_response__field_descriptors[2] =
+{
+  {
+    "done",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__HandoverResponse, done),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "held_bytes",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__HandoverResponse, held_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__handover_response__field_indices_by_name[] = {
+  0,   /* field[0] = done */
+  1,   /* field[1] = held_bytes */
+};
+static const ProtobufCIntRange bandera__v1__handover_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__handover_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.HandoverResponse",
+  "HandoverResponse",
+  "Bandera__V1__HandoverResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__HandoverResponse),
+  2,
+  bandera__v1__handover_response__field_descriptors,
+  bandera__v1__handover_response__field_indices_by_name,
+  1,  bandera__v1__handover_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__handover_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue bandera__v1__event_reading__enum_values_by_number[7] =
@@ -2784,7 +3272,7 @@ const ProtobufCEnumDescriptor bandera__v1__event_reading__descriptor =
   bandera__v1__event_reading__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCMethodDescriptor bandera__v1__events__method_descriptors[10] =
+static const ProtobufCMethodDescriptor bandera__v1__events__method_descriptors[11] =
 {
   { "List", &bandera__v1__raw_events_request__descriptor, &bandera__v1__raw_events_response__descriptor },
   { "Export", &bandera__v1__export_events_request__descriptor, &bandera__v1__export_events_response__descriptor },
@@ -2796,12 +3284,14 @@ static const ProtobufCMethodDescriptor bandera__v1__events__method_descriptors[1
   { "SaveMetric", &bandera__v1__save_metric_request__descriptor, &bandera__v1__write_response__descriptor },
   { "RemoveMetric", &bandera__v1__remove_metric_request__descriptor, &bandera__v1__write_response__descriptor },
   { "ReadLocal", &bandera__v1__local_events_request__descriptor, &bandera__v1__local_events_response__descriptor },
+  { "HandOver", &bandera__v1__handover_request__descriptor, &bandera__v1__handover_response__descriptor },
 };
 const unsigned bandera__v1__events__method_indices_by_name[] = {
   2,        /* Breakdown */
   5,        /* Erase */
   1,        /* Export */
   3,        /* GetSettings */
+  10,        /* HandOver */
   0,        /* List */
   6,        /* ListMetrics */
   4,        /* PutSettings */
@@ -2816,7 +3306,7 @@ const ProtobufCServiceDescriptor bandera__v1__events__descriptor =
   "Events",
   "Bandera__V1__Events",
   "bandera.v1",
-  10,
+  11,
   bandera__v1__events__method_descriptors,
   bandera__v1__events__method_indices_by_name
 };
@@ -2899,6 +3389,14 @@ void bandera__v1__events__read_local(ProtobufCService *service,
 {
   assert(service->descriptor == &bandera__v1__events__descriptor);
   service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__events__hand_over(ProtobufCService *service,
+                                    const Bandera__V1__HandoverRequest *input,
+                                    Bandera__V1__HandoverResponse_Closure closure,
+                                    void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__events__descriptor);
+  service->invoke(service, 10, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__events__init (Bandera__V1__Events_Service *service,
                                 Bandera__V1__Events_ServiceDestroy destroy)

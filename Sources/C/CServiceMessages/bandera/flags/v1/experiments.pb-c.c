@@ -772,6 +772,51 @@ void   bandera__flags__v1__experiment__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__experiment__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__measured_step__init
+                     (Bandera__Flags__V1__MeasuredStep         *message)
+{
+  static const Bandera__Flags__V1__MeasuredStep init_value = BANDERA__FLAGS__V1__MEASURED_STEP__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__measured_step__get_packed_size
+                     (const Bandera__Flags__V1__MeasuredStep *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__measured_step__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__measured_step__pack
+                     (const Bandera__Flags__V1__MeasuredStep *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__measured_step__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__measured_step__pack_to_buffer
+                     (const Bandera__Flags__V1__MeasuredStep *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__measured_step__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__MeasuredStep *
+       bandera__flags__v1__measured_step__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__MeasuredStep *)
+     protobuf_c_message_unpack (&bandera__flags__v1__measured_step__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__measured_step__free_unpacked
+                     (Bandera__Flags__V1__MeasuredStep *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__measured_step__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 static const ProtobufCFieldDescriptor bandera__flags__v1__interval__field_descriptors[3] =
 {
   {
@@ -2609,7 +2654,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__disruption__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__disruption__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment__field_descriptors[19] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment__field_descriptors[20] =
 {
   {
     "id",
@@ -2839,6 +2884,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "steps",
+    82,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__Experiment, n_steps),
+    offsetof(Bandera__Flags__V1__Experiment, steps),
+    &bandera__flags__v1__measured_step__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment__field_indices_by_name[] = {
   15,   /* field[15] = checkpoints */
@@ -2856,6 +2913,7 @@ static const unsigned bandera__flags__v1__experiment__field_indices_by_name[] = 
   9,   /* field[9] = slot */
   5,   /* field[5] = started_at_ms */
   6,   /* field[6] = started_by */
+  19,   /* field[19] = steps */
   11,   /* field[11] = stopped_at_ms */
   12,   /* field[12] = stopped_by */
   18,   /* field[18] = waives_proof */
@@ -2865,7 +2923,7 @@ static const ProtobufCIntRange bandera__flags__v1__experiment__number_ranges[2 +
 {
   { 1, 0 },
   { 80, 17 },
-  { 0, 19 }
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment__descriptor =
 {
@@ -2875,11 +2933,101 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment__descriptor =
   "Bandera__Flags__V1__Experiment",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Experiment),
-  19,
+  20,
   bandera__flags__v1__experiment__field_descriptors,
   bandera__flags__v1__experiment__field_indices_by_name,
   2,  bandera__flags__v1__experiment__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__experiment__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__measured_step__field_descriptors[5] =
+{
+  {
+    "step",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__MeasuredStep, step),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "phase",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__MeasuredStep, phase),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "started_at_ms",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__MeasuredStep, started_at_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "variations",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__MeasuredStep, n_variations),
+    offsetof(Bandera__Flags__V1__MeasuredStep, variations),
+    &bandera__flags__v1__weighted_variation__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "ended_at_ms",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__Flags__V1__MeasuredStep, ended_case),
+    offsetof(Bandera__Flags__V1__MeasuredStep, ended_at_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__measured_step__field_indices_by_name[] = {
+  4,   /* field[4] = ended_at_ms */
+  1,   /* field[1] = phase */
+  2,   /* field[2] = started_at_ms */
+  0,   /* field[0] = step */
+  3,   /* field[3] = variations */
+};
+static const ProtobufCIntRange bandera__flags__v1__measured_step__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__measured_step__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.MeasuredStep",
+  "MeasuredStep",
+  "Bandera__Flags__V1__MeasuredStep",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__MeasuredStep),
+  5,
+  bandera__flags__v1__measured_step__field_descriptors,
+  bandera__flags__v1__measured_step__field_indices_by_name,
+  1,  bandera__flags__v1__measured_step__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__measured_step__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue bandera__flags__v1__finding__enum_values_by_number[5] =

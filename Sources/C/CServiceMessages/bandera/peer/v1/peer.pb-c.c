@@ -2975,7 +2975,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[30] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[31] =
 {
   {
     "role",
@@ -3337,6 +3337,18 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "event_engine_warning",
+    182,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, event_engine_warning),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
@@ -3347,6 +3359,7 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   6,   /* field[6] = condition */
   7,   /* field[7] = durable */
   11,   /* field[11] = election_ms */
+  30,   /* field[30] = event_engine_warning */
   25,   /* field[25] = event_storage */
   23,   /* field[23] = has_activity */
   19,   /* field[19] = has_older_clients */
@@ -3378,7 +3391,7 @@ static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[6 + 1] =
   { 160, 18 },
   { 170, 20 },
   { 181, 29 },
-  { 0, 30 }
+  { 0, 31 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3388,7 +3401,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  30,
+  31,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
   6,  bandera__peer__v1__vitals__number_ranges,

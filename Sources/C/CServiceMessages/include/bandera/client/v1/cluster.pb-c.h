@@ -291,10 +291,14 @@ struct  Bandera__V1__NodeEvents
    * Whether its last call of the engine failed.
    */
   protobuf_c_boolean engine_failing;
+  /*
+   * What else needs an operator in the engine: `replicas`, `deletions`, `encoding` or `unknown_events`. Empty = nothing.
+   */
+  ProtobufCBinaryData engine_warning;
 };
 #define BANDERA__V1__NODE_EVENTS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_events__descriptor) \
-    , {0,NULL}, 0, 0 }
+    , {0,NULL}, 0, 0, {0,NULL} }
 
 
 /*

@@ -21,6 +21,7 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Bandera__V1__RawEventsRequest Bandera__V1__RawEventsRequest;
 typedef struct Bandera__V1__RawEventsResponse Bandera__V1__RawEventsResponse;
 typedef struct Bandera__V1__EventGaps Bandera__V1__EventGaps;
+typedef struct Bandera__V1__EventIncident Bandera__V1__EventIncident;
 typedef struct Bandera__V1__SilentNode Bandera__V1__SilentNode;
 typedef struct Bandera__V1__ExportEventsRequest Bandera__V1__ExportEventsRequest;
 typedef struct Bandera__V1__ExportEventsResponse Bandera__V1__ExportEventsResponse;
@@ -38,6 +39,9 @@ typedef struct Bandera__V1__RemoveMetricRequest Bandera__V1__RemoveMetricRequest
 typedef struct Bandera__V1__EventSelection Bandera__V1__EventSelection;
 typedef struct Bandera__V1__LocalEventsRequest Bandera__V1__LocalEventsRequest;
 typedef struct Bandera__V1__LocalEventsResponse Bandera__V1__LocalEventsResponse;
+typedef struct Bandera__V1__HandoverRequest Bandera__V1__HandoverRequest;
+typedef struct Bandera__V1__EventParcel Bandera__V1__EventParcel;
+typedef struct Bandera__V1__HandoverResponse Bandera__V1__HandoverResponse;
 
 
 /* --- enums --- */
@@ -62,7 +66,7 @@ typedef enum _Bandera__V1__EventReading {
    */
   BANDERA__V1__EVENT_READING__EVENT_READING_MEMBERS = 5,
   /*
-   * As `units`, with the name as the first label.
+   * As `units`, with the name as the first label. Only version 0.3 asks for it.
    */
   BANDERA__V1__EVENT_READING__EVENT_READING_OUTCOMES = 6
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__EVENT_READING)
@@ -169,17 +173,44 @@ struct  Bandera__V1__EventGaps
   size_t n_silent_nodes;
   Bandera__V1__SilentNode **silent_nodes;
   /*
-   * The events of the environment that were ever lost to a full buffer, a quota or a full disk.
+   * The events of the environment that were ever lost to a full buffer, a quota or a full disk, or that the engine rejected.
    */
   uint64_t lost;
   /*
    * The events of the environment that wait on nodes for their delivery to the engine.
    */
   uint64_t undelivered;
+  /*
+   * The incidents that may have cost an unknown number of the period's events.
+   */
+  size_t n_incidents;
+  Bandera__V1__EventIncident **incidents;
 };
 #define BANDERA__V1__EVENT_GAPS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__event_gaps__descriptor) \
-    , 0,NULL, 0, 0 }
+    , 0,NULL, 0, 0, 0,NULL }
+
+
+/*
+ * A loss of stored events.
+ */
+struct  Bandera__V1__EventIncident
+{
+  ProtobufCMessage base;
+  /*
+   * `node_lost`: a node was removed without a handover, or its file is gone. `engine_lost`: the engine was restored or
+   * replaced. `engine_changed`: the nodes no longer use the engine that has the events.
+   */
+  ProtobufCBinaryData cause;
+  /*
+   * When it was last noticed. Later events are not affected.
+   * Unit: milliseconds since 1970 (UTC).
+   */
+  int64_t time_ms;
+};
+#define BANDERA__V1__EVENT_INCIDENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__event_incident__descriptor) \
+    , {0,NULL}, 0 }
 
 
 /*
@@ -330,10 +361,14 @@ struct  Bandera__V1__BreakdownRequest
    * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
+  /*
+   * If the experiment is a guarded release: its step, from 1. 0 = the current or last one.
+   */
+  uint32_t step;
 };
 #define BANDERA__V1__BREAKDOWN_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__breakdown_request__descriptor) \
-    , NULL, 0, 0, 0,NULL, BANDERA__FLAGS__V1__USAGE_DIMENSION__USAGE_DIMENSION_TOTAL, {0,NULL}, 0, {0,NULL}, 0 }
+    , NULL, 0, 0, 0,NULL, BANDERA__FLAGS__V1__USAGE_DIMENSION__USAGE_DIMENSION_TOTAL, {0,NULL}, 0, {0,NULL}, 0, 0 }
 
 
 /*
@@ -474,7 +509,7 @@ struct  Bandera__V1__PutEventSettingsRequest
 
 
 /*
- * Users whose raw events are to be erased.
+ * Users and companies whose raw events are to be erased.
  */
 struct  Bandera__V1__EraseEventsRequest
 {
@@ -496,10 +531,15 @@ struct  Bandera__V1__EraseEventsRequest
    * Only check the change.
    */
   protobuf_c_boolean dry_run;
+  /*
+   * Up to 100 companies. The history records only their number.
+   */
+  size_t n_companies;
+  ProtobufCBinaryData *companies;
 };
 #define BANDERA__V1__ERASE_EVENTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__erase_events_request__descriptor) \
-    , {0,NULL}, 0,NULL, {0,NULL}, 0 }
+    , {0,NULL}, 0,NULL, {0,NULL}, 0, 0,NULL }
 
 
 /*
@@ -713,10 +753,15 @@ struct  Bandera__V1__LocalEventsRequest
    * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
+  /*
+   * Asks for `tallies` instead of the members' `units`, with the totals of these events, by the position of their name.
+   * They must have the period of the members, and include their flags. Version 0.3 ignores it.
+   */
+  Bandera__V1__EventSelection *outcomes;
 };
 #define BANDERA__V1__LOCAL_EVENTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__local_events_request__descriptor) \
-    , NULL, BANDERA__V1__EVENT_READING__EVENT_READING_UNSPECIFIED, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__USAGE_DIMENSION__USAGE_DIMENSION_TOTAL, 0 }
+    , NULL, BANDERA__V1__EVENT_READING__EVENT_READING_UNSPECIFIED, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__USAGE_DIMENSION__USAGE_DIMENSION_TOTAL, 0, NULL }
 
 
 /*
@@ -756,10 +801,88 @@ struct  Bandera__V1__LocalEventsResponse
    * As in `EventSettingsResponse`.
    */
   ProtobufCBinaryData storage;
+  /*
+   * Eight numbers for each unit and segment: the hashes of the unit, the segment and the variation, the time of the
+   * first event, and the count and thousandths of two outcomes. `labels` has the texts of the hashes.
+   * Encoding: 64 bits each, little-endian.
+   */
+  ProtobufCBinaryData tallies;
+  /*
+   * Whether the node has added up the `outcomes` of the request.
+   */
+  protobuf_c_boolean tallied;
 };
 #define BANDERA__V1__LOCAL_EVENTS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__local_events_response__descriptor) \
-    , 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, {0,NULL} }
+    , 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, 0 }
+
+
+/*
+ * A step in moving the raw events of a node that is being removed. Only for nodes.
+ */
+struct  Bandera__V1__HandoverRequest
+{
+  ProtobufCMessage base;
+  /*
+   * Events for this node to keep. Absent = this node is to hand over its own.
+   */
+  Bandera__V1__EventParcel *parcel;
+  /*
+   * Wait until the node has applied this revision, so that it knows the streams of the parcel.
+   */
+  uint64_t at_least;
+};
+#define BANDERA__V1__HANDOVER_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__handover_request__descriptor) \
+    , NULL, 0 }
+
+
+/*
+ * Events from the file of another node.
+ */
+struct  Bandera__V1__EventParcel
+{
+  ProtobufCMessage base;
+  /*
+   * The random ID of that file.
+   */
+  int64_t origin;
+  /*
+   * The number of its last row; the receiver skips the rows that it has taken before.
+   */
+  int64_t through;
+  /*
+   * Rows as an engine gets them.
+   */
+  ProtobufCBinaryData rows;
+  /*
+   * Tab-separated rows with a stream, and its lost events.
+   */
+  ProtobufCBinaryData losses;
+};
+#define BANDERA__V1__EVENT_PARCEL__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__event_parcel__descriptor) \
+    , 0, 0, {0,NULL}, {0,NULL} }
+
+
+/*
+ * The progress of a handover.
+ */
+struct  Bandera__V1__HandoverResponse
+{
+  ProtobufCMessage base;
+  /*
+   * Whether no event is left that only this node has.
+   */
+  protobuf_c_boolean done;
+  /*
+   * After a parcel: the bytes of events that the node holds.
+   */
+  int64_t held_bytes;
+};
+#define BANDERA__V1__HANDOVER_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__handover_response__descriptor) \
+    , 0, 0 }
 
 
 /* Bandera__V1__RawEventsRequest methods */
@@ -818,6 +941,25 @@ Bandera__V1__EventGaps *
                       const uint8_t       *data);
 void   bandera__v1__event_gaps__free_unpacked
                      (Bandera__V1__EventGaps *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__EventIncident methods */
+void   bandera__v1__event_incident__init
+                     (Bandera__V1__EventIncident         *message);
+size_t bandera__v1__event_incident__get_packed_size
+                     (const Bandera__V1__EventIncident   *message);
+size_t bandera__v1__event_incident__pack
+                     (const Bandera__V1__EventIncident   *message,
+                      uint8_t             *out);
+size_t bandera__v1__event_incident__pack_to_buffer
+                     (const Bandera__V1__EventIncident   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__EventIncident *
+       bandera__v1__event_incident__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__event_incident__free_unpacked
+                     (Bandera__V1__EventIncident *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__V1__SilentNode methods */
 void   bandera__v1__silent_node__init
@@ -1142,6 +1284,63 @@ Bandera__V1__LocalEventsResponse *
 void   bandera__v1__local_events_response__free_unpacked
                      (Bandera__V1__LocalEventsResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__HandoverRequest methods */
+void   bandera__v1__handover_request__init
+                     (Bandera__V1__HandoverRequest         *message);
+size_t bandera__v1__handover_request__get_packed_size
+                     (const Bandera__V1__HandoverRequest   *message);
+size_t bandera__v1__handover_request__pack
+                     (const Bandera__V1__HandoverRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__handover_request__pack_to_buffer
+                     (const Bandera__V1__HandoverRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__HandoverRequest *
+       bandera__v1__handover_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__handover_request__free_unpacked
+                     (Bandera__V1__HandoverRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__EventParcel methods */
+void   bandera__v1__event_parcel__init
+                     (Bandera__V1__EventParcel         *message);
+size_t bandera__v1__event_parcel__get_packed_size
+                     (const Bandera__V1__EventParcel   *message);
+size_t bandera__v1__event_parcel__pack
+                     (const Bandera__V1__EventParcel   *message,
+                      uint8_t             *out);
+size_t bandera__v1__event_parcel__pack_to_buffer
+                     (const Bandera__V1__EventParcel   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__EventParcel *
+       bandera__v1__event_parcel__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__event_parcel__free_unpacked
+                     (Bandera__V1__EventParcel *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__HandoverResponse methods */
+void   bandera__v1__handover_response__init
+                     (Bandera__V1__HandoverResponse         *message);
+size_t bandera__v1__handover_response__get_packed_size
+                     (const Bandera__V1__HandoverResponse   *message);
+size_t bandera__v1__handover_response__pack
+                     (const Bandera__V1__HandoverResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__handover_response__pack_to_buffer
+                     (const Bandera__V1__HandoverResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__HandoverResponse *
+       bandera__v1__handover_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__handover_response__free_unpacked
+                     (Bandera__V1__HandoverResponse *message,
+                      ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
 typedef void (*Bandera__V1__RawEventsRequest_Closure)
@@ -1152,6 +1351,9 @@ typedef void (*Bandera__V1__RawEventsResponse_Closure)
                   void *closure_data);
 typedef void (*Bandera__V1__EventGaps_Closure)
                  (const Bandera__V1__EventGaps *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__EventIncident_Closure)
+                 (const Bandera__V1__EventIncident *message,
                   void *closure_data);
 typedef void (*Bandera__V1__SilentNode_Closure)
                  (const Bandera__V1__SilentNode *message,
@@ -1204,6 +1406,15 @@ typedef void (*Bandera__V1__LocalEventsRequest_Closure)
 typedef void (*Bandera__V1__LocalEventsResponse_Closure)
                  (const Bandera__V1__LocalEventsResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__HandoverRequest_Closure)
+                 (const Bandera__V1__HandoverRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__EventParcel_Closure)
+                 (const Bandera__V1__EventParcel *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__HandoverResponse_Closure)
+                 (const Bandera__V1__HandoverResponse *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -1251,6 +1462,10 @@ struct Bandera__V1__Events_Service
                      const Bandera__V1__LocalEventsRequest *input,
                      Bandera__V1__LocalEventsResponse_Closure closure,
                      void *closure_data);
+  void (*hand_over)(Bandera__V1__Events_Service *service,
+                    const Bandera__V1__HandoverRequest *input,
+                    Bandera__V1__HandoverResponse_Closure closure,
+                    void *closure_data);
 };
 typedef void (*Bandera__V1__Events_ServiceDestroy)(Bandera__V1__Events_Service *);
 void bandera__v1__events__init (Bandera__V1__Events_Service *service,
@@ -1268,7 +1483,8 @@ void bandera__v1__events__init (Bandera__V1__Events_Service *service,
       function_prefix__ ## list_metrics,\
       function_prefix__ ## save_metric,\
       function_prefix__ ## remove_metric,\
-      function_prefix__ ## read_local  }
+      function_prefix__ ## read_local,\
+      function_prefix__ ## hand_over  }
 void bandera__v1__events__list(ProtobufCService *service,
                                const Bandera__V1__RawEventsRequest *input,
                                Bandera__V1__RawEventsResponse_Closure closure,
@@ -1309,6 +1525,10 @@ void bandera__v1__events__read_local(ProtobufCService *service,
                                      const Bandera__V1__LocalEventsRequest *input,
                                      Bandera__V1__LocalEventsResponse_Closure closure,
                                      void *closure_data);
+void bandera__v1__events__hand_over(ProtobufCService *service,
+                                    const Bandera__V1__HandoverRequest *input,
+                                    Bandera__V1__HandoverResponse_Closure closure,
+                                    void *closure_data);
 
 /* --- descriptors --- */
 
@@ -1316,6 +1536,7 @@ extern const ProtobufCEnumDescriptor    bandera__v1__event_reading__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__raw_events_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__raw_events_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__event_gaps__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__event_incident__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__silent_node__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__export_events_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__export_events_response__descriptor;
@@ -1333,6 +1554,9 @@ extern const ProtobufCMessageDescriptor bandera__v1__remove_metric_request__desc
 extern const ProtobufCMessageDescriptor bandera__v1__event_selection__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__local_events_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__local_events_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__handover_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__event_parcel__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__handover_response__descriptor;
 extern const ProtobufCServiceDescriptor bandera__v1__events__descriptor;
 
 PROTOBUF_C__END_DECLS

@@ -33,6 +33,7 @@ typedef struct Bandera__Flags__V1__SteeringCommand Bandera__Flags__V1__SteeringC
 typedef struct Bandera__Flags__V1__Allocation Bandera__Flags__V1__Allocation;
 typedef struct Bandera__Flags__V1__Disruption Bandera__Flags__V1__Disruption;
 typedef struct Bandera__Flags__V1__Experiment Bandera__Flags__V1__Experiment;
+typedef struct Bandera__Flags__V1__MeasuredStep Bandera__Flags__V1__MeasuredStep;
 
 
 /* --- enums --- */
@@ -1016,6 +1017,11 @@ struct  Bandera__Flags__V1__Experiment
    * Whether a step of the release can end before its guardrails have ruled out harm.
    */
   protobuf_c_boolean waives_proof;
+  /*
+   * The last phase of each step that the release has reached.
+   */
+  size_t n_steps;
+  Bandera__Flags__V1__MeasuredStep **steps;
   Bandera__Flags__V1__Experiment__StoppedCase stopped_case;
   union {
     /*
@@ -1027,7 +1033,50 @@ struct  Bandera__Flags__V1__Experiment
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment__descriptor) \
-    , 0, NULL, NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0,NULL, 0, BANDERA__FLAGS__V1__EXPERIMENT__STOPPED__NOT_SET, {0} }
+    , 0, NULL, NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0,NULL, 0, 0,NULL, BANDERA__FLAGS__V1__EXPERIMENT__STOPPED__NOT_SET, {0} }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__MEASURED_STEP__ENDED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__MEASURED_STEP__ENDED_ENDED_AT_MS = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__MEASURED_STEP__ENDED__CASE)
+} Bandera__Flags__V1__MeasuredStep__EndedCase;
+
+/*
+ * The phase in which a step of a guarded release was measured.
+ */
+struct  Bandera__Flags__V1__MeasuredStep
+{
+  ProtobufCMessage base;
+  /*
+   * The step, from 1.
+   */
+  uint32_t step;
+  /*
+   * The `phase` of its raw events.
+   */
+  uint64_t phase;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
+  int64_t started_at_ms;
+  /*
+   * The share of each variation among all units, the off variation first.
+   */
+  size_t n_variations;
+  Bandera__Flags__V1__WeightedVariation **variations;
+  Bandera__Flags__V1__MeasuredStep__EndedCase ended_case;
+  union {
+    /*
+     * The start of the next phase; absent for the last one.
+     * Unit: milliseconds since 1970 (UTC).
+     */
+    int64_t ended_at_ms;
+  };
+};
+#define BANDERA__FLAGS__V1__MEASURED_STEP__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__measured_step__descriptor) \
+    , 0, 0, 0, 0,NULL, BANDERA__FLAGS__V1__MEASURED_STEP__ENDED__NOT_SET, {0} }
 
 
 /* Bandera__Flags__V1__Interval methods */
@@ -1353,6 +1402,25 @@ Bandera__Flags__V1__Experiment *
 void   bandera__flags__v1__experiment__free_unpacked
                      (Bandera__Flags__V1__Experiment *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__MeasuredStep methods */
+void   bandera__flags__v1__measured_step__init
+                     (Bandera__Flags__V1__MeasuredStep         *message);
+size_t bandera__flags__v1__measured_step__get_packed_size
+                     (const Bandera__Flags__V1__MeasuredStep   *message);
+size_t bandera__flags__v1__measured_step__pack
+                     (const Bandera__Flags__V1__MeasuredStep   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__measured_step__pack_to_buffer
+                     (const Bandera__Flags__V1__MeasuredStep   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__MeasuredStep *
+       bandera__flags__v1__measured_step__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__measured_step__free_unpacked
+                     (Bandera__Flags__V1__MeasuredStep *message,
+                      ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
 typedef void (*Bandera__Flags__V1__Interval_Closure)
@@ -1406,6 +1474,9 @@ typedef void (*Bandera__Flags__V1__Disruption_Closure)
 typedef void (*Bandera__Flags__V1__Experiment_Closure)
                  (const Bandera__Flags__V1__Experiment *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__MeasuredStep_Closure)
+                 (const Bandera__Flags__V1__MeasuredStep *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -1436,6 +1507,7 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__steering_command__de
 extern const ProtobufCMessageDescriptor bandera__flags__v1__allocation__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__disruption__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__experiment__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__measured_step__descriptor;
 
 PROTOBUF_C__END_DECLS
 

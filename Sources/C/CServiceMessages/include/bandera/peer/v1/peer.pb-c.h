@@ -621,10 +621,14 @@ struct  Bandera__Peer__V1__Vitals
    * Whether it is near its limit of memory.
    */
   protobuf_c_boolean is_memory_low;
+  /*
+   * As `engine_warning` in `NodeEvents`.
+   */
+  ProtobufCBinaryData event_engine_warning;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, 0, {0,NULL} }
 
 
 /*

@@ -1,18 +1,22 @@
 internal import CPostgres
 internal import Glibc
 
-/// A connection to PostgreSQL for one thread, which waits a limited time for each response.
+/// A connection to PostgreSQL for one thread at a time, which waits a limited time for each response.
 ///
 /// It keeps no state between transactions, so it also works through a pooler.
-final class PostgresConnection {
-    private let raw: OpaquePointer?
+final class PostgresConnection: @unchecked Sendable {
+    /// The classes of errors that the content of a row causes: its data, a constraint, a limit of an index, a trigger.
+    private static let rejections = ["22", "23", "54", "P0"]
 
-    /// Later parameters override earlier ones; `dbname` can be a URL.
+    private let raw: OpaquePointer?
+    /// The time for each response to the current statements.
+    private var seconds = 0
+
     init(_ parameters: [(name: String, value: String)]) throws(EventError) {
         let names = parameters.map { UnsafePointer(strdup($0.name)) } + [nil]
         let values = parameters.map { UnsafePointer(strdup($0.value)) } + [nil]
         defer { for text in names + values { free(UnsafeMutablePointer(mutating: text)) } }
-        self.raw = PQconnectdbParams(names, values, 1)
+        self.raw = PQconnectdbParams(names, values, 0)
         guard PQstatus(self.raw) == CONNECTION_OK else { throw self.failure }
         // By default, notices go to the standard error.
         PQsetNoticeProcessor(self.raw, { _, _ in }, nil)
@@ -20,12 +24,20 @@ final class PostgresConnection {
 
     deinit { PQfinish(self.raw) }
 
-    /// Whether libpq can read a URL.
-    static func accepts(_ url: String) -> Bool {
-        let options = PQconninfoParse(url, nil)
+    /// The parameters of a connection string; `nil` if libpq cannot read it.
+    static func parameters(in text: String) -> [String: String]? {
+        guard let options = PQconninfoParse(text, nil) else { return nil }
         defer { PQconninfoFree(options) }
-        return options != nil
+        var (parameters, option) = ([String: String](), options)
+        while let name = option.pointee.keyword {
+            parameters[String(cString: name)] = option.pointee.val.map { String(cString: $0) }
+            option += 1
+        }
+        return parameters
     }
+
+    /// Whether it can take statements; a server sends nothing between them, except when it closes the connection.
+    var isIdle: Bool { PQtransactionStatus(self.raw) == PQTRANS_IDLE && !self.hasInput(within: 0) }
 
     /// Runs statements in one transaction.
     ///
@@ -35,22 +47,36 @@ final class PostgresConnection {
     func execute(
         _ sql: String,
         inputs: [[UInt8]] = [],
+        seconds: Int = EventLimits.statementSeconds,
         _ visit: ([String]) throws(EventError) -> Void = { _ in }
     ) throws(EventError) {
-        let limit = "SET LOCAL statement_timeout = '\(EventLimits.statementSeconds)s'; "
+        self.seconds = seconds
+        let limit = "SET LOCAL statement_timeout = '\(seconds)s'; "
         guard PQsendQuery(self.raw, limit + sql) == 1 else { throw self.failure }
         var inputs = inputs[...]
+        var problem: EventError?
         while true {
             while PQisBusy(self.raw) == 1 { try self.receive() }
-            guard let result = PQgetResult(self.raw) else { return }
+            guard let result = PQgetResult(self.raw) else { break }
             defer { PQclear(result) }
             switch PQresultStatus(result) {
             case PGRES_COMMAND_OK, PGRES_TUPLES_OK: continue
             case PGRES_COPY_IN: try self.send(inputs.popFirst() ?? [])
             case PGRES_COPY_OUT: try self.receiveRows(visit)
-            default: throw self.failure
+            default:
+                guard problem == nil,
+                    let code = PQresultErrorField(result, Int32(UInt8(ascii: "C"))).map({
+                        String(cString: $0)
+                    })
+                else { throw problem ?? self.failure }
+                // Reading on leaves the connection ready for the next statement.
+                problem = EventError(
+                    self.failure.message,
+                    rejection: Self.rejections.contains(where: code.hasPrefix) ? code : nil
+                )
             }
         }
+        if let problem { throw problem }
     }
 
     private func send(_ rows: [UInt8]) throws(EventError) {
@@ -82,10 +108,14 @@ final class PostgresConnection {
         throw EventError("PostgreSQL: the response exceeds \(EventLimits.responseBytesMax) bytes")
     }
 
-    private func receive() throws(EventError) {
+    private func hasInput(within seconds: Int) -> Bool {
         var socket = pollfd(fd: PQsocket(self.raw), events: Int16(POLLIN), revents: 0)
-        guard poll(&socket, 1, Int32(EventLimits.statementSeconds + 5) * 1_000) != 0 else {
-            throw EventError("PostgreSQL did not answer in \(EventLimits.statementSeconds) seconds")
+        return poll(&socket, 1, Int32(seconds) * 1_000) != 0
+    }
+
+    private func receive() throws(EventError) {
+        guard self.hasInput(within: self.seconds + 2) else {
+            throw EventError("PostgreSQL did not answer in \(self.seconds) seconds")
         }
         guard PQconsumeInput(self.raw) == 1 else { throw self.failure }
     }

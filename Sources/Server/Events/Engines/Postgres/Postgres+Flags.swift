@@ -37,7 +37,7 @@ extension Postgres {
             ]
         }
         let values = "name, status, enabled, archived, rollout_percentage, revision, updated_at"
-        try self.connect().execute(
+        try self.execute(
             Self.copy("*", of: "feature_flags") + Self.copy("*", of: "release_history") + """
                 SELECT pg_advisory_xact_lock(\(stream.id));
                 INSERT INTO release_history TABLE new_release_history ON CONFLICT DO NOTHING;

@@ -1,0 +1,105 @@
+package import BanderaClientProtocol
+package import Flags
+
+/// Moves the events of a node that is being removed to another one, its heir, each once.
+extension EventFile {
+    /// The node that may have copies of rows that are still here; `nil` if there is none.
+    package var heir: UInt64? {
+        get throws {
+            let id = UInt64(bitPattern: try self.note("heir"))
+            return id == 0 ? nil : id
+        }
+    }
+
+    /// The number of the last row.
+    package var end: Int64 { self.last }
+
+    /// Whether only this file has a row up to a number.
+    package func holdsRows(through end: Int64) throws -> Bool {
+        let start = self.hasEngine ? self.delivered : 0
+        return try self.database.number(
+            "SELECT 1 FROM feature_usage WHERE seq > \(start) AND seq <= \(end) LIMIT 1"
+        ) != 0
+    }
+
+    /// The next rows, and the counts of lost events; an engine gets its rows as usual.
+    package func nextParcel(for heir: UInt64) throws -> EventParcel {
+        var parcel = EventParcel(origin: self.origin, through: 0)
+        if !self.hasEngine {
+            let next = try self.rows(after: 0, bytesMax: EventLimits.parcelBytesMax)
+            (parcel.rows, parcel.through) = (next.text, next.through)
+        }
+        // Counts are cumulative, so the heir adds only what is new.
+        let losses = try self.accounts.filter { $1.lost > 0 }.map {
+            ["\($0)", "\($1.lost + (try self.note("gave \(heir) \($0)")))"]
+        }
+        parcel.losses = TabSeparatedText(losses).bytes
+        if !parcel.rows.isEmpty || !losses.isEmpty {
+            try self.note("heir", Int64(bitPattern: heir))
+        }
+        return parcel
+    }
+
+    /// Deletes the rows that the heir has taken.
+    package func finish(_ parcel: EventParcel, sentTo heir: UInt64) throws {
+        try self.transaction {
+            try self.delete("seq <= \(parcel.through)")
+            for (stream, lost) in try parcel.lostEvents {
+                try self.move(lost, of: stream, sign: -1, "gave \(heir)")
+            }
+            try self.note("heir", 0)
+        }
+    }
+
+    /// Takes the events of another node; they get new IDs.
+    package func adopt(_ parcel: EventParcel, _ policies: EventPolicies, now: Timestamp) throws {
+        let progress = "adopted \(parcel.origin)"
+        let known = try self.note(progress)
+        var rows: [UInt64: [EventRow]] = [:]
+        try TabSeparatedText.read(parcel.rows) { columns throws(EventError) in
+            let event = try RawEvent(columns: Array(columns.dropFirst(4)))
+            if event.position.sequence > known {
+                rows[UInt64(columns[0]) ?? 0, default: []].append(EventRow(event))
+            }
+        }
+        let losses = try parcel.lostEvents
+        try self.transaction {
+            for stream in Set(rows.keys).union(losses.keys).compactMap({ policies.streams[$0] }) {
+                self.open(stream, day: now.milliseconds / EventLimits.day)
+                try self.append(rows[stream.id, default: []][...], to: stream, policies) { $0 }
+                if let lost = losses[stream.id] {
+                    try self.move(lost, of: stream.id, sign: 1, "took \(parcel.origin)")
+                }
+            }
+            try self.note(progress, max(known, parcel.through))
+            try self.evict()
+        }
+    }
+
+    /// Books the part of a cumulative count of lost events that is new since the last time.
+    private func move(_ lost: Int64, of stream: UInt64, sign: Int64, _ ledger: String) throws {
+        let more = lost - (try self.note("\(ledger) \(stream)"))
+        guard more > 0, var account = self.accounts[stream] else { return }
+        account.lost = min(max(0, account.lost + sign * more), Account.lostMax)
+        self.update(stream, to: account)
+        try self.note("\(ledger) \(stream)", lost)
+    }
+}
+
+extension EventParcel {
+    /// Only asks a node whether it takes events.
+    package static let empty = EventParcel(origin: 0, through: 0)
+
+    fileprivate var lostEvents: [UInt64: Int64] {
+        get throws {
+            var losses: [UInt64: Int64] = [:]
+            try TabSeparatedText.read(self.losses) {
+                losses[UInt64($0[0]) ?? 0] = min(
+                    max(0, Int64($0.last ?? "") ?? 0),
+                    EventFile.Account.lostMax
+                )
+            }
+            return losses
+        }
+    }
+}

@@ -1,0 +1,112 @@
+import BanderaClientProtocol
+import Events
+import Flags
+import PropertyTestKit
+import Synchronization
+import Testing
+
+/// Keeps the users of the rows that it takes, and the statements that it gets.
+private final class PickyEngine: EventEngine {
+    let dialect = SQLDialect.postgres
+    let table = "feature_usage"
+    let users = Mutex(Set<String>())
+    let statements = Mutex([String]())
+    private let failure: @Sendable (String) -> EventError?
+
+    init(_ failure: @escaping @Sendable (String) -> EventError? = { _ in nil }) {
+        self.failure = failure
+    }
+
+    func insert(_ rows: [UInt8]) throws(EventError) {
+        let users = String(decoding: rows, as: UTF8.self).split(separator: "\n").map {
+            String($0.split(separator: "\t", omittingEmptySubsequences: false)[12])
+        }
+        if let error = users.lazy.compactMap(self.failure).first { throw error }
+        self.users.withLock { $0.formUnion(users.filter { $0 != "probe" }) }
+    }
+
+    func select(_ sql: String, _ visit: ([String]) throws(EventError) -> Void) {
+        self.statements.withLock { $0.append(sql) }
+    }
+
+    func prepare() {}
+    func inspect() -> EngineState { EngineState() }
+    func delete(from stream: UInt64, where condition: String?) -> Bool { true }
+    func glance(at columns: String, where condition: String) -> [[String]] { [] }
+    func streams(where condition: String) -> String { "" }
+}
+
+struct EngineDutyTests {
+    @Test(arguments: 0..<5 as Range<UInt64>)
+    func aBadRowCostsOneRow(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        let node = try EventNode(hasEngine: true)
+        let streams = [try node.keep(), try node.keep("zeta")]
+        let users = ["bad"] + (0..<60).map { random.isOne(in: 10) ? "bad" : "u\($0)" }
+        for user in users { try node.add([node.click(by: user)], to: random.pick(streams)) }
+        let engine = PickyEngine { $0 == "bad" ? EventError("no", rejection: "22P05") : nil }
+        let delivery = try #require(try node.file.nextDelivery(node.policies))
+        try node.file.finish(delivery, without: try engine.deliver(delivery, now: node.now))
+        #expect(engine.users.withLock { $0 } == Set(users).subtracting(["bad"]))
+        #expect(
+            node.file.losses == [.rejected: UInt64(users.count { $0 == "bad" })]
+                && node.file.backlog == 0
+        )
+    }
+
+    @Test(arguments: [
+        EventError("down"), EventError("a column may not be null", rejection: "23502"),
+    ])
+    func aFailureOfAllRowsLosesNone(error: EventError) throws {
+        let node = try EventNode(hasEngine: true)
+        try node.add([node.click(by: "ana")], to: try node.keep())
+        let delivery = try #require(try node.file.nextDelivery(node.policies))
+        #expect(throws: error) { try PickyEngine { _ in error }.deliver(delivery, now: node.now) }
+    }
+
+    @Test func anErasureStaysDueWhileAnOlderDeliveryIsUnderWay() throws {
+        let node = try EventNode(hasEngine: true)
+        let stream = try node.keep()
+        func round() throws -> Int {
+            for deletion in node.file.deletions(node.policies, now: node.now) {
+                try node.file.finish(deletion)
+            }
+            return node.file.deletions(node.policies, now: node.now).count
+        }
+        try node.add([node.click(by: "ana")], to: stream)
+        let delivery = try #require(try node.file.nextDelivery(node.policies))
+        node.put(stream.erasure(of: ["ana"], now: node.now), of: "acme")
+        try node.maintain()
+        #expect(try round() == 1)
+        try node.file.finish(delivery)
+        #expect(try round() == 0)
+        try node.restart()
+        #expect(node.file.deletions(node.policies, now: node.now).count == 2)
+    }
+
+    @Test func queriesHideEveryErasureThatTheEngineHasNotFinished() throws {
+        let node = try EventNode(hasEngine: true)
+        let stream = try node.keep()
+        for batch in 0..<40 {
+            node.put(
+                stream.erasure(of: (0..<100).map { "u\(batch)-\($0)" }, now: node.now),
+                of: "acme"
+            )
+        }
+        node.now = node.now.advanced(by: 2 * EventLimits.day)
+        try node.maintain()
+        func hiddenUsers() throws -> Int {
+            let engine = PickyEngine()
+            _ = try engine.read(
+                LocalEventsRequest(selection: node.all(of: stream), reading: .newest),
+                without: try node.file.hidden(in: stream.id, node.policies).get()
+            )
+            return engine.statements.withLock { $0[0] }.split(separator: " ").count { $0 == "WHEN" }
+        }
+        #expect(try hiddenUsers() == 4_000)
+        while let deletion = node.file.deletions(node.policies, now: node.now).last {
+            try node.file.finish(deletion)
+        }
+        #expect(try hiddenUsers() == 2_500)
+    }
+}

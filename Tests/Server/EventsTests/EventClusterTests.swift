@@ -1,0 +1,174 @@
+import ClusterTestKit
+import Flags
+import PropertyTestKit
+import Testing
+import VirtualCluster
+
+/// A cluster whose production keeps events on the nodes.
+private struct Shop {
+    let admin: User
+    let app: User
+
+    init(nodes: Int = 1, settings: [String: String] = [:]) throws {
+        self.admin = try Acme.start(on: try VirtualCluster(nodes: nodes, settings: settings))
+        self.app = try self.admin.limited(to: "server_sdk")
+        try self.admin.run("events keep --days 30")
+        self.admin.cluster.advance(by: .seconds(5))
+    }
+
+    @discardableResult
+    func send(_ events: [JSON], to node: UInt64 = 1) throws -> JSON {
+        try self.app.at(node: node).send(
+            "POST",
+            "\(Acme.production)/reports",
+            ["events": JSON(events), "wait_for_commit": true]
+        )
+    }
+
+    func list() throws -> (users: [String], gaps: JSON) {
+        let page = try self.admin.get("\(Acme.production)/usage-events?limit=10000")
+        return (page["events"].each("user").array.map(\.string).sorted(), page["gaps"])
+    }
+}
+
+struct EventClusterTests {
+    private let complete: JSON = ["silent_nodes": [], "lost": 0, "undelivered": 0]
+
+    @Test(arguments: [1, 3] as [UInt64])
+    func aRemovedNodeHandsItsEventsOver(asked: UInt64) throws {
+        let shop = try Shop(nodes: 3)
+        // More than one parcel holds.
+        let users = (0..<1_000).map { "\($0)" + String(repeating: "x", count: 800) }.sorted()
+        try shop.send(users.map { ["name": "click", "user": "\($0)"] }, to: 3)
+        _ = try shop.admin.at(node: asked).request("DELETE", "/api/v1/cluster/nodes/3")
+        shop.admin.cluster.advance(by: .seconds(5))
+        #expect(try shop.admin.get("/api/v1/cluster")["nodes"].array.count == 2)
+        let found = try shop.list()
+        #expect(found.users.elementsEqual(users) && found.gaps == self.complete)
+    }
+
+    @Test func theEventsOfALostNodeStayDeclared() throws {
+        let shop = try Shop(nodes: 3)
+        try shop.send([["name": "click", "user": "ana"]], to: 3)
+        try shop.admin.cluster.kill(3)
+        try shop.admin.cluster.waitUntilCurrent()
+        try shop.admin.send("DELETE", "/api/v1/cluster/nodes/3")
+        shop.admin.cluster.advance(by: .seconds(5))
+        #expect(try shop.list().gaps["incidents"].each("cause") == ["node_lost"])
+        let export = try shop.admin.request("GET", "\(Acme.production)/usage-events/export")
+        #expect(export.headers("bandera-gaps").joined().contains("node_lost"))
+        #expect(
+            try shop.admin.get(
+                "\(Acme.production)/usage-events?from=\(shop.admin.cluster.now.rfc3339)"
+            )["gaps"] == self.complete
+        )
+    }
+
+    @Test(arguments: 0..<3 as Range<UInt64>)
+    func everyListIsCompleteOrSaysSo(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        let shop = try Shop(nodes: 3)
+        let cluster = shop.admin.cluster
+        var (model, down) = ([(user: String, company: String)](), UInt64?.none)
+        for _ in 0..<40 {
+            let (user, company) = ("u\(random.below(6))", "c\(random.below(4))")
+            switch random.below(8) {
+            case 0:
+                try shop.admin.run("events erase \(user)")
+                model.removeAll { $0.user == user }
+            case 1:
+                try shop.admin.run("events erase --company \(company)")
+                model.removeAll { $0.company == company }
+            case 2:
+                let victim = down ?? random.pick([2, 3])
+                try down == nil ? cluster.kill(victim) : cluster.start(victim)
+                down = down == nil ? victim : nil
+                try cluster.waitUntilCurrent()
+            default:
+                try shop.send(
+                    [["name": "click", "user": "\(user)", "company": "\(company)"]],
+                    to: random.pick(cluster.nodeIDs.filter { $0 != down })
+                )
+                model.append((user, company))
+            }
+            cluster.advance(by: .seconds(1))
+            let (users, gaps) = try shop.list()
+            #expect(gaps["silent_nodes"].array.count == (down == nil ? 0 : 1))
+            #expect(
+                down == nil
+                    ? users == model.map(\.user).sorted()
+                    : Set(users).isSubset(of: model.map(\.user))
+            )
+        }
+    }
+
+    @Test func aConfirmationCountsTheEventsThatWereNotKept() throws {
+        let shop = try Shop(settings: ["BANDERA__EVENTS": #"{"organization_events_per_day": 2}"#])
+        let receipt = try shop.send(["a", "b", "c"].map { ["name": "click", "user": $0] })
+        #expect(receipt["dropped"] == 1 && receipt["uncounted"].description.contains("not_kept"))
+        #expect(try shop.list().gaps["lost"] == 1)
+    }
+
+    @Test func metadataHasNoNUL() throws {
+        let shop = try Shop()
+        try shop.send([["name": "click", "metadata": ["a": "x\0y", "b": #"\u0000"#]]])
+        #expect(
+            try shop.admin.get("\(Acme.production)/usage-events")["events"][0]["metadata"] == [
+                "a": "x\u{FFFD}y", "b": #"\u0000"#,
+            ]
+        )
+    }
+
+    @Test func anErrorCountsForItsOwnCompany() throws {
+        let shop = try Shop()
+        try shop.send(
+            [("evaluation", "alpha"), ("evaluation", "beta"), ("error", "beta")].map {
+                (name: String, company: String) in
+                ["name": "\(name)", "user": "ana", "company": "\(company)"]
+            }
+        )
+        let results = try shop.admin.run("events breakdown error_rate --by company")["results"]
+        #expect(
+            results.each("segment") == ["alpha", "beta"]
+                && results.array.map { $0["arms"][0]["value"] } == [0, 1]
+        )
+    }
+
+    @Test func eachStepOfAReleaseHasAllItsVariations() throws {
+        let shop = try Shop()
+        try shop.admin.run(
+            #"flag create pay --enabled --status active --salt s --variation a="a" --variation b="b" --variation off="off" --weight a=50 --weight b=50"#
+        )
+        try shop.admin.run("release start pay --steps 50%:1h,100%:1h --guardrail error_rate")
+        for count in [300, 200] {
+            shop.admin.cluster.advance(by: .seconds(1))
+            let units: [JSON] = (0..<count).map {
+                ["context": ["targetingKey": "u\($0)"], "exposures": [["flag": "pay"]]]
+            }
+            try shop.app.send(
+                "POST",
+                "\(Acme.production)/observations",
+                ["units": JSON(units), "wait_for_commit": true]
+            )
+            try shop.admin.run("release skip pay")
+        }
+        func units(_ options: String) throws -> [Int] {
+            let answer = try shop.admin.run("events breakdown --experiment pay" + options)
+            #expect(
+                answer["results"][0]["arms"].each("variation") == ["off", "a", "b"]
+                    && !answer.description.contains("contradict")
+            )
+            return answer["results"][0]["arms"].array.compactMap { $0["units"].int }
+        }
+        let (first, last) = (try units(" --step 1"), try units(""))
+        #expect(
+            first.reduce(0, +) == 300 && !first.contains(0) && last.reduce(0, +) == 200
+                && last[0] == 0
+        )
+        #expect(
+            try shop.admin.refusal("events breakdown --experiment pay --step 3").contains(
+                "choose among 1, 2"
+            )
+        )
+    }
+}
