@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 internal import Flags
+internal import SQLite
 
 /// An event on its way to the disk.
 package struct EventRow: Sendable {
@@ -7,22 +8,49 @@ package struct EventRow: Sendable {
     package var event: RawEvent
     /// A JSON object.
     let metadata: String
+    /// About the bytes that it takes on the disk, with its index.
+    package let size: Int
 
     /// Bounds the texts and the count; metadata beyond its limits is replaced by a note.
-    package init(_ event: RawEvent) {
-        self.event = event
-        self.event.bound()
-        self.event.metadata = nil
+    package init(_ event: consuming RawEvent) {
+        let given = event.metadata.take()
+        event.bound()
         self.metadata =
-            switch event.metadata {
+            switch given {
             case nil, .null?: "{}"
             case let metadata?:
                 metadata.storableText ?? #"{"$omitted":"no object, too large or too deep"}"#
             }
+        self.size = event.size + self.metadata.utf8.count
+        self.event = event
     }
 
-    /// About the bytes that it takes on the disk, with its index.
-    package var size: Int { self.event.size + self.metadata.utf8.count }
+    /// Sets the columns of a node's file from `time_ms` on, and returns the size with the user as it is stored.
+    func bind(to insert: Statement, user: String, hash: Int64) -> Int64 {
+        let size = Int64(self.size - self.event.user.utf8.count + user.utf8.count)
+        insert.bind(self.event.time.milliseconds)
+        insert.bind(self.event.name)
+        insert.bind(self.event.flag)
+        insert.bind(self.event.variation)
+        insert.bind(Int64(clamping: self.event.revision.rawValue))
+        insert.bind(Int64(clamping: self.event.phase.rawValue))
+        insert.bind(user)
+        insert.bind(hash)
+        insert.bind(self.event.company)
+        insert.bind(self.event.plan)
+        insert.bind(self.event.role)
+        insert.bind(self.event.region)
+        insert.bind(Int64(bitPattern: self.event.count))
+        insert.bind(self.event.total.sum)
+        insert.bind(size)
+        insert.bind(self.metadata)
+        return size
+    }
+}
+
+extension Sequence<EventRow> {
+    /// The number of events in the rows.
+    package var eventCount: UInt64 { self.reduce(0) { $0 &+ $1.event.count } }
 }
 
 extension Value {

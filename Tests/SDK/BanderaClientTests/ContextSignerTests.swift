@@ -26,7 +26,7 @@ struct ContextSignerTests {
             .filter { !$0.has("unsigned") }
         #expect(cases.count > 5)
         for vector in cases {
-            let context = try EvaluationContext(json: try vector.value("context").json)
+            let context = try EvaluationContext(json: vector.value("context").json)
             let signature = try? signer.signature(
                 of: context,
                 in: EnvironmentID(organization: "acme", environment: "production")

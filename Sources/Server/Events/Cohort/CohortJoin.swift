@@ -31,38 +31,38 @@ package struct CohortJoin: Sendable {
     /// Takes a page of tallies, or of the member events of a node that makes none.
     package mutating func add(members page: LocalEventsResponse) {
         let hasVariations = self.query.members.needsVariation
-        page.forEachUnit(labels: self.tally.add(page)) { event in
-            self.tally.add(
+        let events = page.cells(labels: self.tally.add(page))
+        self.tally.add(
+            events.map {
                 UnitTally.Cell(
-                    unit: event.unit,
-                    segment: event.segment,
-                    variation: hasVariations ? event.variation : UnitTally.none,
-                    joined: event.joined
+                    unit: $0.unit,
+                    segment: $0.segment,
+                    variation: hasVariations ? $0.variation : UnitTally.none,
+                    joined: $0.joined
                 )
-            )
-        }
+            }
+        )
     }
 
     /// Takes a page of one of the query's `events`, after all members.
     package mutating func add(outcomes page: LocalEventsResponse, of position: Int) {
         let window = self.query.window(of: self.query.events[position])
         let mask: SIMD4<Int64> = position == 0 ? [1, 1, 0, 0] : [0, 0, 1, 1]
-        let splitsUnits = self.query.splitsUnits
-        if !splitsUnits { self.gatherUnits() }
-        page.forEachUnit(labels: self.tally.add(page)) { event in
-            let totals = event.totals &* mask
-            if splitsUnits {
-                self.tally.add(
-                    UnitTally.Cell(unit: event.unit, segment: event.segment, totals: totals)
-                )
-            } else if let place = self.index[event.unit] {
-                if let window,
-                    !(0..<window).contains(event.joined &- self.units[place].whole.joined)
-                {
-                    return
+        let events = page.cells(labels: self.tally.add(page))
+        guard !self.query.splitsUnits else {
+            return self.tally.add(
+                events.map {
+                    UnitTally.Cell(unit: $0.unit, segment: $0.segment, totals: $0.totals &* mask)
                 }
-                self.units[place].whole.totals &+= totals
+            )
+        }
+        self.gatherUnits()
+        for event in events {
+            guard let place = self.index[event.unit] else { continue }
+            if let window, !(0..<window).contains(event.joined &- self.units[place].whole.joined) {
+                continue
             }
+            self.units[place].whole.totals &+= event.totals &* mask
         }
     }
 
@@ -103,10 +103,11 @@ package struct CohortJoin: Sendable {
     private mutating func gatherUnits() {
         guard self.owners.isEmpty else { return }
         let (cells, splitsUnits) = (self.tally.cells, self.query.splitsUnits)
+        self.owners = cells.map { self.index.place(of: $0.unit) }
+        self.units.reserveCapacity(cells.count)
         for (number, var cell) in cells.enumerated() {
             if splitsUnits, cell.segment != UnitTally.none { cell.totals = .zero }
-            let place = self.index.place(of: cell.unit)
-            self.owners.append(place)
+            let place = self.owners[number]
             guard place < self.units.count else {
                 self.units.append(Unit(whole: cell, home: number))
                 continue
@@ -128,18 +129,19 @@ package struct CohortJoin: Sendable {
             : self.label(a.segment).utf8.lexicographicallyPrecedes(self.label(b.segment).utf8)
     }
 
-    private func label(_ hash: Int64) -> String { self.tally.labels[hash] ?? "" }
+    private func label(_ hash: Int64) -> String { self.tally.text(of: hash) }
 }
 
 extension LocalEventsResponse {
-    /// Visits the rows of `units` whose labels exist, each as the cell of a member with both outcomes.
-    fileprivate func forEachUnit(labels: [Int64], _ visit: (UnitTally.Cell) -> Void) {
+    /// The rows of `units` whose labels exist, each as the cell of a member with both outcomes.
+    fileprivate func cells(labels: [Int64]) -> [UnitTally.Cell] {
+        var cells: [UnitTally.Cell] = []
         self.units.forEachRow(width: CohortJoin.width) { row in
             let (segment, variation) = (Int(row[2]), Int(row[3]))
             guard labels.indices.contains(segment), labels.indices.contains(variation) else {
                 return
             }
-            visit(
+            cells.append(
                 UnitTally.Cell(
                     unit: row[0],
                     segment: labels[segment],
@@ -149,5 +151,6 @@ extension LocalEventsResponse {
                 )
             )
         }
+        return cells
     }
 }

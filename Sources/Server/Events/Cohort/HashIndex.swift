@@ -15,19 +15,23 @@ struct HashIndex: Sendable {
     }
 
     /// The place of a key; a new one gets the next.
+    @inline(__always)
     mutating func place(of key: Int64) -> Int {
         let slot = self.slot(of: key)
         guard self.slots[slot].place < 0 else { return self.slots[slot].place }
         self.slots[slot] = (key, self.count)
         self.count += 1
-        if 3 * self.count > 2 * self.slots.count {
-            let old = self.slots
-            self.slots = Array(repeating: (0, -1), count: 2 * old.count)
-            for entry in old where entry.place >= 0 { self.slots[self.slot(of: entry.key)] = entry }
-        }
+        if 2 * self.count > self.slots.count { self.grow() }
         return self.count - 1
     }
 
+    private mutating func grow() {
+        let old = self.slots
+        self.slots = Array(repeating: (0, -1), count: 2 * old.count)
+        for entry in old where entry.place >= 0 { self.slots[self.slot(of: entry.key)] = entry }
+    }
+
+    @inline(__always)
     private func slot(of key: Int64) -> Int {
         let mask = self.slots.count - 1
         var slot = Int(

@@ -28,38 +28,49 @@ struct UnitTally: Sendable {
     static let none = Self.hash("")
 
     private(set) var cells: [Cell] = []
-    private(set) var labels = [Self.mixed: UnitGroup.mixed, Self.none: ""]
     private var index = HashIndex()
+    private var labels: [String] = []
+    private var labelIndex = HashIndex()
 
     static func hash(_ text: String) -> Int64 { Self.hash(text.utf8.span) }
 
     static func hash(_ text: Span<UInt8>) -> Int64 { Int64(bitPattern: XXH64.hash(text, seed: 0)) }
 
-    /// Adds to a cell, and tells whether it may have brought a new label.
-    @discardableResult
-    mutating func add(_ cell: Cell) -> Bool {
-        // Companies as units have the same hashes as companies as segments.
-        let place = self.index.place(of: cell.unit &+ cell.segment &* 2)
-        guard place < self.cells.count else {
-            self.cells.append(cell)
-            return true
+    /// Adds to cells.
+    mutating func add(_ cells: [Cell]) {
+        // In short loops, the processor waits for several cache misses at once.
+        // The factor is there because companies as units have the same hashes as companies as segments.
+        let places = cells.map { self.index.place(of: $0.unit &+ $0.segment &* 2) }
+        for (place, cell) in zip(places, cells) {
+            if place < self.cells.count {
+                self.cells[place].add(cell)
+            } else {
+                self.cells.append(cell)
+            }
         }
-        let wasMember = self.cells[place].joined != CohortQuery.never
-        self.cells[place].add(cell)
-        return !wasMember
     }
 
-    mutating func name(_ hash: Int64, _ text: @autoclosure () -> String) {
-        if hash != Self.none, self.labels.index(forKey: hash) == nil { self.labels[hash] = text() }
+    /// The hash of a text, which it remembers.
+    mutating func label(_ text: UnsafeBufferPointer<UInt8>) -> Int64 {
+        let hash = Self.hash(text.span)
+        if self.labelIndex.place(of: hash) == self.labels.count {
+            self.labels.append(String(decoding: text, as: UTF8.self))
+        }
+        return hash
+    }
+
+    func text(of hash: Int64) -> String {
+        self.labelIndex[hash].map { self.labels[$0] } ?? (hash == Self.mixed ? UnitGroup.mixed : "")
     }
 
     /// Moves cells into a page; nothing can be added afterwards.
     mutating func fill(_ page: inout LocalEventsResponse) {
         var (numbers, named, room) = ([Int64](), HashIndex(), EventLimits.pageBytesMax)
+        numbers.reserveCapacity(min(room / 8, Self.width * self.cells.count))
         func name(_ hash: Int64) {
             guard named.place(of: hash) == page.labels.count else { return }
-            page.labels.append(self.labels[hash] ?? "")
-            room -= self.labels[hash]?.utf8.count ?? 0
+            page.labels.append(self.text(of: hash))
+            room -= self.text(of: hash).utf8.count
         }
         while room > 0, let cell = self.cells.popLast() {
             name(cell.segment)
@@ -76,8 +87,10 @@ struct UnitTally: Sendable {
 
     /// Adds the cells of a page, and returns the hashes of its labels.
     mutating func add(_ page: LocalEventsResponse) -> [Int64] {
+        var cells: [Cell] = []
+        cells.reserveCapacity(page.tallies.count / (8 * Self.width))
         page.tallies.forEachRow(width: Self.width) {
-            self.add(
+            cells.append(
                 Cell(
                     unit: $0[0],
                     segment: $0[1],
@@ -87,10 +100,8 @@ struct UnitTally: Sendable {
                 )
             )
         }
-        return page.labels.map { label in
-            let hash = Self.hash(label)
-            self.name(hash, label)
-            return hash
+        self.add(cells)
+        return page.labels.map { text in Array(text.utf8).withUnsafeBufferPointer { self.label($0) }
         }
     }
 }

@@ -26,6 +26,11 @@ package final class EventFile {
     }
 
     private static let version: Int64 = 1
+    /// For 1 to 32 rows: a statement finds its place in the table and the index once. `OR FAIL` spares it a journal.
+    private static let inserts = (1...32).map {
+        "INSERT OR FAIL INTO feature_usage VALUES "
+            + repeatElement("(\(Statement.placeholders(18)))", count: $0).joined(separator: ",")
+    }
 
     /// The events that were lost since the file was opened; the caller may take them.
     package var losses: [EventLoss: UInt64] = [:]
@@ -69,7 +74,7 @@ package final class EventFile {
         let database = try Database(eventsIn: folder)
         try database.execute(
             sql: """
-                PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;
+                PRAGMA page_size = 16384; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;
                 PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
                 """
         )
@@ -225,42 +230,32 @@ package final class EventFile {
     ) throws {
         guard var account = self.accounts[stream.id], !rows.isEmpty else { return }
         let erased = self.erasedEvents(of: stream.id, policies)
-        let insert = try self.database.prepare(
-            sql: "INSERT INTO feature_usage VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"
-        )
+        var kept: [(index: Int, user: String, hash: Int64)] = []
         var user = (given: "", stored: "", hash: stream.hash(ofStored: ""))
-        for row in rows {
-            let event = row.event
-            if !event.user.isSame(as: user.given) {
-                let stored = storing(event.user)
-                user = (event.user, stored, stream.hash(ofStored: stored))
+        for index in rows.indices {
+            if !rows[index].event.user.isSame(as: user.given) {
+                let stored = storing(rows[index].event.user)
+                user = (rows[index].event.user, stored, stream.hash(ofStored: stored))
             }
-            if erased.contains(user: user.hash, company: event.company, at: event.time.milliseconds)
-            {
-                continue
+            guard
+                !erased.contains(
+                    user: user.hash,
+                    company: rows[index].event.company,
+                    at: rows[index].event.time.milliseconds
+                )
+            else { continue }
+            kept.append((index, user.stored, user.hash))
+        }
+        for start in stride(from: 0, to: kept.count, by: Self.inserts.count) {
+            let part = kept[start...].prefix(Self.inserts.count)
+            let insert = try self.database.cachedStatement(sql: Self.inserts[part.count - 1])
+            for (index, user, hash) in part {
+                self.last += 1
+                insert.bind(self.last)
+                insert.bind(Int64(bitPattern: stream.id))
+                account.bytes += rows[index].bind(to: insert, user: user, hash: hash)
             }
-            let size = Int64(row.size - event.user.utf8.count + user.stored.utf8.count)
-            self.last += 1
-            insert.bind(self.last)
-            insert.bind(Int64(bitPattern: stream.id))
-            insert.bind(event.time.milliseconds)
-            insert.bind(event.name)
-            insert.bind(event.flag)
-            insert.bind(event.variation)
-            insert.bind(Int64(clamping: event.revision.rawValue))
-            insert.bind(Int64(clamping: event.phase.rawValue))
-            insert.bind(user.stored)
-            insert.bind(user.hash)
-            insert.bind(event.company)
-            insert.bind(event.plan)
-            insert.bind(event.role)
-            insert.bind(event.region)
-            insert.bind(Int64(bitPattern: event.count))
-            insert.bind(event.total.sum)
-            insert.bind(size)
-            insert.bind(row.metadata)
             try insert.step()
-            account.bytes += size
         }
         self.update(stream.id, to: account)
     }
@@ -374,9 +369,4 @@ package final class EventFile {
         }
         try self.database.execute(sql: "COMMIT")
     }
-}
-
-extension Sequence<EventRow> {
-    /// The number of events in the rows.
-    package var eventCount: UInt64 { self.reduce(0) { $0 &+ $1.event.count } }
 }

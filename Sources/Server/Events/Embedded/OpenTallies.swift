@@ -12,6 +12,8 @@ package final class OpenTallies: Sendable {
         var usedAt = ContinuousClock.now
     }
 
+    private static let batchSize = 256
+
     private let open = Mutex([String: Work]())
     private let rowsMax: Int
 
@@ -81,6 +83,11 @@ package final class OpenTallies: Sendable {
             \(request.dimension.column), \(request.selection.needsVariation ? "variation" : "''")
             """
         var (room, time) = (self.rowsMax, Int64.min)
+        var cells: [UnitTally.Cell] = []
+        let (hasSegments, hasVariations, none) = (
+            request.dimension != .total, request.selection.needsVariation, UnitTally.none
+        )
+        defer { tally.add(cells) }
         let isDone = try database.scan(
             columns,
             from:
@@ -96,13 +103,18 @@ package final class OpenTallies: Sendable {
             guard unit != nobody, isMember || name == names[0] || name == names[1] else {
                 return true
             }
-            var cell = UnitTally.Cell(unit: unit, segment: hash(6), variation: hash(7))
+            var cell = UnitTally.Cell(
+                unit: unit,
+                segment: hasSegments ? tally.label(row.bytes(6)) : none,
+                variation: hasVariations ? tally.label(row.bytes(7)) : none
+            )
             if isMember { cell.joined = time }
             if name == names[0] { cell.totals.lowHalf = SIMD2(row.integer(1), row.integer(0)) }
             if name == names[1] { cell.totals.highHalf = SIMD2(row.integer(1), row.integer(0)) }
-            if tally.add(cell) {
-                tally.name(cell.segment, String(decoding: row.bytes(6), as: UTF8.self))
-                tally.name(cell.variation, String(decoding: row.bytes(7), as: UTF8.self))
+            cells.append(cell)
+            if cells.count == Self.batchSize {
+                tally.add(cells)
+                cells.removeAll(keepingCapacity: true)
             }
             return true
         }

@@ -92,10 +92,14 @@ extension ClickHouse {
     ) throws(EventError) -> Bool {
         let (prefix, local) = ("\(self.database).", "\(self.database).\(self.local)")
         var tables = try self.tables(on: server)
+        if !tables.keys.contains(where: { $0 == self.local || $0.hasPrefix(Self.moving) }) {
+            try self.makeReplicatedTable(self.local, on: server, of: cluster)
+            tables = try self.tables(on: server)
+        }
         if tables[self.local] != true {
             // After half a renaming, the replicated table can have a suffix too.
             let new = tables.first { $0.hasPrefix(Self.moving) && $1 }?.key
-            if new == nil { try self.makeReplicatedTable(on: server, of: cluster) }
+            if new == nil { try self.makeReplicatedTable(Self.moving, on: server, of: cluster) }
             let aside =
                 tables[self.local] == nil
                 ? "" : "\(local) TO \(prefix)\(Self.moving)_\(UInt64.random(in: 0 ... .max)), "
@@ -121,6 +125,7 @@ extension ClickHouse {
     }
 
     private func makeReplicatedTable(
+        _ table: String,
         on server: ClickHouseServer,
         of cluster: String
     ) throws(EventError) {
@@ -136,7 +141,7 @@ extension ClickHouse {
         // With a fixed name, ZooKeeper refuses a second replica on the same server.
         let name = self.dialect.literal(String(server.url.split(separator: "/")[1]))
         try self.makeTable(
-            Self.moving,
+            table,
             engine: "ReplicatedReplacingMergeTree('\(path)', \(name))",
             on: server
         )
