@@ -19,6 +19,7 @@ install_for() {
             command -v dpkg-shlibdeps >/dev/null || install_packages dpkg-dev
         fi
         name="${name#Packaged}"
+        name="${name#Short}"
         if [[ "$name" == Readme || -e "Tests/EndToEnd/$name/requirements.txt" ]]; then
             "Tests/EndToEnd/$name/run" --install
         fi
@@ -76,6 +77,7 @@ run_suite() {
         Up | Readme | SDKPage) counted with_cluster "Tests/EndToEnd/$name/run" ;;
         Statistics | Distance | Released) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
         Engines) (claim_ports && Tests/EndToEnd/Engines/run ${pattern:+-k "$pattern"} 8>&-) ;;
+        ShortEngines) (claim_ports && Tests/EndToEnd/Engines/run --short 8>&-) ;;
         *) with_cluster "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
     esac
 }

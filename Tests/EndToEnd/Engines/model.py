@@ -1,6 +1,7 @@
 """Seeded events, and the answers that pandas gives about them."""
 
 import os
+import re
 import time
 
 import numpy as np
@@ -44,6 +45,11 @@ def seeded(size, seed=1, users=None, reported=0):
         "sum": np.select([name == "latency", name == "order"], [amount, amount - 5_000]),
     }
     return pd.DataFrame(columns)
+
+
+def orders(users):
+    """An order of each user."""
+    return seeded(max(len(users), 10))[: len(users)].assign(user=users, name="order", flag="", variant="", sum=0)
 
 
 def report(rows):
@@ -100,30 +106,62 @@ METRICS = {
 
 
 def units_of(members, outcomes, by="total", has_arms=True, window=None):
-    """The segment, arm and totals of each user among `members`. `window` is in milliseconds."""
-    members = members[members.user != ""].assign(total="")
-    units = members.sort_values(["time", by]).groupby("user").agg(segment=(by, "first"), joined=("time", "first"))
-    variants = members.groupby("user").variant
-    units["arm"] = variants.first().where(variants.nunique() == 1, "(mixed)") if has_arms else ""
+    """A function that gives the segment, arm and totals of each user among `members`, for a metric.
+
+    With a `window` in milliseconds, users are randomized, and stay in their first segment.
+    Without one, a user is a unit in each segment where the metric reads an event of theirs.
+    """
+    members = members[members.user != ""].assign(total="").sort_values(["time", by])
+    outcomes = outcomes[outcomes.user.isin(members.user)].assign(total="")
+    users = members.groupby("user")
+    arms = users.variant.first().where(users.variant.nunique() == 1, "(mixed)")
     if window is not None:
-        outcomes = outcomes[(outcomes.time - outcomes.user.map(units.joined)).between(0, window)]
-    for name in ("evaluation", "click", "error", "latency", "order"):
-        totals = outcomes[outcomes.name == name].groupby("user")[["count", "sum"]].sum().reindex(units.index, fill_value=0)
-        units[name], units[f"{name}_sum"] = totals["count"], totals["sum"] / 1000
-    largest = units.segment.value_counts().sort_index().sort_values(ascending=False, kind="stable").index[:100]
-    return units.assign(segment=units.segment.where(units.segment.isin(largest), "(others)"))
+        outcomes = outcomes[(outcomes.time - outcomes.user.map(users.time.first())).between(0, window)]
+
+    def units_for(metric):
+        names = re.search(r"\((.*)\)", metric)[1].split("/")
+        counted = outcomes[outcomes.name.isin(names)].sort_values(by)
+        events = pd.concat([members.drop_duplicates(["user", by]).assign(name=""), counted], ignore_index=True)
+        if window is None:
+            named = events[by].where(events[by] != "")
+            events["segment"] = named.fillna(named.groupby(events.user).transform("first")).fillna("")
+        else:
+            events["segment"] = events.groupby("user")[by].transform("first")
+        totals = events[["user", "segment"]].copy()
+        for name in names:
+            totals[name], totals[f"{name}_sum"] = (events[column] * (events.name == name) for column in ("count", "sum"))
+        units = totals.groupby(["user", "segment"], as_index=False).sum()
+        units[[f"{name}_sum" for name in names]] /= 1000
+        units["arm"] = units.user.map(arms) if has_arms else ""
+        largest = units.segment.value_counts().sort_index().sort_values(ascending=False, kind="stable").index[:100]
+        return units.assign(segment=units.segment.where(units.segment.isin(largest), "(others)"))
+
+    return units_for
 
 
-def check_breakdown(answer, units, metrics):
-    """Compares the units and the value of every metric, segment and arm."""
+def units_of_query(rows, by, flag=""):
+    """The same for the breakdown of a flag, or of all users."""
+    if not flag:
+        return units_of(rows, rows, by, has_arms=False)
+    return units_of(rows[rows.flag == flag], rows[rows.flag.isin([flag, ""])], by)
+
+
+def check_breakdown(answer, units_for, metrics):
     assert not any(answer["gaps"].values())
-    count = units.segment.nunique()
-    assert len(answer["results"]) == count * len(metrics) > 0
-    groups = dict(list(units.groupby(["segment", "arm"])))
-    for index, (metric, value) in enumerate(metrics.items()):
-        results = answer["results"][index * count : (index + 1) * count]
+    check_results(answer["results"], units_for, metrics)
+
+
+def check_results(rest, units_for, metrics):
+    """Compares the units and the value of every metric, segment and arm."""
+    for metric, value in metrics.items():
+        units = units_for(metric)
+        count = units.segment.nunique()
+        results, rest = rest[:count], rest[count:]
+        assert len(results) == count > 0
+        groups = dict(list(units.groupby(["segment", "arm"])))
         arms = {(result.get("segment", ""), arm["variation"]): arm for result in results for arm in result["arms"]}
         assert {key: arm["units"] for key, arm in arms.items()} == {key: len(group) for key, group in groups.items()}, metric
         expected = {key: value(group) for key, group in groups.items()}
         found = {key: arm.get("value", np.nan) for key, arm in arms.items()}
         assert found == pytest.approx(expected, rel=1e-9, nan_ok=True), metric
+    assert not rest

@@ -11,7 +11,7 @@ import pytest
 from cluster import wait_until
 from deployment import PATIENCE, Tenant
 from model import BATCH, DIMENSIONS, EVENTS, FLAG, FLAGS, METRICS
-from model import as_rows, check_breakdown, check_rows, observations, report, seeded, units_of
+from model import as_rows, check_breakdown, check_rows, observations, report, seeded, units_of_query
 
 # The rows that go to /reports before the faults. That route does not promise to survive a kill.
 REPORTED = EVENTS // 10
@@ -22,14 +22,11 @@ def rows():
     return seeded(EVENTS, reported=REPORTED)
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def loaded(cluster, rows):
     """A tenant that has sent all rows, through the faults."""
-    tenant, engine, victim = Tenant(cluster), cluster.engine, cluster.nodes[1]
+    tenant, engine, victim = Tenant(cluster, FLAGS), cluster.engine, cluster.nodes[1]
     has_engine = engine.storage != "embedded"
-    for flag in FLAGS:
-        tenant.create_flag(flag)
-    tenant.catch_up()
     size = min(BATCH, EVENTS // 60)
     starts = range(REPORTED, EVENTS, size)
     for start in range(0, REPORTED, size):
@@ -109,19 +106,19 @@ def test_a_period_includes_only_its_start(loaded, rows):
     period = {name: pd.Timestamp(time, unit="ms", tz="UTC").isoformat() for name, time in (("from", start), ("to", end))}
     inside = rows[rows.time.between(start, end, inclusive="left")]
     check_rows(as_rows(loaded.events(**period)), inside)
-    check_breakdown(loaded.get("breakdown", metrics=",".join(METRICS), **period), units_of(inside, inside, has_arms=False), METRICS)
+    check_breakdown(loaded.get("breakdown", metrics=",".join(METRICS), **period), units_of_query(inside, "total"), METRICS)
 
 
 @pytest.mark.parametrize("by", DIMENSIONS)
 def test_breakdowns_of_all_users(loaded, rows, by):
     answer = loaded.get("breakdown", node=1, metrics=",".join(METRICS), by=by)
-    check_breakdown(answer, units_of(rows, rows, by, has_arms=False), METRICS)
+    check_breakdown(answer, units_of_query(rows, by), METRICS)
 
 
 @pytest.mark.parametrize("by", DIMENSIONS)
 def test_breakdowns_of_a_flag(loaded, rows, by):
     answer = loaded.get("breakdown", node=2, metrics=",".join(METRICS), by=by, flag=FLAG)
-    check_breakdown(answer, units_of(rows[rows.flag == FLAG], rows[rows.flag.isin([FLAG, ""])], by), METRICS)
+    check_breakdown(answer, units_of_query(rows, by, FLAG), METRICS)
 
 
 def test_each_server_holds_a_share_and_whole_users(cluster, loaded):
@@ -130,4 +127,4 @@ def test_each_server_holds_a_share_and_whole_users(cluster, loaded):
         return
     own = f"organization = '{loaded.name}'"
     assert min(cluster.engine.counts(own)) > EVENTS / 3
-    assert sum(map(bool, cluster.engine.counts(f"{own} AND user_id = 'user-7'"))) == 1
+    assert sum(map(bool, cluster.engine.counts(f"{own} AND user_id = 'user-7'"))) == cluster.engine.copies

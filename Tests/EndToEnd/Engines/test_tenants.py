@@ -28,7 +28,7 @@ LOST = (
     "the event engine has lost events: this node delivers those of the last minutes again; "
     "restore older ones from a backup of the engine"
 )
-only_postgres = pytest.mark.parametrize("cluster", ["postgresql"], indirect=True)
+only_postgres = pytest.mark.parametrize("cluster", ["pgbouncer"], indirect=True)
 
 
 def send_errors(tenant, *users, **fields):
@@ -38,16 +38,13 @@ def send_errors(tenant, *users, **fields):
     tenant.settle()
 
 
-def stored(tenant, condition="1 = 1"):
-    return sum(tenant.cluster.engine.counts(f"organization = '{tenant.name}' AND {condition}"))
-
-
 def is_on_a_node(cluster, text):
     files = [path for node in cluster.nodes for path in (node.folder / "data").glob("events.sqlite*")]
     return any(text.encode() in path.read_bytes() for path in files)
 
 
-def test_any_text_stays_text(tenant):
+@pytest.mark.parametrize("subjects", ["users", "companies"])
+def test_any_text_stays_text(tenant, subjects):
     events = [dict.fromkeys([*FIELDS, "variant"], text) | {"metadata": {text: [text]}} for text in TEXTS]
     tenant.send("reports", {"events": events})
     tenant.settle()
@@ -56,14 +53,15 @@ def test_any_text_stays_text(tenant):
     assert len(exported) == len(TEXTS)
     for text, expected, event in zip(TEXTS, kept, exported):
         assert {event[field] for field in [*FIELDS, "variation"]} == {expected}
-        assert event["metadata"] == {text: [text]}
+        assert event["metadata"] == {expected: [expected]}
         for field in ("name", "flag", "user", "company"):
             assert tenant.events(**{field: text}) == [event], (field, text)
     for by in ("plan", "role", "region", "company"):
         results = tenant.get("breakdown", by=by)["results"]
         assert {result["segment"]: result["arms"][0]["units"] for result in results} == dict.fromkeys(kept, 1)
-    tenant.operator.change("POST", f"{tenant.path}/event-erasures", {"users": TEXTS[1:]})
+    tenant.erase(**{subjects: TEXTS[1:]})
     assert tenant.events() == exported[:1]
+    wait_until(lambda: tenant.cluster.engine.storage == "embedded" or tenant.stored() == 1, 120)
 
 
 def test_tenants_see_only_their_own_rows(cluster):
@@ -87,16 +85,16 @@ def test_erasing_and_no_longer_keeping_remove_the_rows(cluster, tenant):
     ana, bea = f"{tenant.name}-ana", f"{tenant.name}-bea"
     send_errors(tenant, ana, bea, "shared")
     send_errors(neighbor, "shared")
-    assert is_on_a_node(cluster, ana) and (not has_engine or stored(tenant) == 9)
+    assert is_on_a_node(cluster, ana) and (not has_engine or tenant.stored() == 9)
 
-    tenant.operator.change("POST", f"{tenant.path}/event-erasures", {"users": [ana, "shared"]})
+    tenant.erase(users=[ana, "shared"])
     assert [event["user"] for event in tenant.events()] == [bea] * 3
     wait_until(lambda: not is_on_a_node(cluster, ana), 30)
-    wait_until(lambda: not has_engine or stored(tenant) == stored(tenant, f"user_id = '{bea}'") == 3, 120)
+    wait_until(lambda: not has_engine or tenant.stored() == tenant.stored(f"user_id = '{bea}'") == 3, 120)
 
     tenant.keep(days=0, discard=True)
-    wait_until(lambda: not has_engine or not stored(tenant), 120)
-    assert len(neighbor.events()) == 3 and (not has_engine or stored(neighbor) == 3)
+    wait_until(lambda: not has_engine or not tenant.stored(), 120)
+    assert len(neighbor.events()) == 3 and (not has_engine or neighbor.stored() == 3)
     wait_until(lambda: not is_on_a_node(cluster, bea), 30)
 
 
@@ -106,7 +104,7 @@ def test_fewer_days_remove_the_older_rows(cluster, tenant):
     assert len(tenant.events()) == 6
     tenant.keep(days=2, discard=True)
     assert [event["user"] for event in tenant.events()] == ["new"] * 3
-    wait_until(lambda: cluster.engine.storage == "embedded" or stored(tenant) == 3, 120)
+    wait_until(lambda: cluster.engine.storage == "embedded" or tenant.stored() == 3, 120)
 
 
 def test_a_tail_has_each_new_event_once(tenant):
@@ -126,7 +124,7 @@ def test_clickhouse_counts_a_repeated_delivery_once(cluster, tenant):
     cluster.engine.sql("SYSTEM STOP MERGES")
     try:
         cluster.engine.sql(f"INSERT INTO {table} SELECT * FROM {table} WHERE organization = '{tenant.name}'")
-        assert stored(tenant) == 120
+        assert tenant.stored() == 120
         assert (tenant.events(), tenant.get("breakdown", metrics="count(error)")) == before
     finally:
         cluster.engine.sql("SYSTEM START MERGES")
@@ -137,11 +135,11 @@ def test_clickhouse_counts_a_repeated_delivery_once(cluster, tenant):
 def test_a_restored_database_gets_recent_events_and_erasures_again(cluster, tenant, tmp_path, recent):
     send_errors(tenant, "erased")
     cluster.engine.run("pg_dump", "-Fc", "-Z0", "-f", tmp_path / "dump")
-    tenant.operator.change("POST", f"{tenant.path}/event-erasures", {"users": ["erased"]})
-    wait_until(lambda: not stored(tenant), 60)
+    tenant.erase(users=["erased"])
+    wait_until(lambda: not tenant.stored(), 60)
     send_errors(tenant, *recent)
     cluster.engine.run("pg_restore", "--clean", "--if-exists", "--single-transaction", tmp_path / "dump")
-    wait_until(lambda: stored(tenant) == stored(tenant, "user_id = 'recent'") == 3 * len(recent), 300)
+    wait_until(lambda: tenant.stored() == tenant.stored("user_id = 'recent'") == 3 * len(recent), 300)
     assert not recent or all(node.logged(LOST) for node in cluster.nodes)
 
 
@@ -175,6 +173,7 @@ def test_postgres_shows_readers_only_their_organization(cluster, tenant):
         send_errors(each, "ana")
         wait_until(lambda: sql(f"SELECT 1 FROM release_history WHERE organization = '{each.name}'"), 60)
     sql(f"""CREATE ROLE analyst LOGIN; CREATE ROLE stranger LOGIN; CREATE ROLE authenticated LOGIN;
+        GRANT USAGE ON SCHEMA bandera TO analyst, stranger, authenticated;
         GRANT SELECT ON {", ".join(tables)} TO analyst, stranger, authenticated;
         INSERT INTO organization_readers VALUES ('analyst', '{tenant.name}')""")
     claim = f"""SET request.jwt.claims = '{json.dumps({"app_metadata": {"organization": other.name}})}';"""
