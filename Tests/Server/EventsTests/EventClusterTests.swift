@@ -143,7 +143,12 @@ struct EventClusterTests {
         for count in [300, 200] {
             shop.admin.cluster.advance(by: .seconds(1))
             let units: [JSON] = (0..<count).map {
-                ["context": ["targetingKey": "u\($0)"], "exposures": [["flag": "pay"]]]
+                [
+                    "context": ["targetingKey": "u\($0)"], "exposures": [["flag": "pay"]],
+                    "events": [
+                        ["name": "latency", "flag": "pay", "value": JSON(integerLiteral: count)]
+                    ],
+                ]
             }
             try shop.app.send(
                 "POST",
@@ -160,6 +165,8 @@ struct EventClusterTests {
             )
             return answer["results"][0]["arms"].array.compactMap { $0["units"].int }
         }
+        let latency = try shop.admin.run("events breakdown latency --experiment pay --step 2")
+        #expect(latency["results"][0]["arms"][1]["value"] == 200)
         let (first, last) = (try units(" --step 1"), try units(""))
         #expect(
             first.reduce(0, +) == 300 && !first.contains(0) && last.reduce(0, +) == 200

@@ -103,7 +103,7 @@ package struct CohortJoin: Sendable {
     private mutating func gatherUnits() {
         guard self.owners.isEmpty else { return }
         let (cells, splitsUnits) = (self.tally.cells, self.query.splitsUnits)
-        self.owners = cells.map { self.index.place(of: $0.unit) }
+        self.owners = self.index.places(of: cells.map(\.unit))
         self.units.reserveCapacity(cells.count)
         for (number, var cell) in cells.enumerated() {
             if splitsUnits, cell.segment != UnitTally.none { cell.totals = .zero }
@@ -152,5 +152,25 @@ extension LocalEventsResponse {
             )
         }
         return cells
+    }
+}
+
+extension [UInt8] {
+    /// Visits rows of up to eight little-endian numbers.
+    fileprivate func forEachRow(width: Int, _ visit: (SIMD8<Int64>) -> Void) {
+        self.withUnsafeBytes { bytes in
+            var row = SIMD8<Int64>()
+            for start in stride(from: 0, through: bytes.count - 8 * width, by: 8 * width) {
+                for index in 0..<width {
+                    row[index] = Int64(
+                        littleEndian: bytes.loadUnaligned(
+                            fromByteOffset: start + 8 * index,
+                            as: Int64.self
+                        )
+                    )
+                }
+                visit(row)
+            }
+        }
     }
 }

@@ -12,7 +12,7 @@ package struct CohortQuery: Sendable {
 
     /// The events that make a unit a member.
     package var members: EventSelection
-    /// The events that can count, whatever their names.
+    /// The events that can count, whatever their names; they include the members' flags, and can begin later.
     package var candidates: EventSelection
     package var metric = FlagMetric.errorRate
     package var isByCompany = false

@@ -130,7 +130,10 @@ struct CohortSQL {
     }
 
     private func sum(of column: String, in event: String) -> String {
-        let counts = "name = \(self.dialect.literal(event))"
+        let counts =
+            "name = \(self.dialect.literal(event))"
+            + (self.query.candidates.from > self.query.members.from
+                ? " AND time_ms >= \(self.query.candidates.from.milliseconds)" : "")
         guard let window = self.query.window(of: event) else { return self.sum(column, if: counts) }
         guard self.isClickHouse else {
             return self.sum(

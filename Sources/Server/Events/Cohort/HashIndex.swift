@@ -2,6 +2,9 @@
 ///
 /// A `Dictionary` would hash each again, and miss the cache once more for each of millions of rows.
 struct HashIndex: Sendable {
+    /// The keys whose slots fit into the nearest cache.
+    static let batchSize = 256
+
     /// Random, so that nobody can choose keys that collide.
     private let multiplier = UInt64.random(in: 0 ... .max) | 1
     /// A place of -1 is free.
@@ -12,6 +15,30 @@ struct HashIndex: Sendable {
     subscript(key: Int64) -> Int? {
         let place = self.slots[self.slot(of: key)].place
         return place < 0 ? nil : place
+    }
+
+    /// The places of many keys; new ones get the next.
+    mutating func places(of keys: [Int64]) -> [Int] {
+        var places: [Int] = []
+        places.reserveCapacity(keys.count)
+        for start in stride(from: 0, to: keys.count, by: Self.batchSize) {
+            let part = keys[start...].prefix(Self.batchSize)
+            // No branch depends on these reads, so the processor waits for their cache misses together.
+            let firsts = part.map { self.slots[self.firstSlot(of: $0)] }
+            for (key, first) in zip(part, firsts) {
+                places.append(
+                    first.key == key && first.place >= 0 ? first.place : self.place(of: key)
+                )
+            }
+        }
+        return places
+    }
+
+    private func firstSlot(of key: Int64) -> Int {
+        Int(
+            (UInt64(bitPattern: key) &* self.multiplier)
+                &>> UInt64((self.slots.count - 1).leadingZeroBitCount)
+        )
     }
 
     /// The place of a key; a new one gets the next.
@@ -34,9 +61,7 @@ struct HashIndex: Sendable {
     @inline(__always)
     private func slot(of key: Int64) -> Int {
         let mask = self.slots.count - 1
-        var slot = Int(
-            (UInt64(bitPattern: key) &* self.multiplier) &>> UInt64(mask.leadingZeroBitCount)
-        )
+        var slot = self.firstSlot(of: key)
         while self.slots[slot].place >= 0, self.slots[slot].key != key { slot = (slot + 1) & mask }
         return slot
     }

@@ -22,8 +22,8 @@ struct UnitTally: Sendable {
         }
     }
 
-    /// The numbers of a cell in `LocalEventsResponse.tallies`.
-    private static let width = 8
+    /// What a label costs beside its text, so that a page stays below its limit of labels.
+    private static let labelBytes = 16
     static let mixed = Self.hash(UnitGroup.mixed)
     static let none = Self.hash("")
 
@@ -38,9 +38,9 @@ struct UnitTally: Sendable {
 
     /// Adds to cells.
     mutating func add(_ cells: [Cell]) {
-        // In short loops, the processor waits for several cache misses at once.
+
         // The factor is there because companies as units have the same hashes as companies as segments.
-        let places = cells.map { self.index.place(of: $0.unit &+ $0.segment &* 2) }
+        let places = self.index.places(of: cells.map { $0.unit &+ $0.segment &* 2 })
         for (place, cell) in zip(places, cells) {
             if place < self.cells.count {
                 self.cells[place].add(cell)
@@ -65,63 +65,67 @@ struct UnitTally: Sendable {
 
     /// Moves cells into a page; nothing can be added afterwards.
     mutating func fill(_ page: inout LocalEventsResponse) {
-        var (numbers, named, room) = ([Int64](), HashIndex(), EventLimits.pageBytesMax)
-        numbers.reserveCapacity(min(room / 8, Self.width * self.cells.count))
-        func name(_ hash: Int64) {
-            guard named.place(of: hash) == page.labels.count else { return }
-            page.labels.append(self.text(of: hash))
-            room -= self.text(of: hash).utf8.count
+        var (bytes, named, room) = ([UInt8](), HashIndex(), EventLimits.pageBytesMax)
+        func position(_ hash: Int64) -> Int64 {
+            let place = named.place(of: hash)
+            if place == page.labels.count {
+                page.labels.append(self.text(of: hash))
+                room -= Self.labelBytes + page.labels[place].utf8.count
+            }
+            return Int64(place)
         }
-        while room > 0, let cell = self.cells.popLast() {
-            name(cell.segment)
-            name(cell.variation)
+        while bytes.count < room, let cell = self.cells.popLast() {
             let row = SIMD8(
-                lowHalf: SIMD4(cell.unit, cell.segment, cell.variation, cell.joined),
+                lowHalf: SIMD4(
+                    cell.unit,
+                    position(cell.segment),
+                    position(cell.variation),
+                    cell.joined
+                ),
                 highHalf: cell.totals
             )
-            for index in row.indices { numbers.append(row[index].littleEndian) }
-            room -= 8 * Self.width
+            for index in row.indices {
+                var rest = UInt64(bitPattern: row[index])
+                while rest >= 0x80 {
+                    bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
+                    rest >>= 7
+                }
+                bytes.append(UInt8(rest))
+            }
         }
-        page.tallies = numbers.withUnsafeBytes(Array.init)
+        page.tallies = bytes
     }
 
     /// Adds the cells of a page, and returns the hashes of its labels.
     mutating func add(_ page: LocalEventsResponse) -> [Int64] {
+        let labels = page.labels.map { text in
+            Array(text.utf8).withUnsafeBufferPointer { self.label($0) }
+        }
         var cells: [Cell] = []
-        cells.reserveCapacity(page.tallies.count / (8 * Self.width))
-        page.tallies.forEachRow(width: Self.width) {
+        var (row, column, number, shift) = (SIMD8<Int64>(), 0, Int64(0), Int64(0))
+        for byte in page.tallies {
+            number |= Int64(byte & 0x7F) &<< shift
+            shift &+= 7
+            guard byte < 0x80 else { continue }
+            row[column] = number
+            (column, number, shift) = ((column + 1) % row.scalarCount, 0, 0)
+            guard column == 0, labels.indices.contains(Int(row[1])),
+                labels.indices.contains(Int(row[2]))
+            else { continue }
             cells.append(
                 Cell(
-                    unit: $0[0],
-                    segment: $0[1],
-                    variation: $0[2],
-                    joined: $0[3],
-                    totals: $0.highHalf
+                    unit: row[0],
+                    segment: labels[Int(row[1])],
+                    variation: labels[Int(row[2])],
+                    joined: row[3],
+                    totals: row.highHalf
                 )
             )
+            guard cells.count == HashIndex.batchSize else { continue }
+            self.add(cells)
+            cells.removeAll(keepingCapacity: true)
         }
         self.add(cells)
-        return page.labels.map { text in Array(text.utf8).withUnsafeBufferPointer { self.label($0) }
-        }
-    }
-}
-
-extension [UInt8] {
-    /// Visits rows of up to eight little-endian numbers.
-    func forEachRow(width: Int, _ visit: (SIMD8<Int64>) -> Void) {
-        self.withUnsafeBytes { bytes in
-            var row = SIMD8<Int64>()
-            for start in stride(from: 0, through: bytes.count - 8 * width, by: 8 * width) {
-                for index in 0..<width {
-                    row[index] = Int64(
-                        littleEndian: bytes.loadUnaligned(
-                            fromByteOffset: start + 8 * index,
-                            as: Int64.self
-                        )
-                    )
-                }
-                visit(row)
-            }
-        }
+        return labels
     }
 }

@@ -12,8 +12,6 @@ package final class OpenTallies: Sendable {
         var usedAt = ContinuousClock.now
     }
 
-    private static let batchSize = 256
-
     private let open = Mutex([String: Work]())
     private let rowsMax: Int
 
@@ -73,7 +71,7 @@ package final class OpenTallies: Sendable {
         let sql = SQLDialect.sqlite
         var candidates = request.outcomes ?? request.selection
         let names = (exchange(&candidates.names, with: []) + ["", ""]).map { UnitTally.hash($0) }
-        candidates.from = start
+        let earliest = exchange(&candidates.from, with: start).milliseconds
         let (isByCompany, members) = (request.isByCompany, sql.filters(request.selection))
         let nobody =
             isByCompany ? UnitTally.none : KeptStream.hash(ofStored: "", in: candidates.stream)
@@ -109,10 +107,14 @@ package final class OpenTallies: Sendable {
                 variation: hasVariations ? tally.label(row.bytes(7)) : none
             )
             if isMember { cell.joined = time }
-            if name == names[0] { cell.totals.lowHalf = SIMD2(row.integer(1), row.integer(0)) }
-            if name == names[1] { cell.totals.highHalf = SIMD2(row.integer(1), row.integer(0)) }
+            if name == names[0], time >= earliest {
+                cell.totals.lowHalf = SIMD2(row.integer(1), row.integer(0))
+            }
+            if name == names[1], time >= earliest {
+                cell.totals.highHalf = SIMD2(row.integer(1), row.integer(0))
+            }
             cells.append(cell)
-            if cells.count == Self.batchSize {
+            if cells.count == HashIndex.batchSize {
                 tally.add(cells)
                 cells.removeAll(keepingCapacity: true)
             }

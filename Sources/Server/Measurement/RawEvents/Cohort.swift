@@ -74,6 +74,10 @@ extension Cohort {
         self.init(usersOf: experiment.flag, try stream.selection(from: from, to: to, now: now))
         self.plan = plan
         self.query.members.phase = experiment.phase
+        // Outcomes have no phase, and the earlier ones are those of the step before.
+        if experiment.isRelease {
+            self.query.candidates.from = max(self.query.members.from, experiment.phaseStartedAt)
+        }
         // The last millisecond of a conversion window counts.
         self.query.window = plan.hasWindow ? plan.windowMilliseconds + 1 : .max
         self.query.isByCompany = try Self.isCompany(plan.unit)

@@ -104,6 +104,9 @@ extension EraseEventsRequest {
         if incidents.contains(where: { $0.cause == EventIncident.Cause.engineChanged.rawValue }) {
             warnings.append(.formerEngineKeepsEvents)
         }
+        if incidents.contains(where: { $0.cause == EventIncident.Cause.nodeLost.rawValue }) {
+            warnings.append(.lostNodeKeepsEvents)
+        }
         if source.members.contains(where: {
             $0.vitals?.activity?.events?.engineWarning == EngineWarning.unknownEvents.rawValue
         }) {

@@ -173,11 +173,17 @@ extension Phrase {
         es:
             "esto también elimina los eventos de la organización que no se puedan leer desde que se restauró el clúster, sean de quien sean"
     )
+    static let lostNodeKeepsEvents = Phrase(
+        en:
+            "the disk of a node that the cluster has lost keeps its copies, unless an operator has wiped it",
+        es:
+            "el disco de un nodo que el clúster perdió conserva sus copias, salvo que un operador lo haya borrado"
+    )
     static let handsOverEvents = Phrase(
         en:
-            "node {0} is still handing over its raw events: repeat the request, as --wait 10m does; to remove it without them, stop it first",
+            "node {0} is still handing over its raw events, for which it must reach the other nodes and any engine: repeat the request, as --wait 10m does; to remove it without them, stop it first",
         es:
-            "el nodo {0} todavía está entregando sus eventos sin agregar: repite la solicitud, como hace --wait 10m; para quitarlo sin ellos, detenlo primero"
+            "el nodo {0} todavía está entregando sus eventos sin agregar, y para eso debe alcanzar los otros nodos y el motor, si lo hay: repite la solicitud, como hace --wait 10m; para quitarlo sin ellos, detenlo primero"
     )
     static let stepWithoutRelease = Phrase(
         en:
@@ -238,7 +244,8 @@ extension Phrase {
             .noCohortEvents, .noMetricEvents, .mixedUnits, .brokenCohortSplit, .eventsBeginLater,
             .breakdownHasClients, .openWindows, .holdoutEnded, .noHoldoutEvents,
             .erasedUsersWithoutEvents, .erasurePending, .erasedCompaniesWithoutEvents,
-            .formerEngineKeepsEvents, .erasesForgottenEvents, .stepWithoutControl,
+            .formerEngineKeepsEvents, .lostNodeKeepsEvents, .erasesForgottenEvents,
+            .stepWithoutControl,
         ]
         return Phrase(stored: english, among: entries)
     }

@@ -92,7 +92,7 @@ struct EventEraseAction: PanelAction {
             Self.name,
             title: self.title,
             Self.self,
-            "\(users)\(companies)",
+            "\(users)\(companies)\(HTML.field(self.say("Reason, such as a ticket", "Motivo, como un ticket"), "reason"))",
             verb: self.say("Erase their events", "Borrar sus eventos")
         )
     }
@@ -106,6 +106,7 @@ struct EventEraseAction: PanelAction {
         let request = EraseEventsRequest(
             organization: self.environment.organization,
             users: lines("users"),
+            reason: form["reason"],
             companies: lines("companies")
         )
         var change = PanelChange(
@@ -116,8 +117,8 @@ struct EventEraseAction: PanelAction {
         change.followUp = { _ in
             let response = try await self.context.ask(request)
             let done = self.say(
-                "These users have no events now.",
-                "Estos usuarios ya no tienen eventos."
+                "Any events that matched are erased. Sums and the history stay.",
+                "Se borraron los eventos que coincidían. Las sumas y el historial se conservan."
             )
             let notices = response.warnings.map {
                 HTML.notice(.warn, .message(.eventWarning($0), in: self.format.language))
