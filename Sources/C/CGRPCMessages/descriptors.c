@@ -10449,7 +10449,7 @@ static const cgrpc_file files[] = {
         "\010HandOver\022\033.bandera.v1.HandoverRequest\032\034.bandera.v1.HandoverResponse\042\000B[\012"
         "\012"
         "bandera.v1B\013EventsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\251\134\012"
+        "Bandera.V1J\207\134\012"
         "J\012"
         "\001\014\022\003\000\000\000\032@ Raw usage events, and the metrics that are computed from them.\012"
         "\012"
@@ -10894,9 +10894,9 @@ static const cgrpc_file files[] = {
         "o\012"
         "\004\004\023\002\006\022\003\000\000\000\032b Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.\012"
         "\012"
-        "\337\001\012"
-        "\004\004\023\002\007\022\003\000\000\000\032\321\001 Asks for `tallies` instead of the members' `units`, with the totals of these events, by the position of their name.\012"
-        " They must have the period of the members, and include their flags. Version 0.3 ignores it.\012"
+        "\341\001\012"
+        "\004\004\023\002\007\022\003\000\000\000\032\323\001 Asks for `tallies` instead of the members' `units`, with the totals of these events, by the position of their name.\012"
+        " They must lie in the period of the members, and include their flags. Version 0.3 ignores it.\012"
         "\012"
         "@\012"
         "\002\004\024\022\003\000\000\000\0325 Raw events from the disk of a node. Only for nodes.\012"
@@ -10924,10 +10924,10 @@ static const cgrpc_file files[] = {
         "-\012"
         "\004\004\024\002\006\022\003\000\000\000\032  As in `EventSettingsResponse`.\012"
         "\012"
-        "\212\002\012"
-        "\004\004\024\002\007\022\003\000\000\000\032\374\001 Eight numbers for each unit and segment: the hashes of the unit, the segment and the variation, the time of the\012"
-        " first event, and the count and thousandths of two outcomes. `labels` has the texts of the hashes.\012"
-        " Encoding: 64 bits each, little-endian.\012"
+        "\346\001\012"
+        "\004\004\024\002\007\022\003\000\000\000\032\330\001 Eight numbers for each unit and segment: the unit's hash, the positions of the segment and the variation in\012"
+        " `labels`, the time of the first event, and the count and thousandths of two outcomes.\012"
+        " Encoding: varints.\012"
         "\012"
         "K\012"
         "\004\004\024\002\010\022\003\000\000\000\032> Whether the node has added up the `outcomes` of the request.\012"
@@ -10965,7 +10965,7 @@ static const cgrpc_file files[] = {
         "G\012"
         "\004\004\027\002\001\022\003\000\000\000\032: After a parcel: the bytes of events that the node holds.\012"
         "b\006proto3",
-        17455,
+        17421,
     },
     {
         "bandera/client/v1/invitations.proto",

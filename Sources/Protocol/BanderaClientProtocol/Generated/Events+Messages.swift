@@ -1478,7 +1478,7 @@ package struct LocalEventsRequest: Hashable, Sendable {
     /// Asks for `tallies` instead of the members' `units`, with the totals of these events, by
     /// the position of their name.
     ///
-    /// They must have the period of the members, and include their flags. Version 0.3 ignores
+    /// They must lie in the period of the members, and include their flags. Version 0.3 ignores
     /// it.
     package var outcomes: EventSelection?
 
@@ -1578,10 +1578,9 @@ package struct LocalEventsResponse: Hashable, Sendable {
     package var undelivered: UInt64
     /// As in `EventSettingsResponse`.
     package var storage: String
-    /// Eight numbers for each unit and segment: the hashes of the unit, the segment and the
-    /// variation, the time of the first event, and the count and thousandths of two outcomes.
-    ///
-    /// `labels` has the texts of the hashes.
+    /// Eight numbers for each unit and segment: the unit's hash, the positions of the segment
+    /// and the variation in `labels`, the time of the first event, and the count and
+    /// thousandths of two outcomes.
     package var tallies: [UInt8]
     /// Whether the node has added up the `outcomes` of the request.
     package var isTallied: Bool

@@ -26,7 +26,9 @@ package final class EventFile {
     }
 
     private static let version: Int64 = 1
-    /// For 1 to 32 rows: a statement finds its place in the table and the index once. `OR FAIL` spares it a journal.
+    /// For 1 to 32 rows: a statement finds its place in the table and the index once.
+    ///
+    /// `OR FAIL` spares it a journal.
     private static let inserts = (1...32).map {
         "INSERT OR FAIL INTO feature_usage VALUES "
             + repeatElement("(\(Statement.placeholders(18)))", count: $0).joined(separator: ",")

@@ -755,7 +755,7 @@ struct  Bandera__V1__LocalEventsRequest
   uint64_t at_least;
   /*
    * Asks for `tallies` instead of the members' `units`, with the totals of these events, by the position of their name.
-   * They must have the period of the members, and include their flags. Version 0.3 ignores it.
+   * They must lie in the period of the members, and include their flags. Version 0.3 ignores it.
    */
   Bandera__V1__EventSelection *outcomes;
 };
@@ -802,9 +802,9 @@ struct  Bandera__V1__LocalEventsResponse
    */
   ProtobufCBinaryData storage;
   /*
-   * Eight numbers for each unit and segment: the hashes of the unit, the segment and the variation, the time of the
-   * first event, and the count and thousandths of two outcomes. `labels` has the texts of the hashes.
-   * Encoding: 64 bits each, little-endian.
+   * Eight numbers for each unit and segment: the unit's hash, the positions of the segment and the variation in
+   * `labels`, the time of the first event, and the count and thousandths of two outcomes.
+   * Encoding: varints.
    */
   ProtobufCBinaryData tallies;
   /*
