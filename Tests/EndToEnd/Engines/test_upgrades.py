@@ -74,8 +74,13 @@ def test_all_nodes_migrate_the_replicas_at_once(site, old, rows, internal_replic
     cluster.revive(*cluster.nodes)
     tenant.settle()
     tenant.check(rows)
-    first, second, third, fourth = map(int, cluster.engine.sql("SELECT count() FROM events.feature_usage_local FINAL"))
-    assert (first, third, first + third) == (second, fourth, len(rows))
+
+    def are_copied():
+        """Queries pass over a replica that is behind, so it can still lack rows."""
+        first, second, third, fourth = map(int, cluster.engine.sql("SELECT count() FROM events.feature_usage_local FINAL"))
+        return (first, third, first + third) == (second, fourth, len(rows))
+
+    eventually(are_copied)
     tables = "SELECT name FROM system.tables WHERE database = 'events' AND engine LIKE '%MergeTree'"
     eventually(lambda: set(cluster.engine.sql(tables)) == {"feature_usage_local\n"})
     eventually(lambda: not cluster.health())
