@@ -43,7 +43,7 @@ import VirtualCluster
         func page() throws -> String { try shop.admin.visitor().page("alerts/\(revision)").text }
         #expect(try page().contains("Subscribers that lack it: <b>1</b>"))
         try app.acknowledge()
-        #expect(try page().contains("Confirmed late"))
+        #expect(try page().contains("No known subscriber lacks it now"))
     }
 
     @Test func aRollbackWaitsForTheConnectedAndNamesThoseThatLeft() throws {

@@ -108,7 +108,6 @@ struct AlertPage: PanelPage {
         let (confirmed, all) = deliveries.reduce((0, 0)) {
             ($0.0 + Int($1.acknowledged), $0.1 + Int($1.watchers))
         }
-        let time = self.format.whole(deliveries.map(\.milliseconds).max() ?? 0)
         // The nodes count only their own connections, and only for some seconds; the list knows who lacks it now.
         let lacking = self.reach?.subscribers.total ?? 0
         let isReached = self.reach?.isComplete == true && lacking == 0
@@ -123,40 +122,40 @@ struct AlertPage: PanelPage {
                 <h2>\(self.say("No application is connected", "No hay aplicaciones conectadas"))</h2><p>\(text)</p></section>
                 """
         }
-        let heading =
-            isComplete
-            ? self.say(
+        let (some, total) = (self.format.whole(confirmed), self.format.whole(all))
+        var heading = self.say(
+            "Saved, but not confirmed everywhere",
+            "Guardado, pero sin confirmar en todas partes"
+        )
+        var count = self.tell(
+            "<b>\(some)</b> of <b>\(total)</b> subscribers have confirmed",
+            "<b>\(some)</b> de <b>\(total)</b> suscriptores confirmaron"
+        )
+        if isComplete {
+            let time = self.format.whole(deliveries.map(\.milliseconds).max() ?? 0)
+            heading = self.say(
                 "Confirmed everywhere in \(time) ms",
                 "Confirmado en todas partes en \(time) ms"
             )
-            : isReached && confirmed < all
-                ? self.say(
-                    "Confirmed late: no known subscriber lacks it now",
-                    "Confirmado con retraso: ya no le falta a ningún suscriptor conocido"
-                )
-                : self.say(
-                    "Saved, but not confirmed everywhere",
-                    "Guardado, pero sin confirmar en todas partes"
-                )
-        let rows =
-            deliveries.map { ($0.node, self.row($0)) }
-            + (self.missing ?? []).map { ($0.id, self.row($0)) }
-        let (some, total) = (self.format.whole(confirmed), self.format.whole(all))
-        let count: HTML =
-            lacking > 0
-            ? self.tell(
+        } else if lacking > 0 {
+            count = self.tell(
                 "Subscribers that lack it: <b>\(self.format.whole(lacking))</b>",
                 "Suscriptores a los que les falta: <b>\(self.format.whole(lacking))</b>"
             )
-            : isReached && confirmed < all
-                ? self.tell(
-                    "<b>\(some)</b> of <b>\(total)</b> subscribers confirmed at once",
-                    "<b>\(some)</b> de <b>\(total)</b> suscriptores confirmaron de inmediato"
-                )
-                : self.tell(
-                    "<b>\(some)</b> of <b>\(total)</b> subscribers have confirmed",
-                    "<b>\(some)</b> de <b>\(total)</b> suscriptores confirmaron"
-                )
+        } else if isReached, confirmed < all {
+            // The others have confirmed later, or were lost for so long that they are forgotten.
+            heading = self.say(
+                "No known subscriber lacks it now",
+                "Ya no le falta a ningún suscriptor conocido"
+            )
+            count = self.tell(
+                "<b>\(some)</b> of <b>\(total)</b> subscribers confirmed at once",
+                "<b>\(some)</b> de <b>\(total)</b> suscriptores confirmaron de inmediato"
+            )
+        }
+        let rows =
+            deliveries.map { ($0.node, self.row($0)) }
+            + (self.missing ?? []).map { ($0.id, self.row($0)) }
         let advice = self.say(
             "Subscribers of a node that is down get the change when they reconnect to another node.",
             "Los suscriptores de un nodo caído reciben el cambio al reconectarse a otro nodo."
