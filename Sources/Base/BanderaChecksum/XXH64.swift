@@ -42,6 +42,14 @@ package struct XXH64: Sendable {
 
     /// The hash of the `count` bytes from `start` on.
     package static func hash(_ start: UnsafeRawPointer, count: Int, seed: UInt64) -> UInt64 {
+        // Most inputs are names and keys, which need no lanes.
+        guard count >= Self.stripeBytes else {
+            return unsafe Self.finish(
+                seed &+ Self.prime5 &+ UInt64(count),
+                rest: start,
+                count: count
+            )
+        }
         var hash = XXH64(seed: seed)
         let whole = unsafe hash.stripes(start, count: count)
         hash.count = UInt64(count)

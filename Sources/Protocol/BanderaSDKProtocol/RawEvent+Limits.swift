@@ -2,7 +2,9 @@ package import Flags
 
 extension RawEvent {
     /// The bytes of a name, a user or a field of a context; the rest is cut off.
-    static let textBytesMax = 1_024
+    package static let textBytesMax = 1_024
+    /// The equal events that one row stands for.
+    package static let countMax = UInt64(UInt32.max)
     /// The bytes of metadata as JSON, and its levels.
     package static let metadataBytesMax = 4_096
     static let metadataDepthMax = 8
@@ -10,27 +12,25 @@ extension RawEvent {
     /// The event with texts and a count that all stores can hold.
     package var bounded: RawEvent {
         var event = self
-        event.bound()
+        func bound(_ text: inout String) { if !text.isStorable { text = text.storable } }
+        event.count = min(self.count, Self.countMax)
+        bound(&event.name)
+        bound(&event.flag)
+        bound(&event.variation)
+        bound(&event.user)
+        bound(&event.company)
+        bound(&event.plan)
+        bound(&event.role)
+        bound(&event.region)
         return event
     }
 
-    /// Makes it `bounded` in place.
-    package mutating func bound() {
-        func bound(_ text: inout String) { if !text.isStorable { text = text.storable } }
-        self.count = min(self.count, UInt64(UInt32.max))
-        bound(&self.name)
-        bound(&self.flag)
-        bound(&self.variation)
-        bound(&self.user)
-        bound(&self.company)
-        bound(&self.plan)
-        bound(&self.role)
-        bound(&self.region)
-    }
+    /// About the bytes of the numbers of an event, and of its index.
+    package static let fixedBytes = 72
 
     /// About the bytes that it takes without its metadata.
     package var size: Int {
-        72 + self.name.utf8.count + self.flag.utf8.count + self.variation.utf8.count
+        Self.fixedBytes + self.name.utf8.count + self.flag.utf8.count + self.variation.utf8.count
             + self.user.utf8.count
             + self.company.utf8.count + self.plan.utf8.count + self.role.utf8.count
             + self.region.utf8.count
@@ -61,9 +61,16 @@ extension String {
 extension Value {
     /// The JSON text, if it is an object within the limits of metadata.
     package var metadataText: String? {
-        guard case .object = self, self.fits(depth: RawEvent.metadataDepthMax) else { return nil }
-        let text = self.json
-        return text.utf8.count <= RawEvent.metadataBytesMax ? text : nil
+        var json = JSONWriter()
+        return self.writeMetadata(to: &json) ? json.text : nil
+    }
+
+    /// Replaces the text of a writer by the same; false if there is none.
+    package func writeMetadata(to json: inout JSONWriter) -> Bool {
+        guard case .object = self, self.fits(depth: RawEvent.metadataDepthMax) else { return false }
+        json.removeAll()
+        json.value(self)
+        return json.count <= RawEvent.metadataBytesMax
     }
 
     fileprivate func fits(depth: Int) -> Bool {

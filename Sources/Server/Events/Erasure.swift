@@ -41,9 +41,9 @@ package struct ErasedEvents: Hashable, Sendable {
         }
     }
 
-    func contains(user hash: Int64, company: String, at time: Int64) -> Bool {
+    func contains(user hash: Int64, company: @autoclosure () -> String, at time: Int64) -> Bool {
         time <= self.users[hash] ?? .min
-            || !self.companies.isEmpty && time <= self.companies[Array(company.utf8)] ?? .min
+            || !self.companies.isEmpty && time <= self.companies[Array(company().utf8)] ?? .min
     }
 
     /// The rows in SQL, at a cost for each that does not grow with the erasures.

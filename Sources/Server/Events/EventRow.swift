@@ -1,136 +1,170 @@
 package import BanderaClientProtocol
-internal import Flags
+package import Flags
 internal import SQLite
 
 /// An event on its way to the disk.
+///
+/// The rows of a report share one array of texts, so that a row costs no allocation and little to copy.
 package struct EventRow: Sendable {
-    /// The event without its metadata.
-    package var event: RawEvent
-    /// A JSON object.
-    let metadata: String
-    /// About the bytes that it takes on the disk, with its index.
-    package let size: Int
-
-    /// Bounds the texts and the count; metadata beyond its limits is replaced by a note.
-    package init(_ event: consuming RawEvent) {
-        let given = event.metadata.take()
-        event.bound()
-        self.metadata =
-            switch given {
-            case nil, .null?: "{}"
-            case let metadata?:
-                metadata.storableText ?? #"{"$omitted":"no object, too large or too deep"}"#
-            }
-        self.size = event.size + self.metadata.utf8.count
-        self.event = event
+    /// The texts of a row; the metadata is a JSON object.
+    package enum Text: Int, Sendable {
+        case name, flag, variation, user, company, plan, role, region, metadata
     }
 
-    /// Sets the columns of a node's file from `time_ms` on, and returns the size with the user as it is stored.
-    func bind(to insert: Statement, user: String, hash: Int64) -> Int64 {
-        let size = Int64(self.size - self.event.user.utf8.count + user.utf8.count)
-        insert.bind(self.event.time.milliseconds)
-        insert.bind(self.event.name)
-        insert.bind(self.event.flag)
-        insert.bind(self.event.variation)
-        insert.bind(Int64(clamping: self.event.revision.rawValue))
-        insert.bind(Int64(clamping: self.event.phase.rawValue))
-        insert.bind(user)
+    package var time = Timestamp(milliseconds: 0)
+    package var total = EventTotal(count: 1)
+    package var revision = Revision.zero
+    package var phase = Revision.zero
+    /// About the bytes that it takes on the disk, with its index.
+    package private(set) var size = 0
+    private var texts: [UInt8] = []
+    private var ranges = InlineArray<9, Range<Int32>>(repeating: 0..<0)
+
+    /// The bytes of the texts of all rows of its report.
+    package var sharedBytes: Int { self.texts.count }
+
+    package subscript(text: Text) -> String {
+        self.withBytes(of: text) {
+            $0.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
+        }
+    }
+
+    func withBytes<Found>(of text: Text, _ read: (Span<UInt8>) -> Found) -> Found {
+        let range = self.ranges[text.rawValue]
+        return read(self.texts.span.extracting(Int(range.lowerBound)..<Int(range.upperBound)))
+    }
+
+    /// Sets the columns of a node's file from `time_ms` on, and returns its size there.
+    ///
+    /// - Parameter user: the form in which the user is stored, if it differs.
+    func bind(to insert: Statement, user: String?, hash: Int64) -> Int64 {
+        func bind(_ text: Text) { self.withBytes(of: text) { insert.bind($0) } }
+        let size = Int64(
+            self.size + (user.map { $0.utf8.count - self.ranges[Text.user.rawValue].count } ?? 0)
+        )
+        insert.bind(self.time.milliseconds)
+        bind(.name)
+        bind(.flag)
+        bind(.variation)
+        insert.bind(Int64(clamping: self.revision.rawValue))
+        insert.bind(Int64(clamping: self.phase.rawValue))
+        if let user { insert.bind(user) } else { bind(.user) }
         insert.bind(hash)
-        insert.bind(self.event.company)
-        insert.bind(self.event.plan)
-        insert.bind(self.event.role)
-        insert.bind(self.event.region)
-        insert.bind(Int64(bitPattern: self.event.count))
-        insert.bind(self.event.total.sum)
+        bind(.company)
+        bind(.plan)
+        bind(.role)
+        bind(.region)
+        insert.bind(Int64(bitPattern: self.total.count))
+        insert.bind(EventTotal(value: Double(self.total.sum) / Double(EventTotal.scale))?.sum ?? 0)
         insert.bind(size)
-        insert.bind(self.metadata)
+        bind(.metadata)
         return size
+    }
+}
+
+extension EventRow {
+    /// Makes rows with texts and counts that all stores can hold.
+    package struct Builder {
+        /// The row that is being made.
+        package var row = EventRow()
+        private var rows: [EventRow] = []
+        private var texts = Array("{}".utf8)
+        /// The bytes of `texts` that finished rows need.
+        private var used = 2
+        private var json = JSONWriter()
+
+        package init() {}
+
+        /// Sets a text that is printable ASCII.
+        package mutating func set(_ text: Text, plain: Span<UInt8>) {
+            self.store(plain.extracting(first: RawEvent.textBytesMax), as: text)
+        }
+
+        package mutating func set(_ text: Text, to value: String) {
+            value.storable.withBytes { self.store($0, as: text) }
+        }
+
+        /// Metadata beyond its limits is replaced by a note.
+        package mutating func setMetadata(_ value: Value) {
+            if case .null = value { return }
+            guard value.writeMetadata(to: &self.json) else {
+                return self.set(.metadata, to: #"{"$omitted":"no object, too large or too deep"}"#)
+            }
+            let text = self.json.bytes.withoutEscapedNUL
+            self.store(text.span, as: .metadata)
+        }
+
+        /// Whether the row has a name.
+        package var isNamed: Bool { !self.row.ranges[Text.name.rawValue].isEmpty }
+
+        /// Keeps the row or drops it, and begins the next.
+        package mutating func endRow(isKept: Bool = true) {
+            var row = exchange(&self.row, with: EventRow())
+            guard isKept else { return self.texts.removeLast(self.texts.count - self.used) }
+            if row.ranges[Text.metadata.rawValue].isEmpty {
+                row.ranges[Text.metadata.rawValue] = 0..<2
+            }
+            row.total.count = min(row.total.count, RawEvent.countMax)
+            row.size = RawEvent.fixedBytes
+            for index in row.ranges.indices { row.size += row.ranges[index].count }
+            self.rows.append(row)
+            self.used = self.texts.count
+        }
+
+        package mutating func add(_ event: RawEvent) {
+            (self.row.time, self.row.total) = (event.time, event.total)
+            (self.row.revision, self.row.phase) = (event.revision, event.phase)
+            self.set(.name, to: event.name)
+            self.set(.flag, to: event.flag)
+            self.set(.variation, to: event.variation)
+            self.set(.user, to: event.user)
+            self.set(.company, to: event.company)
+            self.set(.plan, to: event.plan)
+            self.set(.role, to: event.role)
+            self.set(.region, to: event.region)
+            self.setMetadata(event.metadata ?? .null)
+            self.endRow()
+        }
+
+        package consuming func finish() -> [EventRow] {
+            for index in self.rows.indices { self.rows[index].texts = self.texts }
+            return self.rows
+        }
+
+        private mutating func store(_ bytes: Span<UInt8>, as text: Text) {
+            let start = self.texts.count
+            bytes.withUnsafeBufferPointer { self.texts.append(contentsOf: $0) }
+            self.row.ranges[text.rawValue] = Int32(start)..<Int32(self.texts.count)
+        }
+
+        fileprivate mutating func reserve(bytes: Int) { self.texts.reserveCapacity(bytes) }
+    }
+}
+
+extension [EventRow] {
+    package init(events: [RawEvent]) {
+        var builder = EventRow.Builder()
+        builder.reserve(bytes: events.reduce(0) { $0 + $1.size })
+        for event in events { builder.add(event) }
+        self = builder.finish()
     }
 }
 
 extension Sequence<EventRow> {
     /// The number of events in the rows.
-    package var eventCount: UInt64 { self.reduce(0) { $0 &+ $1.event.count } }
+    package var eventCount: UInt64 { self.reduce(0) { $0 &+ $1.total.count } }
 }
 
-extension Value {
-    /// As `metadataText`, but without NUL, at which the JSON functions of PostgreSQL fail.
-    fileprivate var storableText: String? {
-        guard let text = self.metadataText else { return nil }
-        guard text.utf8.contains(UInt8(ascii: "\\")) else { return text }
-        var (bytes, index) = (Array(text.utf8), 0)
-        while index < bytes.count {
+extension [UInt8] {
+    /// The JSON text without NUL, at which the JSON functions of PostgreSQL fail.
+    fileprivate var withoutEscapedNUL: [UInt8] {
+        var (bytes, next) = (self, 0)
+        while next < bytes.count, let index = bytes[next...].firstIndex(of: UInt8(ascii: "\\")) {
             if bytes[index...].starts(with: #"\u0000"#.utf8) {
                 bytes.replaceSubrange(index + 2..<index + 6, with: "fffd".utf8)
             }
-            index += bytes[index] == UInt8(ascii: "\\") ? 2 : 1
+            next = index + 2
         }
-        return String(decoding: bytes, as: UTF8.self)
-    }
-}
-
-extension RawEvent {
-    /// The columns that `init(columns:)` reads.
-    static let columns = """
-        origin, seq, time_ms, name, flag, variation, revision, phase, user_id, company, plan, role, \
-        region, occurrences, thousandths, metadata
-        """
-
-    init(columns: [String]) throws(EventError) {
-        guard columns.count == 16, let time = Int64(columns[2]), let revision = UInt64(columns[6]),
-            let phase = UInt64(columns[7]), let count = UInt64(columns[13]),
-            let sum = Int64(columns[14])
-        else { throw EventError("a row of feature_usage has other columns than Bandera wrote") }
-        self.init(
-            id: "\(columns[0])-\(columns[1])",
-            time: Timestamp(milliseconds: time),
-            name: columns[3],
-            flag: columns[4],
-            variation: columns[5],
-            revision: Revision(revision),
-            phase: Revision(phase),
-            user: columns[8],
-            company: columns[9],
-            plan: columns[10],
-            role: columns[11],
-            region: columns[12],
-            count: 0,
-            value: 0
-        )
-        self.total = EventTotal(count: count, sum: sum)
-        let metadata = columns[15] == "{}" ? nil : try? JSONReader.context(Array(columns[15].utf8))
-        self.metadata = metadata ?? .object([])
-    }
-
-    /// Its place in the order of all events.
-    package var position: EventPosition {
-        EventPosition("\(self.time.milliseconds)-\(self.id)")
-            ?? EventPosition(time: 0, origin: 0, sequence: 0)
-    }
-}
-
-/// A place in the order of all events: by time, and then by ID.
-package struct EventPosition: Comparable, Sendable, LosslessStringConvertible {
-    let time: Int64
-    /// The random ID of the file that first held the event, and the event's number there.
-    let origin: Int64
-    package let sequence: Int64
-
-    init(time: Int64, origin: Int64, sequence: Int64) {
-        (self.time, self.origin, self.sequence) = (time, origin, sequence)
-    }
-
-    package init?(_ text: String) {
-        let parts = text.utf8.split(separator: UInt8(ascii: "-"), maxSplits: 2).compactMap {
-            Int64(Substring($0))
-        }
-        guard parts.count == 3 else { return nil }
-        self.init(time: parts[0], origin: parts[1], sequence: parts[2])
-    }
-
-    package var description: String { "\(self.time)-\(self.origin)-\(self.sequence)" }
-
-    package static func < (a: Self, b: Self) -> Bool {
-        (a.time, a.origin, a.sequence) < (b.time, b.origin, b.sequence)
+        return bytes
     }
 }

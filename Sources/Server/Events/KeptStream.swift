@@ -91,7 +91,11 @@ package struct KeptStream: Sendable {
     func hash(ofStored user: String) -> Int64 { Self.hash(ofStored: user, in: self.id) }
 
     static func hash(ofStored user: String, in stream: UInt64) -> Int64 {
-        Int64(bitPattern: XXH64.hash(user.utf8.span, seed: stream))
+        user.withBytes { Self.hash(ofStored: $0, in: stream) }
+    }
+
+    static func hash(ofStored user: Span<UInt8>, in stream: UInt64) -> Int64 {
+        Int64(bitPattern: XXH64.hash(user, seed: stream))
     }
 
     /// The resource that erases the events that users and companies had until `now`; it has only hashes of the users.

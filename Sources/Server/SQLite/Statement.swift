@@ -72,7 +72,12 @@ package final class Statement {
 
     package func bind(_ text: String) {
         var text = text
-        text.withUTF8 { bytes in
+        text.withUTF8 { self.bind($0.span) }
+    }
+
+    /// Sets the next parameter to a copy of a text.
+    package func bind(_ text: Span<UInt8>) {
+        text.withUnsafeBufferPointer { bytes in
             let start = self.bindings.textBytes
             guard start + bytes.count <= self.texts.count else {
                 return self.bind(bytes, destructor: Self.transient)

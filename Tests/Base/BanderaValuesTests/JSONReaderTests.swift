@@ -2,18 +2,56 @@ import BanderaValues
 import PropertyTestKit
 import Testing
 
+/// Puts the rows together again.
+private struct Rows: JSONRowVisitor {
+    var rows: [[Value.Field]] = []
+    var name = ""
+    var fields: [Value.Field] = []
+
+    private func text(_ bytes: Span<UInt8>) -> String {
+        String(decoding: bytes.indices.map { bytes[$0] }, as: UTF8.self)
+    }
+
+    mutating func begin(member name: Span<UInt8>) { self.name = self.text(name) }
+    mutating func take(plain text: Span<UInt8>) { self.take(.string(self.text(text))) }
+    mutating func take(_ value: Value) { self.fields.append(.init(name: self.name, value: value)) }
+    mutating func endRow() { self.rows.append(exchange(&self.fields, with: [])) }
+}
+
 @Suite struct JSONReaderTests {
+    private func read(_ text: String) throws -> (rows: [[Value.Field]], rest: Value) {
+        var rows = Rows()
+        let rest = try JSONReader.context(Array(text.utf8), within: .init(), rowsOf: "rows", &rows)
+        return (rows.rows, rest)
+    }
+
     @Test func theRowsOfOneArrayComeInTheirOwnOrder() throws {
-        var names: [[String]?] = []
-        let text = #"{"rows": [{"b": 1, "a": {"rows": [1]}}, 7, {}], "more": [{"c": 2}]}"#
-        let rest = try JSONReader.context(Array(text.utf8), within: .init(), rowsOf: "rows") {
-            names.append($0?.map(\.name))
-        }
-        #expect(names == [["b", "a"], nil, []] && rest.json == #"{"more":[{"c":2}],"rows":[]}"#)
+        let (rows, rest) = try self.read(
+            #"{"rows": [{"b": 1, "a": {"rows": [1]}}, 7, {}], "more": [{"c": 2}]}"#
+        )
+        #expect(rows.map { $0.map(\.name) } == [["b", "a"], [], []])
+        #expect(rest.json == #"{"more":[{"c":2}],"rows":[]}"#)
         for broken in [#"{"rows": [{},]}"#, #"{"rows": [{} {}]}"#, #"{"rows": [{"#] {
-            #expect(throws: FlagsError.self) {
-                try JSONReader.context(Array(broken.utf8), within: .init(), rowsOf: "rows") { _ in }
+            #expect(throws: FlagsError.self) { try self.read(broken) }
+        }
+    }
+
+    @Test func aRowIsReadOrRefusedLikeAnyObject() {
+        var random = SeededGenerator(seed: 1)
+        let pieces = [
+            "a", "plain text", "ñ", "\\n", "\\u0041", "\\\"", " ", "\u{7F}", "\n", "\"", "\\",
+        ]
+        for _ in 0..<5_000 {
+            func text() -> String {
+                "\"" + (0..<random.below(4)).map { _ in random.pick(pieces) }.joined() + "\""
             }
+            let (name, content) = (text(), text())
+            let whole = #"{"rows":[{\#(name) : \#(content)}]}"# + random.pick(["", "         "])
+            let expected = try? JSONReader.context(Array(whole.utf8)).fields["rows"]
+            #expect(
+                (try? Value.array(self.read(whole).rows.map(Value.object))) == expected,
+                "\(whole)"
+            )
         }
     }
 

@@ -109,6 +109,30 @@ struct EventClusterTests {
         #expect(try shop.list().gaps["lost"] == 1)
     }
 
+    @Test func aBadRowOfAReportLeavesItsNeighborsWhole() throws {
+        let shop = try Shop()
+        let long = String(repeating: "x", count: 1_030)
+        try shop.send([
+            [
+                "name": "click", "user": "\(long)", "company": "Ñandú \"S.A.\"", "count": 3,
+                "sum": 1_500,
+            ],
+            ["name": "click", "company": "dropped", "user": 7], ["user": "nameless"],
+            ["name": "click", "time": "now"],
+            ["name": "order", "user": "a\0", "plan": 5, "later": ["x"], "metadata": "text"],
+        ])
+        let page = try shop.admin.get("\(Acme.production)/usage-events")
+        let (order, click) = (page["events"][0], page["events"][1])
+        #expect(page["events"].array.count == 2 && page["gaps"]["lost"] == 3)
+        #expect(click["user"].string == long.prefix(1_024) && click["company"] == "Ñandú \"S.A.\"")
+        #expect(
+            click["count"] == 3 && click["value"].description == "1.5"
+                && click["metadata"].description == "{}"
+        )
+        #expect(order["user"] == "a\u{FFFD}" && order["company"] == "" && order["plan"] == "")
+        #expect(order["metadata"].description.contains("$omitted"))
+    }
+
     @Test func metadataHasNoNUL() throws {
         let shop = try Shop()
         try shop.send([["name": "click", "metadata": ["a": "x\0y", "b": #"\u0000"#]]])

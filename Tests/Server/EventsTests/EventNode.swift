@@ -93,7 +93,7 @@ final class EventNode {
         hasRoom: Bool = true
     ) throws {
         try self.file.apply(
-            [.append(stream, events.map(EventRow.init), ticket: ticket)],
+            [.append(stream, Array(events: events), ticket: ticket)],
             self.policies,
             hasRoom: hasRoom,
             now: self.now

@@ -11,14 +11,14 @@ struct RawEventTests {
     private final class Disk: Sendable {
         let changes = Mutex([EventChange]())
 
-        var events: [RawEvent] {
-            self.changes.withLock { $0 }.flatMap { change -> [RawEvent] in
-                if case .append(_, let rows, _, _) = change { rows.map(\.event) } else { [] }
+        var events: [EventRow] {
+            self.changes.withLock { $0 }.flatMap { change -> [EventRow] in
+                if case .append(_, let rows, _, _) = change { rows } else { [] }
             }
         }
 
         func count(_ name: String) -> UInt64 {
-            self.events.reduce(0) { $0 + ($1.name == name ? $1.count : 0) }
+            self.events.reduce(0) { $0 + ($1[.name] == name ? $1.total.count : 0) }
         }
     }
 

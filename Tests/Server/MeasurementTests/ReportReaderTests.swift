@@ -119,7 +119,7 @@ import Testing
     private static func parse(_ json: String, in cluster: EventCluster) throws -> UsageReport {
         var report = UsageReport(environment: Self.production, start: cluster.now)
         report.json = Array(json.utf8)
-        return try report.parsed(in: cluster.store, now: cluster.now)
+        return try report.parsed(in: cluster.store, now: cluster.now).report
     }
 }
 

@@ -76,6 +76,15 @@ extension JSONReader {
         return text
     }
 
+    /// Reads the next string if it is printable ASCII without escapes; near the end of the text, it may not.
+    mutating func plainString(in bytes: Span<UInt8>) -> Range<Int>? {
+        let start = self.position + 1
+        let end = Self.skipWords(bytes, from: start)
+        guard end < bytes.count, bytes[end] == UInt8(ascii: "\"") else { return nil }
+        self.position = end + 1
+        return start..<end
+    }
+
     /// Goes on to the next quote or backslash, and says whether all on the way was ASCII.
     private mutating func skipPlain(from open: Int) throws(FlagsError) -> Bool {
         var index = Self.skipWords(self.bytes.span, from: self.position)

@@ -42,13 +42,16 @@ public struct JSONReader {
         case spellings
     }
 
+    /// A member of the outer object, and the function that reads its array.
+    private typealias Table = (name: String, read: (inout JSONReader) throws(FlagsError) -> Void)
+
     let bytes: [UInt8]
     private let bounds: Bounds
     private let source: Source
     var position = 0
     private var valuesCount = 0
     /// See ``context(_:within:rowsOf:_:)``.
-    private var table: (name: String, visit: ([Value.Field]?) -> Void)?
+    private var table: Table?
 
     private init(_ bytes: [UInt8], _ bounds: Bounds, _ source: Source) {
         self.bytes = bytes
@@ -93,16 +96,17 @@ public struct JSONReader {
         try Self.value(bytes, within: bounds, from: .context)
     }
 
-    /// The same, but the elements of one array of the outer object go to `visit`, which spares the tree and its sorting.
-    ///
-    /// It gets the members of each in their order, or `nil` for an element that is no object.
+    /// The same, but the elements of one array of the outer object go to `rows`, which spares the tree and its strings.
     package static func context(
         _ bytes: [UInt8],
         within bounds: Bounds,
         rowsOf name: String,
-        _ visit: @escaping ([Value.Field]?) -> Void
+        _ rows: inout some JSONRowVisitor
     ) throws(FlagsError) -> Value {
-        try Self.value(bytes, within: bounds, from: .context, table: (name, visit))
+        var visitor = rows
+        defer { rows = visitor }
+        let table: Table = (name, { reader throws(FlagsError) in try reader.rows(&visitor) })
+        return try Self.value(bytes, within: bounds, from: .context, table: table)
     }
 
     /// Parses a text, and returns each number as a string of its characters.
@@ -128,7 +132,7 @@ public struct JSONReader {
         _ bytes: [UInt8],
         within bounds: Bounds,
         from source: Source,
-        table: (name: String, visit: ([Value.Field]?) -> Void)? = nil
+        table: Table? = nil
     ) throws(FlagsError) -> Value {
         guard bytes.count <= bounds.bytesMax else {
             throw FlagsError(
@@ -189,24 +193,50 @@ public struct JSONReader {
         }
     }
 
-    private mutating func rows(_ visit: ([Value.Field]?) -> Void) throws(FlagsError) -> Value {
+    private mutating func rows(_ visitor: inout some JSONRowVisitor) throws(FlagsError) {
         try self.enter(2)
-        var fields: [Value.Field] = []
         var isDone = self.skip("]")
         while !isDone {
             if self.next == UInt8(ascii: "{") {
-                fields.removeAll(keepingCapacity: true)
-                try self.members(&fields, depth: 3)
-                visit(fields)
+                try self.row(&visitor)
             } else {
                 _ = try self.value(depth: 2)
-                visit(nil)
             }
+            visitor.endRow()
             self.skipSpace()
             isDone = self.skip("]")
             if !isDone { try self.comma(or: "]") }
         }
-        return .array([])
+    }
+
+    private mutating func row(_ visitor: inout some JSONRowVisitor) throws(FlagsError) {
+        try self.enter(3)
+        if self.skip("}") { return }
+        let text = self.bytes
+        let bytes = text.span
+        while true {
+            guard self.next == UInt8(ascii: "\"") else { throw self.failure(.expectedMemberName) }
+            if let name = self.plainString(in: bytes) {
+                visitor.begin(member: bytes.extracting(name))
+            } else {
+                try self.string().withBytes { visitor.begin(member: $0) }
+            }
+            try self.colon()
+            if self.next == UInt8(ascii: "\""), let content = self.plainString(in: bytes) {
+                visitor.take(plain: bytes.extracting(content))
+            } else {
+                visitor.take(try self.value(depth: 3))
+            }
+            self.skipSpace()
+            if self.skip("}") { return }
+            try self.comma(or: "}")
+        }
+    }
+
+    private mutating func colon() throws(FlagsError) {
+        self.skipSpace()
+        guard self.skip(":") else { throw self.failure(.expectedColon) }
+        self.skipSpace()
     }
 
     private mutating func members(_ fields: inout [Value.Field], depth: Int) throws(FlagsError) {
@@ -217,13 +247,12 @@ public struct JSONReader {
         while true {
             guard self.next == UInt8(ascii: "\"") else { throw self.failure(.expectedMemberName) }
             let name = try self.string()
-            self.skipSpace()
-            guard self.skip(":") else { throw self.failure(.expectedColon) }
-            self.skipSpace()
+            try self.colon()
             if depth == 1, let table = self.table, table.name == name,
                 self.next == UInt8(ascii: "[")
             {
-                fields.append(Value.Field(name: name, value: try self.rows(table.visit)))
+                try table.read(&self)
+                fields.append(Value.Field(name: name, value: .array([])))
             } else {
                 fields.append(Value.Field(name: name, value: try self.value(depth: depth)))
             }

@@ -55,18 +55,23 @@ extension EventFile {
     package func adopt(_ parcel: EventParcel, _ policies: EventPolicies, now: Timestamp) throws {
         let progress = "adopted \(parcel.origin)"
         let known = try self.note(progress)
-        var rows: [UInt64: [EventRow]] = [:]
+        var rows: [UInt64: [RawEvent]] = [:]
         try TabSeparatedText.read(parcel.rows) { columns throws(EventError) in
             let event = try RawEvent(columns: Array(columns.dropFirst(4)))
             if event.position.sequence > known {
-                rows[UInt64(columns[0]) ?? 0, default: []].append(EventRow(event))
+                rows[UInt64(columns[0]) ?? 0, default: []].append(event)
             }
         }
         let losses = try parcel.lostEvents
         try self.transaction {
             for stream in Set(rows.keys).union(losses.keys).compactMap({ policies.streams[$0] }) {
                 self.open(stream, day: now.milliseconds / EventLimits.day)
-                try self.append(rows[stream.id, default: []][...], to: stream, policies) { $0 }
+                try self.append(
+                    Array(events: rows[stream.id] ?? [])[...],
+                    to: stream,
+                    policies,
+                    hashingUsers: false
+                )
                 if let lost = losses[stream.id] {
                     try self.move(lost, of: stream.id, sign: 1, "took \(parcel.origin)")
                 }

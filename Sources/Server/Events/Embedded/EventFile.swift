@@ -28,10 +28,11 @@ package final class EventFile {
     private static let version: Int64 = 1
     /// For 1 to 32 rows: a statement finds its place in the table and the index once.
     ///
-    /// `OR FAIL` spares it a journal.
-    private static let inserts = (1...32).map {
-        "INSERT OR FAIL INTO feature_usage VALUES "
-            + repeatElement("(\(Statement.placeholders(18)))", count: $0).joined(separator: ",")
+    /// `OR FAIL` spares it a journal. Rows after the first get the next numbers, which spares a search for a conflict.
+    private static let inserts = (0..<32).map { more in
+        let values = "?2, " + Statement.placeholders(16)
+        return "INSERT OR FAIL INTO feature_usage VALUES (?1, \(values))"
+            + String(repeating: ", (NULL, \(values))", count: more)
     }
 
     /// The events that were lost since the file was opened; the caller may take them.
@@ -165,7 +166,7 @@ package final class EventFile {
                         rows.prefix(room),
                         to: stream,
                         policies,
-                        storing: stream.stored(user:)
+                        hashingUsers: stream.hashesUsers
                     )
                     self.accounts[stream.id]?.rows += self.last + 1 - first
                     let surplus = rows.dropFirst(room).eventCount
@@ -223,38 +224,42 @@ package final class EventFile {
         return Int(max(0, self.quotas.organizationEventsPerDay - today))
     }
 
-    /// Adds the rows that are not erased; `storing` gives the form in which a user is stored.
+    /// Adds the rows that are not erased.
+    ///
+    /// - Parameter hashingUsers: false if their users are in the form in which they are stored.
     func append(
         _ rows: ArraySlice<EventRow>,
         to stream: KeptStream,
         _ policies: EventPolicies,
-        storing: (String) -> String
+        hashingUsers: Bool
     ) throws {
         guard var account = self.accounts[stream.id], !rows.isEmpty else { return }
         let erased = self.erasedEvents(of: stream.id, policies)
-        var kept: [(index: Int, user: String, hash: Int64)] = []
-        var user = (given: "", stored: "", hash: stream.hash(ofStored: ""))
+        var kept: [(index: Int, user: String?, hash: Int64)] = []
+        var hashed = (given: "", stored: "")
         for index in rows.indices {
-            if !rows[index].event.user.isSame(as: user.given) {
-                let stored = storing(rows[index].event.user)
-                user = (rows[index].event.user, stored, stream.hash(ofStored: stored))
+            if hashingUsers, case let given = rows[index][.user], !given.isSame(as: hashed.given) {
+                hashed = (given, stream.stored(user: given))
             }
-            guard
-                !erased.contains(
-                    user: user.hash,
-                    company: rows[index].event.company,
-                    at: rows[index].event.time.milliseconds
-                )
-            else { continue }
-            kept.append((index, user.stored, user.hash))
+            let hash =
+                hashingUsers
+                ? stream.hash(ofStored: hashed.stored)
+                : rows[index].withBytes(of: .user) { KeptStream.hash(ofStored: $0, in: stream.id) }
+            if !erased.contains(
+                user: hash,
+                company: rows[index][.company],
+                at: rows[index].time.milliseconds
+            ) {
+                kept.append((index, hashingUsers ? hashed.stored : nil, hash))
+            }
         }
         for start in stride(from: 0, to: kept.count, by: Self.inserts.count) {
             let part = kept[start...].prefix(Self.inserts.count)
             let insert = try self.database.cachedStatement(sql: Self.inserts[part.count - 1])
+            insert.bind(self.last + 1)
+            insert.bind(Int64(bitPattern: stream.id))
+            self.last += Int64(part.count)
             for (index, user, hash) in part {
-                self.last += 1
-                insert.bind(self.last)
-                insert.bind(Int64(bitPattern: stream.id))
                 account.bytes += rows[index].bind(to: insert, user: user, hash: hash)
             }
             try insert.step()

@@ -118,7 +118,7 @@ package struct CountedReport: Sendable {
             rows = self.rows
             for event in events where event.total.count > 0 && !event.rows.isEmpty {
                 rows += event.rows
-                rows[rows.count - event.rows.count].event.total = event.total
+                rows[rows.count - event.rows.count].total = event.total
             }
         }
         let ticket =

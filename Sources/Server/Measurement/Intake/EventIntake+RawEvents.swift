@@ -10,17 +10,20 @@ extension EventIntake {
     static let holdoutEvent = "$holdout"
 
     /// Takes the events that a server's SDK lists; a public token cannot choose their users.
-    mutating func keepEvents(of report: UsageReport) {
+    mutating func keepEvents(of report: UsageReport, _ parsed: [EventRow]) {
         guard self.report.stream != nil, !self.isPublic else { return }
         self.report.lostRows = report.eventsDropped
+        let listed = parsed.isEmpty ? Array(events: report.events) : parsed
         var rows = exchange(&self.report.rows, with: [])
-        rows.reserveCapacity(rows.count + report.events.count)
-        let hasHoldouts = !self.holdouts.isEmpty
-        for var event in report.events where event.count > 0 {
-            event.time = self.bounded(event.time) ?? self.now
-            self.add(event, in: hasHoldouts ? self.flag(FlagKey(event.flag)) : nil, to: &rows)
+        rows.reserveCapacity(rows.count + listed.count)
+        let hasHoldouts = !listed.isEmpty && self.holdouts.contains { !$0.isEmpty }
+        for var row in listed where row.total.count > 0 {
+            row.time = self.bounded(row.time) ?? self.now
+            self.add(row, in: hasHoldouts ? self.flag(FlagKey(row[.flag])) : nil, to: &rows)
         }
         self.report.rows = rows
+        // One row keeps the texts of the expired ones in memory.
+        self.report.rowBytes = max(self.report.rowBytes, rows.first?.sharedBytes ?? 0)
     }
 
     /// Takes an event that is no usage.
@@ -63,43 +66,38 @@ extension EventIntake {
         raw.revision = flag?.flag.revision ?? .zero
         if let observation, observation.isExposure { raw.phase = observation.phase.id }
         var rows: [EventRow] = []
-        self.add(raw, in: flag, to: &rows)
+        for row in [EventRow](events: [raw]) { self.add(row, in: flag, to: &rows) }
         return rows
     }
 
-    private mutating func add(_ event: RawEvent, in flag: CompiledFlag?, to rows: inout [EventRow])
-    {
-        guard let oldest = self.report.stream?.oldest(at: self.now), event.time >= oldest else {
-            self.report.receipt.expired &+= event.count
+    private mutating func add(_ row: EventRow, in flag: CompiledFlag?, to rows: inout [EventRow]) {
+        guard let oldest = self.report.stream?.oldest(at: self.now), row.time >= oldest else {
+            self.report.receipt.expired &+= row.total.count
             return
         }
-        let first = rows.count
-        rows.append(EventRow(event))
+        rows.append(row)
+        self.report.rowBytes += row.size
         // SDKs report no evaluations of prerequisites.
-        let gates =
-            event.name == BuiltInEvent.evaluation.rawValue
-            ? flag?.flag.targeting.prerequisites : nil
-        for gate in gates ?? []
+        guard let gates = flag?.flag.targeting.prerequisites, !gates.isEmpty,
+            row[.name] == BuiltInEvent.evaluation.rawValue
+        else { return }
+        let context = EvaluationContext(
+            targetingKey: row[.user],
+            company: row[.company],
+            plan: row[.plan],
+            role: row[.role],
+            region: row[.region]
+        )
+        var sides: [RawEvent] = []
+        for gate in gates
         where self.holdouts.contains(gate.flag.rawValue)
             && self.view.compiledFlag(gate.flag)?.flag.rollout != .all
         {
-            let context = EvaluationContext(
-                targetingKey: event.user,
-                company: event.company,
-                plan: event.plan,
-                role: event.role,
-                region: event.region
-            )
-            var side = RawEvent(
-                Self.holdoutEvent,
-                EventTotal(count: 1),
-                at: event.time,
-                of: context
-            )
+            var side = RawEvent(Self.holdoutEvent, EventTotal(count: 1), at: row.time, of: context)
             side.flag = gate.flag.rawValue
-            side.variation = self.view.evaluate(gate.flag, context, now: event.time).variation ?? ""
-            rows.append(EventRow(side))
+            side.variation = self.view.evaluate(gate.flag, context, now: row.time).variation ?? ""
+            sides.append(side)
         }
-        for index in first..<rows.count { self.report.rowBytes += rows[index].size }
+        for side in [EventRow](events: sides) { self.add(side, in: nil, to: &rows) }
     }
 }

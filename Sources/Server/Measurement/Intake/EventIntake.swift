@@ -1,6 +1,6 @@
 package import BanderaClientProtocol
 internal import BanderaUsage
-internal import Events
+package import Events
 package import FlagStore
 package import Flags
 package import Service
@@ -34,8 +34,11 @@ package struct EventIntake {
     )
 
     /// The events of a report; `nil` if its environment does not exist.
+    ///
+    /// - Parameter rows: the raw events that its JSON has listed.
     package static func read(
         _ report: UsageReport,
+        rows: [EventRow] = [],
         from caller: Caller,
         _ store: FlagStore,
         now: Timestamp
@@ -50,7 +53,7 @@ package struct EventIntake {
             intake.report.id = HyperLogLog.hash("\(id) \(sender)")
         }
         intake.addTotals(of: report)
-        intake.keepEvents(of: report)
+        intake.keepEvents(of: report, rows)
         let isDated = intake.isPublic || !report.countsUnits
         for unit in isDated ? report.units : intake.changes.dated(report.units) { intake.add(unit) }
         intake.report.observations += intake.buffer.drain()

@@ -156,6 +156,6 @@ extension CountedReport.Event {
     fileprivate func isLike(_ other: Self) -> Bool {
         self.minute == other.minute && self.key == other.key && self.arm == other.arm
             && self.observation?.phase === other.observation?.phase
-            && self.rows.first?.event.revision == other.rows.first?.event.revision
+            && self.rows.first?.revision == other.rows.first?.revision
     }
 }

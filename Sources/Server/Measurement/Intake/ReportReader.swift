@@ -1,13 +1,17 @@
 package import BanderaClientProtocol
 internal import BanderaUsage
 package import BanderaWire
+package import Events
 package import FlagStore
 package import Flags
 
 extension UsageReport {
-    /// The report with its `json` parsed, as the Swift SDK would have sent the same activity.
-    package func parsed(in store: FlagStore, now: Timestamp) throws(Status) -> UsageReport {
-        guard let json = self.json else { return self }
+    /// The report with its `json` parsed, as the Swift SDK would have sent the same activity, and its raw events.
+    package func parsed(
+        in store: FlagStore,
+        now: Timestamp
+    ) throws(Status) -> (report: UsageReport, rows: [EventRow]) {
+        guard let json = self.json else { return (self, []) }
         do throws(FlagsError) {
             return try ReportReader.read(json, of: self.environment, store, now: now)
         } catch {
@@ -41,9 +45,9 @@ private struct ReportReader {
         of environment: EnvironmentID,
         _ store: FlagStore,
         now: Timestamp
-    ) throws(FlagsError) -> UsageReport {
-        let (document, rows) = try Self.parse(json)
-        let head = try DocumentReader(opening: document, "the report")
+    ) throws(FlagsError) -> (UsageReport, [EventRow]) {
+        var rows = ReportedEvents()
+        let head = try DocumentReader(opening: try Self.parse(json, into: &rows), "the report")
         let id = try head.text("id", default: "")
         try Self.check(id.utf8.count, MeasurementLimits.reportIDBytesMax, of: "bytes of id")
         let usage = try head.values("usage")
@@ -80,9 +84,9 @@ private struct ReportReader {
         try Self.check(reader.keyCount, MeasurementLimits.reportKeysMax, of: "keys")
         for row in observations { reader.add(observation: row) }
         reader.report.eventsDropped = try head.whole("events_dropped", default: 0)
-        reader.report.eventsDropped &+= UInt64(rows.count - rows.events.count)
-        reader.report.events = rows.take(startingAt: reader.report.start)
-        return reader.finish()
+        let events = rows.take(startingAt: reader.report.start)
+        reader.report.eventsDropped &+= UInt64(rows.count - events.count)
+        return (reader.finish(), events)
     }
 
     private init(report: UsageReport, phases: ReportedPhases) {
@@ -90,11 +94,14 @@ private struct ReportReader {
         self.phases = phases
     }
 
-    private static func parse(_ json: [UInt8]) throws(FlagsError) -> (Value, ReportedEvents) {
-        func parse(_ json: [UInt8]) throws(FlagsError) -> (Value, ReportedEvents) {
-            let rows = ReportedEvents()
+    private static func parse(
+        _ json: [UInt8],
+        into rows: inout ReportedEvents
+    ) throws(FlagsError) -> Value {
+        func parse(_ json: [UInt8]) throws(FlagsError) -> Value {
+            rows = ReportedEvents()
             let bounds = JSONReader.Bounds(bytesMax: MeasurementLimits.reportBytesMax)
-            return (try JSONReader.context(json, within: bounds, rowsOf: "events", rows.add), rows)
+            return try JSONReader.context(json, within: bounds, rowsOf: "events", &rows)
         }
         if let parsed = try? parse(json) { return parsed }
         return try parse(json.withValidUnicode)

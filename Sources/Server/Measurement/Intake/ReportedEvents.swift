@@ -1,81 +1,100 @@
 internal import BanderaClientProtocol
+internal import Events
 internal import Flags
 
 /// Collects the raw events of an SDK's report while it is parsed; a report has thousands.
-final class ReportedEvents {
-    private enum Member: String {
-        case name, flag, variant, user, company, plan, role, region
-        case time, count, sum, revision, phase, metadata
+struct ReportedEvents: JSONRowVisitor {
+    private enum Member {
+        case text(EventRow.Text)
+        case time, count, sum, revision, phase, metadata, unknown
     }
 
-    private static let noTime = Timestamp(milliseconds: -1)
-    private static let blank = RawEvent(
-        "",
-        EventTotal(count: 1),
-        at: noTime,
-        of: EvaluationContext(targetingKey: "")
-    )
+    private static let members: [(name: UInt64, member: Member)] = [
+        ("name", Member.text(.name)), ("flag", .text(.flag)), ("variant", .text(.variation)),
+        ("user", .text(.user)),
+        ("company", .text(.company)), ("plan", .text(.plan)), ("role", .text(.role)),
+        ("region", .text(.region)),
+        ("time", .time), ("count", .count), ("sum", .sum), ("revision", .revision),
+        ("phase", .phase), ("metadata", .metadata),
+    ].map { (name: String, member) in (name.withBytes(ReportedEvents.key), member) }
 
+    private var builder = EventRow.Builder()
+    private var member = Member.unknown
+    private var isUsable = true
+    private var hasTime = false
+    /// The positions of the kept rows without a time.
+    private var undated: [Int] = []
+    private var kept = 0
     /// The rows, with the unusable ones.
     private(set) var count = 0
-    private(set) var events: [RawEvent] = []
-    /// The members of the previous row, which most rows repeat.
-    private var layout: [(name: String, member: Member?)] = []
-
-    func add(_ fields: [Value.Field]?) {
-        self.count += 1
-        guard self.count <= MeasurementLimits.reportRowsMax, let fields,
-            let event = Self.event(fields, &self.layout)
-        else { return }
-        self.events.append(event)
-    }
 
     /// The events; those without a time get the start of the report.
-    func take(startingAt start: Timestamp) -> [RawEvent] {
-        var events = exchange(&self.events, with: [])
-        for index in events.indices where events[index].time == Self.noTime {
-            events[index].time = start
-        }
-        return events
+    mutating func take(startingAt start: Timestamp) -> [EventRow] {
+        var rows = exchange(&self.builder, with: EventRow.Builder()).finish()
+        for index in self.undated { rows[index].time = start }
+        return rows
     }
 
-    private static func event(
-        _ fields: [Value.Field],
-        _ layout: inout [(name: String, member: Member?)]
-    ) -> RawEvent? {
-        var event = Self.blank
-        for (index, field) in fields.enumerated() {
-            if index == layout.count { layout.append(("", nil)) }
-            if layout[index].name != field.name {
-                layout[index] = (field.name, Member(rawValue: field.name))
-            }
-            guard let member = layout[index].member else { continue }
-            switch (member, field.value) {
-            case (_, .null): continue
-            case (.metadata, let metadata): event.metadata = metadata
-            case (.name, .string(let text)): event.name = text
-            case (.flag, .string(let text)): event.flag = text
-            case (.variant, .string(let text)): event.variation = text
-            case (.user, .string(let text)): event.user = text
-            case (.company, .string(let text)): event.company = text
-            case (.plan, .string(let text)): event.plan = text
-            case (.role, .string(let text)): event.role = text
-            case (.region, .string(let text)): event.region = text
-            case (_, .string), (.user, .number): return nil
-            case (_, .number(let number)):
-                switch (member, UInt64(exactly: number)) {
-                case (.sum, _): event.value = number / Double(EventTotal.scale)
-                case (.time, let whole?):
-                    event.time = Timestamp(milliseconds: Int64(clamping: whole))
-                case (.count, let whole?): event.count = whole
-                case (.revision, let whole?): event.revision = Revision(whole)
-                case (.phase, let whole?): event.phase = Revision(whole)
-                case (.time, _), (.count, _), (.revision, _), (.phase, _): return nil
-                default: continue
-                }
-            default: continue
-            }
+    /// A name of up to eight bytes as a number; 0 for others.
+    private static func key(_ name: Span<UInt8>) -> UInt64 {
+        guard name.count <= 8, name.isEmpty || name[0] != 0 else { return 0 }
+        var key: UInt64 = 0
+        for index in name.indices { key = key &<< 8 | UInt64(name[index]) }
+        return key
+    }
+
+    mutating func begin(member name: Span<UInt8>) {
+        let key = Self.key(name)
+        self.member = Self.members.first { $0.name == key }?.member ?? .unknown
+    }
+
+    mutating func take(plain text: Span<UInt8>) {
+        switch self.member {
+        case .text(let column): self.builder.set(column, plain: text)
+        default: self.take(.string(""))
         }
-        return event.name.isEmpty ? nil : event
+    }
+
+    mutating func take(_ value: Value) {
+        switch (self.member, value) {
+        case (.unknown, _): break
+        case (.metadata, _): self.builder.setMetadata(value)
+        case (.text(let column), .string(let text)): self.builder.set(column, to: text)
+        case (_, .string), (.text(.user), .number): self.isUsable = false
+        case (.sum, .number(let sum)):
+            self.builder.row.total.sum = EventTotal(value: sum / Double(EventTotal.scale))?.sum ?? 0
+        case (.text, _): break
+        case (let member, .number(let number)):
+            guard let whole = UInt64(exactly: number) else {
+                self.isUsable = false
+                return
+            }
+            self.set(member, to: whole)
+        default: break
+        }
+    }
+
+    private mutating func set(_ member: Member, to number: UInt64) {
+        switch member {
+        case .time:
+            self.builder.row.time = Timestamp(milliseconds: Int64(clamping: number))
+            self.hasTime = true
+        case .count: self.builder.row.total.count = number
+        case .revision: self.builder.row.revision = Revision(number)
+        case .phase: self.builder.row.phase = Revision(number)
+        case .text, .sum, .metadata, .unknown: break
+        }
+    }
+
+    mutating func endRow() {
+        self.count += 1
+        let isKept =
+            self.isUsable && self.builder.isNamed && self.count <= MeasurementLimits.reportRowsMax
+        self.builder.endRow(isKept: isKept)
+        if isKept {
+            if !self.hasTime { self.undated.append(self.kept) }
+            self.kept += 1
+        }
+        (self.isUsable, self.hasTime) = (true, false)
     }
 }

@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
+internal import Events
 package import FlagStore
 package import Flags
 package import Service
@@ -22,10 +23,10 @@ extension UsageCounter {
             try report.parsed(in: context.store, now: context.now)
         }
         defer { context.hasLargeAnswer = false }
-        let report = try await isLong ? context.compute(for: organization, parse) : parse()
+        let (report, rows) = try await isLong ? context.compute(for: organization, parse) : parse()
         guard report.waitsForCommit else {
             let count = { @Sendable () throws(Status) in
-                try self.add(report, from: sender, context.store, now: context.now)
+                try self.add(report, rows, from: sender, context.store, now: context.now)
             }
             guard isBatch || !report.isQuick(in: context.store, now: context.now) else {
                 return try count()
@@ -36,7 +37,7 @@ extension UsageCounter {
             // A program that exits cannot repeat its last report; with an ID, a repetition does no harm.
             if isOfSDK, report.client != 0 {
                 _ = try await context.compute(for: organization) { () throws(Status) in
-                    try self.add(report, from: sender, context.store, now: context.now)
+                    try self.add(report, rows, from: sender, context.store, now: context.now)
                 }
             }
             throw .tooManyEvents
@@ -45,7 +46,8 @@ extension UsageCounter {
         // The report counts even if its sender stops waiting.
         _ = try await context.host.runtime.shielded {
             try await context.host.compute(.query(of: organization)) { () throws(Status) in
-                try self.add(report, from: sender, context.store, now: context.now) { result in
+                try self.add(report, rows, from: sender, context.store, now: context.now) {
+                    result in
                     committed.yield(result)
                     extendLifetime(permit)
                 }
@@ -104,12 +106,14 @@ extension UsageCounter {
     /// Queues a report, and returns its receipt; `completion` receives it after the commit.
     private func add(
         _ report: UsageReport,
+        _ rows: [EventRow],
         from caller: Caller,
         _ store: FlagStore,
         now: Timestamp,
         completion: (@Sendable (Result<UsageReceipt, Status>) -> Void)? = nil
     ) throws(Status) -> UsageReceipt {
-        guard var counted = EventIntake.read(report, from: caller, store, now: now) else {
+        guard var counted = EventIntake.read(report, rows: rows, from: caller, store, now: now)
+        else {
             throw .noEnvironment(report.environment)
         }
         guard counted.rowBytes == 0 || !self.keeper.isLeaving else { throw .nodeIsLeaving }
