@@ -84,6 +84,23 @@ def test_an_experiment_and_its_holdout(tenant):
     assert result["arms"] == shown(tenant)["goal"]
 
 
+def test_each_step_of_a_release_has_only_its_own_outcomes(tenant):
+    def run(command):
+        return tenant.cluster.json(f"{command} -e {tenant.name}/production")
+
+    run(f"flag create {FLAG} --enabled --status active")
+    run(f"release start {FLAG} --steps 50%:1h,100%:1h --guardrail error_rate")
+    for count in (300, 200):
+        tenant.catch_up()
+        tenant.send("observations", {"units": [user(f"u{number}", FLAG, events=[("order", count)]) for number in range(count)]})
+        run(f"release skip {FLAG}")
+    tenant.settle()
+    for step, count in enumerate((300, 200), 1):
+        [result] = run(f"events breakdown sum(order) --experiment {FLAG} --step {step}")["results"]
+        arms = [arm for arm in result["arms"] if arm["units"]]
+        assert sum(arm["units"] for arm in arms) == count and {arm["value"] for arm in arms} == {count}
+
+
 @pytest.mark.skipif(EVENTS < 1_000_000, reason="BANDERA_ENGINE_EVENTS is below a million")
 @pytest.mark.parametrize("cluster", ["postgresql"], indirect=True)
 def test_an_experiment_with_more_units_than_nodes_hold(tenant):

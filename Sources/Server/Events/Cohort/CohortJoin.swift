@@ -104,7 +104,7 @@ package struct CohortJoin: Sendable {
         guard self.owners.isEmpty else { return }
         let (cells, splitsUnits) = (self.tally.cells, self.query.splitsUnits)
         self.owners = self.index.places(of: cells.map(\.unit))
-        self.units.reserveCapacity(cells.count)
+        self.units.reserveHugePages(for: cells.count)
         for (number, var cell) in cells.enumerated() {
             if splitsUnits, cell.segment != UnitTally.none { cell.totals = .zero }
             let place = self.owners[number]

@@ -63,9 +63,9 @@ package struct CohortQuery: Sendable {
         ]
     }
 
-    /// The column that is empty for events without a unit, and the one that identifies a unit.
-    static func unitColumns(isByCompany: Bool) -> (text: String, key: String) {
-        isByCompany ? ("company", "company") : ("user_id", "user_hash")
+    /// The column that identifies a unit, and its value in events without one, in SQL.
+    static func unitColumn(isByCompany: Bool, in stream: UInt64) -> (name: String, nobody: String) {
+        isByCompany
+            ? ("company", "''") : ("user_hash", "\(KeptStream.hash(ofStored: "", in: stream))")
     }
-
 }

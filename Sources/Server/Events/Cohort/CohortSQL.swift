@@ -59,45 +59,51 @@ struct CohortSQL {
 
     // MARK: Units
 
-    /// The member events and the outcomes; `entry` is the time of a member event.
+    /// The member events and the outcomes.
+    ///
+    /// It is no subquery, because ClickHouse would then send the rows of all shards to one server, instead of their sums.
     private var events: String {
-        let unit = CohortQuery.unitColumns(isByCompany: self.query.isByCompany)
-        let (members, outcomes) = (
-            self.dialect.filters(self.query.members), self.dialect.filters(self.query.outcomes)
-        )
-        let bytewise = self.isClickHouse ? "" : #" COLLATE "C""#
-        return """
-            (SELECT \(unit.key) AS unit, \(self.query.dimension.column)\(bytewise) AS label, variation\(bytewise) AS served,
-                CASE WHEN \(members) THEN time_ms ELSE \(self.never) END AS entry, time_ms, name, occurrences, thousandths
-            FROM \(self.table) WHERE \(self.query.members.period) AND \(unit.text) <> '' AND (\(members) OR \(outcomes))
-                AND NOT \(self.erased.condition(in: self.dialect))) AS events
-            """
+        """
+        \(self.table) WHERE \(self.query.members.period) AND \(self.unit.name) <> \(self.unit.nobody)
+            AND (\(self.isMember) OR \(self.dialect.filters(self.query.outcomes))) AND NOT \(self.erased.condition(in: self.dialect))
+        """
+    }
+
+    private var unit: (name: String, nobody: String) {
+        CohortQuery.unitColumn(isByCompany: self.query.isByCompany, in: self.query.members.stream)
+    }
+    private var isMember: String { self.dialect.filters(self.query.members) }
+    /// The time of a member event.
+    private var entry: String { "CASE WHEN \(self.isMember) THEN time_ms ELSE \(self.never) END" }
+    private var label: String { self.bytewise(self.query.dimension.column) }
+    /// The variation of the member events.
+    private var served: String {
+        self.arm(of: self.bytewise("variation"), if: "\(self.entry) < \(self.never)")
     }
 
     /// Each unit once, in the segment of its first member event.
     private var wholeUnits: String {
-        let first =
-            self.isClickHouse
-            ? "argMin(label, (entry, label))"
-            : "substr(min(lpad(entry::text, 19, '0') || label), 20)"
         let hasWindow = self.query.events.contains { self.query.window(of: $0) != nil }
         let source =
             self.isClickHouse || !hasWindow
             ? self.events
-            : "(SELECT *, min(entry) OVER (PARTITION BY unit) AS start FROM \(self.events)) AS timed"
+            : "(SELECT *, min(\(self.entry)) OVER (PARTITION BY \(self.unit.name)) AS start FROM \(self.events)) AS timed"
+        let segment =
+            self.query.dimension == .total ? self.blank : self.first(self.label, by: self.entry)
         return """
-            SELECT \(self.query.dimension == .total ? self.blank : first) AS segment, \(self.arm(of: "served", if: "entry < \(self.never)")) AS arm,
-                \(self.totals { "\($1) AS t\($0)" })
-            FROM \(source) GROUP BY unit HAVING min(entry) < \(self.query.joinedBefore.milliseconds)
+            SELECT \(segment) AS segment, \(self.served) AS arm, \(self.totals { "\($1) AS t\($0)" })
+            FROM \(source) GROUP BY \(self.unit.name) HAVING min(\(self.entry)) < \(self.query.joinedBefore.milliseconds)
             """
     }
 
     /// Each unit in each of its segments; its first one, `home`, also gets the events without a segment.
     private var splitUnits: String {
         let cells = """
-            (SELECT unit, label, min(entry) AS entered, \(self.arm(of: "served", if: "entry < \(self.never)")) AS seen, \(self.totals { "\($1) AS c\($0)" })
-            FROM \(self.events) GROUP BY unit, label) AS cells
+            (SELECT \(self.unit.name) AS unit, \(self.label) AS label, min(\(self.entry)) AS entered, \(self.served) AS seen,
+                \(self.totals { "\($1) AS c\($0)" })
+            FROM \(self.events) GROUP BY \(self.unit.name), \(self.label)) AS cells
             """
+        let rank = "if(label = '', \(self.number(2 * CohortQuery.never)), entered)"
         let over = self.isClickHouse ? "" : " OVER own"
         let ofUnit = """
             min(entered)\(over) AS joined, \(self.arm(of: "seen", if: "entered < \(self.never)", over)) AS arm,
@@ -106,7 +112,7 @@ struct CohortSQL {
         let source =
             self.isClickHouse
             ? """
-            (SELECT \(ofUnit), argMin(label, (label = '', entered, label)) AS home, groupArray(label) AS labels,
+            (SELECT \(ofUnit), \(self.first("label", by: rank)) AS home, groupArray(label) AS labels,
                 \(self.totals { index, _ in "groupArray(c\(index)) AS list\(index)" })
             FROM \(cells) GROUP BY unit) ARRAY JOIN labels AS segment, \(self.totals { index, _ in "list\(index) AS own\(index)" })
             """
@@ -144,7 +150,7 @@ struct CohortSQL {
         // Without a join: a unit collects its outcomes, and then drops those outside its window.
         return """
             arraySum(arrayMap((v, t, f) -> if(t >= f AND t - f < \(window), v, 0), groupArrayIf(\(column), \(counts)), \
-            groupArrayIf(time_ms, \(counts)), arrayResize([min(entry)], length(groupArrayIf(time_ms, \(counts))), min(entry))))
+            groupArrayIf(time_ms, \(counts)), arrayResize([min(\(self.entry))], length(groupArrayIf(time_ms, \(counts))), min(\(self.entry)))))
             """
     }
 
@@ -163,6 +169,18 @@ struct CohortSQL {
     private var isClickHouse: Bool { self.dialect == .clickHouse }
     private var never: String { self.number(CohortQuery.never) }
     private var blank: String { self.isClickHouse ? "materialize('')" : "''::text" }
+
+    private func bytewise(_ text: String) -> String {
+        self.isClickHouse ? text : #"\#(text) COLLATE "C""#
+    }
+
+    /// The text with the lowest rank, and among those the lowest one; an offset gives all ranks 19 digits.
+    private func first(_ text: String, by rank: String) -> String {
+        let digits = "\(rank) + \(self.number(CohortQuery.never))"
+        return self.isClickHouse
+            ? "substring(min(concat(toString(\(digits)), \(text))), 20)"
+            : "substr(min((\(digits))::text || \(text)), 20)"
+    }
 
     private func number(_ value: Int64) -> String {
         self.isClickHouse ? "toInt64(\(value))" : "\(value)"

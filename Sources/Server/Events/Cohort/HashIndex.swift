@@ -48,13 +48,14 @@ struct HashIndex: Sendable {
         guard self.slots[slot].place < 0 else { return self.slots[slot].place }
         self.slots[slot] = (key, self.count)
         self.count += 1
-        if 2 * self.count > self.slots.count { self.grow() }
+        if 3 * self.count > 2 * self.slots.count { self.grow() }
         return self.count - 1
     }
 
     private mutating func grow() {
-        let old = self.slots
-        self.slots = Array(repeating: (0, -1), count: 2 * old.count)
+        let old = exchange(&self.slots, with: [])
+        self.slots.reserveHugePages(for: 2 * old.count)
+        self.slots += repeatElement((key: Int64(0), place: -1), count: 2 * old.count)
         for entry in old where entry.place >= 0 { self.slots[self.slot(of: entry.key)] = entry }
     }
 

@@ -15,6 +15,10 @@ struct UnitTally: Sendable {
 
         mutating func add(_ other: Cell) {
             self.totals &+= other.totals
+            self.join(other)
+        }
+
+        fileprivate mutating func join(_ other: Cell) {
             guard other.joined != CohortQuery.never else { return }
             let agrees = self.joined == CohortQuery.never || self.variation == other.variation
             self.variation = agrees ? other.variation : UnitTally.mixed
@@ -38,16 +42,19 @@ struct UnitTally: Sendable {
 
     /// Adds to cells.
     mutating func add(_ cells: [Cell]) {
-
+        if self.cells.count + cells.count > self.cells.capacity {
+            // Only the pages in use take memory.
+            self.cells.reserveHugePages(for: 8 * (self.cells.count + cells.count))
+        }
         // The factor is there because companies as units have the same hashes as companies as segments.
         let places = self.index.places(of: cells.map { $0.unit &+ $0.segment &* 2 })
-        for (place, cell) in zip(places, cells) {
-            if place < self.cells.count {
-                self.cells[place].add(cell)
-            } else {
-                self.cells.append(cell)
-            }
+        for (place, cell) in zip(places, cells) where place == self.cells.count {
+            self.cells.append(Cell(unit: cell.unit, segment: cell.segment))
         }
+        var all = self.cells.mutableSpan
+        // No branch depends on the cells in this pass, so the processor waits for their cache misses together.
+        for index in cells.indices { all[places[index]].totals &+= cells[index].totals }
+        for index in cells.indices { all[places[index]].join(cells[index]) }
     }
 
     /// The hash of a text, which it remembers.
@@ -74,23 +81,26 @@ struct UnitTally: Sendable {
             }
             return Int64(place)
         }
+        // A number has up to ten bytes.
+        var row = InlineArray<80, UInt8>(repeating: 0)
         while bytes.count < room, let cell = self.cells.popLast() {
-            let row = SIMD8(
-                lowHalf: SIMD4(
-                    cell.unit,
-                    position(cell.segment),
-                    position(cell.variation),
-                    cell.joined
-                ),
-                highHalf: cell.totals
-            )
-            for index in row.indices {
-                var rest = UInt64(bitPattern: row[index])
+            var count = 0
+            func put(_ number: Int64) {
+                var rest = UInt64(bitPattern: number)
                 while rest >= 0x80 {
-                    bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-                    rest >>= 7
+                    row[count] = UInt8(truncatingIfNeeded: rest) | 0x80
+                    (count, rest) = (count + 1, rest >> 7)
                 }
-                bytes.append(UInt8(rest))
+                row[count] = UInt8(rest)
+                count += 1
+            }
+            put(cell.unit)
+            put(position(cell.segment))
+            put(position(cell.variation))
+            put(cell.joined)
+            for index in cell.totals.indices { put(cell.totals[index]) }
+            row.span.extracting(first: count).withUnsafeBufferPointer {
+                bytes.append(contentsOf: $0)
             }
         }
         page.tallies = bytes
@@ -102,23 +112,31 @@ struct UnitTally: Sendable {
             Array(text.utf8).withUnsafeBufferPointer { self.label($0) }
         }
         var cells: [Cell] = []
-        var (row, column, number, shift) = (SIMD8<Int64>(), 0, Int64(0), Int64(0))
-        for byte in page.tallies {
-            number |= Int64(byte & 0x7F) &<< shift
-            shift &+= 7
-            guard byte < 0x80 else { continue }
-            row[column] = number
-            (column, number, shift) = ((column + 1) % row.scalarCount, 0, 0)
-            guard column == 0, labels.indices.contains(Int(row[1])),
-                labels.indices.contains(Int(row[2]))
-            else { continue }
+        let bytes = page.tallies
+        var next = 0
+        func take() -> Int64 {
+            var (number, shift) = (Int64(0), Int64(0))
+            while next < bytes.count {
+                let byte = bytes[next]
+                number |= Int64(byte & 0x7F) &<< shift
+                (next, shift) = (next + 1, shift &+ 7)
+                if byte < 0x80 { break }
+            }
+            return number
+        }
+        while next < bytes.count {
+            let (unit, segment, variation, joined) = (take(), Int(take()), Int(take()), take())
+            let totals = SIMD4(take(), take(), take(), take())
+            guard labels.indices.contains(segment), labels.indices.contains(variation) else {
+                continue
+            }
             cells.append(
                 Cell(
-                    unit: row[0],
-                    segment: labels[Int(row[1])],
-                    variation: labels[Int(row[2])],
-                    joined: row[3],
-                    totals: row.highHalf
+                    unit: unit,
+                    segment: labels[segment],
+                    variation: labels[variation],
+                    joined: joined,
+                    totals: totals
                 )
             )
             guard cells.count == HashIndex.batchSize else { continue }

@@ -108,13 +108,16 @@ package struct EventReader {
     }
 
     private mutating func readUnits() throws {
-        let unit = CohortQuery.unitColumns(isByCompany: self.request.isByCompany)
+        let unit = CohortQuery.unitColumn(
+            isByCompany: self.request.isByCompany,
+            in: self.request.selection.stream
+        )
         let labels =
             self.request.reading == .members
             ? "\(self.request.dimension.column), variation" : "name, ''"
-        let columns = "\(unit.key), time_ms, \(labels), occurrences, thousandths, origin, seq"
+        let columns = "\(unit.name), time_ms, \(labels), occurrences, thousandths, origin, seq"
         let rows = try self.database.prepare(
-            sql: try self.page(columns, and: "\(unit.text) <> ''", limit: -1)
+            sql: try self.page(columns, and: "\(unit.name) <> \(unit.nobody)", limit: -1)
         )
         var (known, numbers, room) = ([UInt64: Int64](), [Int64](), EventLimits.pageBytesMax)
         func hash(_ column: Int32) -> UInt64 { XXH64.hash(rows.bytes(column).span, seed: 0) }

@@ -77,7 +77,7 @@ package final class OpenTallies: Sendable {
             isByCompany ? UnitTally.none : KeptStream.hash(ofStored: "", in: candidates.stream)
         // The last column first, so that SQLite reads the header of a row once.
         let columns = """
-            thousandths, occurrences, time_ms, name, \(members), \(CohortQuery.unitColumns(isByCompany: isByCompany).key),
+            thousandths, occurrences, time_ms, name, \(members), \(CohortQuery.unitColumn(isByCompany: isByCompany, in: candidates.stream).name),
             \(request.dimension.column), \(request.selection.needsVariation ? "variation" : "''")
             """
         var (room, time) = (self.rowsMax, Int64.min)
