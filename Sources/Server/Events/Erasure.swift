@@ -63,10 +63,11 @@ package struct ErasedEvents: Hashable, Sendable {
             dialect == .clickHouse
             ? lookup("toUInt64(user_hash)", self.users.map { ("\(UInt64(bitPattern: $0))", $1) })
             : lookup("user_hash", self.users.map { ("\($0)", $1) })
-        let companies = lookup(
+        let (column, names) = dialect.comparing(
             "company",
-            self.companies.map { (dialect.literal(String(decoding: $0, as: UTF8.self)), $1) }
+            with: self.companies.keys.map { String(decoding: $0, as: UTF8.self) }
         )
+        let companies = lookup(column, zip(names, self.companies.values).map { ($0, $1) })
         let parts = [users, companies].compactMap(\.self)
         return parts.isEmpty ? "(1 = 0)" : "(\(parts.joined(separator: " OR ")))"
     }

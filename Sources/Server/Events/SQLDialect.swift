@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaCrypto
 internal import Flags
 
 /// Writes the SQL that the three stores share.
@@ -14,9 +15,20 @@ package enum SQLDialect: String, Sendable {
         "stream, organization, environment, user_hash, " + RawEvent.columns
 
     func literal(_ text: String) -> String {
-        let bytes = text.utf8.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }
+        let bytes = text.utf8.map { [$0].hexadecimal }
         guard self != .sqlite else { return "CAST(x'\(bytes.joined())' AS TEXT)" }
         return (self == .postgres ? "E'" : "'") + bytes.map { "\\x" + $0 }.joined() + "'"
+    }
+
+    /// A column and some texts, in forms that are equal if their UTF-8 is; PostgreSQL can have another encoding.
+    func comparing(_ column: String, with texts: [String]) -> (column: String, literals: [String]) {
+        guard self == .postgres, texts.contains(where: { !$0.allSatisfy(\.isASCII) }) else {
+            return (column, texts.map(self.literal))
+        }
+        return (
+            "convert_to(\(column), 'UTF8')",
+            texts.map { "decode('\(Array($0.utf8).hexadecimal)', 'hex')" }
+        )
     }
 
     /// The selected rows.
@@ -33,9 +45,8 @@ package enum SQLDialect: String, Sendable {
             ("company", [selection.company].filter { !$0.isEmpty }),
         ]
         for (column, values) in texts where !values.isEmpty {
-            parts.append(
-                "\(column) IN (\(values.map { self.literal($0.storable) }.joined(separator: ", ")))"
-            )
+            let (column, literals) = self.comparing(column, with: values.map(\.storable))
+            parts.append("\(column) IN (\(literals.joined(separator: ", ")))")
         }
         if selection.phase != .zero { parts.append("phase = \(selection.phase.rawValue)") }
         if selection.needsVariation { parts.append("variation <> ''") }

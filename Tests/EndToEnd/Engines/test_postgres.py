@@ -63,14 +63,15 @@ def test_existing_tables_in_latin1_lose_only_the_rows_with_other_characters(site
     cluster.engine.run("pg_dump", "-Fc", "-f", tmp_path / "dump")
     cluster.engine.run("pg_restore", "-d", "latin", tmp_path / "dump")
     cluster.revive(*cluster.nodes)
-    tenant, rows = Tenant(cluster), orders(["Łukasz", "ana", "José", "bea"])
+    tenant, rows = Tenant(cluster), orders(["Łukasz", "ana", "José", "bea"]).assign(company=["", "", "", "Peña"])
     tenant.spread(rows)
     tenant.settle("lost")
     check_rows(as_rows(tenant.events()), rows[1:])
     assert tenant.get("usage-events")["gaps"]["lost"] == 1
     eventually(lambda: "UTF-8" in cluster.health())
-    tenant.erase(users=["ana"], companies=["Łódź"])
-    check_rows(as_rows(tenant.events()), rows[2:])
+    check_rows(as_rows(tenant.events(user="José")), rows[2:3])
+    tenant.erase(users=["ana"], companies=["Łódź", "Peña"])
+    check_rows(as_rows(tenant.events()), rows[2:3])
 
 
 def test_an_index_on_the_metadata_takes_nul(site):
