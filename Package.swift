@@ -280,7 +280,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "VirtualCluster",
             """
             BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport BanderaWire Doors
-            FlagStore Flags Gateway Ledger LocalCluster Logging NIOCore NIOEmbedded NIOHTTP1 Node
+            Events FlagStore Flags Gateway Ledger LocalCluster Logging NIOCore NIOEmbedded NIOHTTP1 Node
             PeerProtocol Raft RaftStorage Relay Service WebClient
             """
         ),
@@ -432,7 +432,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         ),
         tests(
             "EventsTests",
-            "BanderaClientProtocol ClusterTestKit Events Experiments FlagStore Flags PropertyTestKit VirtualCluster"
+            "BanderaClientProtocol ClusterTestKit Events Experiments FlagStore Flags PropertyTestKit SQLite VirtualCluster"
         ),
         tests(
             "LedgerTests",

@@ -99,6 +99,14 @@ package struct EventCustody: Equatable, Sendable {
         self.incidents[cause.rawValue] = now.milliseconds
     }
 
+    /// Takes the incidents that another node knows.
+    package mutating func learn(_ incidents: [EventIncident]) {
+        self.incidents.merge(
+            incidents.map { ($0.cause, $0.time.milliseconds) },
+            uniquingKeysWith: max
+        )
+    }
+
     /// The incidents that can have cost events from a time on.
     package func incidents(since start: Timestamp) -> [EventIncident] {
         self.incidents.filter { $0.value >= start.milliseconds }.sorted(by: <).map {

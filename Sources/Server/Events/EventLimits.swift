@@ -29,8 +29,13 @@ package enum EventLimits {
     static let checkSeconds = 5
     /// The delivered rows that a node looks for in the engine; enough to have some in each of a few shards.
     static let witnessesMax = 16
-    /// The rejected inserts in a row after which a node tries a plain row.
-    static let rejectionsBeforeProbe = 32
+    /// Those that it keeps of removed nodes.
+    static let inheritedWitnessesMax = 4 * witnessesMax
+    /// The delivered rows among which it chooses them, so that erasures leave some.
+    static let sparedRowsMax = 10_000
+    /// The inserts with which one delivery searches for bad rows, and the suspects that it takes from earlier ones.
+    static let searchInsertsMax = 100
+    static let retriedRowsMax = 1_000
     /// The rows of a handover that fit into one request.
     static let parcelBytesMax = 700 << 10
     /// The rows that a node adds up for one request, and the unfinished tallies that it holds.

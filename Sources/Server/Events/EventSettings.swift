@@ -12,7 +12,7 @@ package struct EventSettings: Sendable {
 
     package private(set) var quotas = EventQuotas()
     /// `nil` keeps the events on the nodes.
-    package private(set) var engine: (any EventEngine)?
+    package var engine: (any EventEngine)?
 
     /// The defaults.
     package init() {}

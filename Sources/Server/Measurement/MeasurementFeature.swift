@@ -75,8 +75,7 @@ package final class MeasurementFeature: Feature {
 
     package func addMetrics(to text: inout PrometheusText, now: Timestamp) {
         self.signals.metrics.withLock { $0 }.add(to: &text)
-        let keeper = self.events.keeper
-        keeper.metrics.withLock { $0 }.add(to: &text, hasEngine: keeper.settings.engine != nil)
+        self.events.keeper.addMetrics(to: &text)
         let uncounted = self.usage.uncounted
         text.add(
             "bandera_events_uncounted_total",

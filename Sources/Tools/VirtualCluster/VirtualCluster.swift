@@ -3,6 +3,7 @@ internal import BanderaCrypto
 internal import BanderaTLS
 package import BanderaWire
 internal import Doors
+package import Events
 package import FlagStore
 package import Flags
 internal import FoundationEssentials
@@ -46,6 +47,8 @@ package final class VirtualCluster {
     package var settings: [String: String]
     /// The newest format level of the nodes that start from now on; a lower one plays an earlier release.
     package var formatMax: UInt32
+    /// Replaces the configured engine.
+    private let engine: (any EventEngine)?
     let certificates: ClusterCertificates
     let ports: VirtualPorts
     var relays: [VirtualRelay] = []
@@ -63,8 +66,10 @@ package final class VirtualCluster {
         nodes count: Int = 1,
         settings: [String: String] = [:],
         files: [String: String] = [:],
-        formatMax: UInt32 = FormatLevel.newest
+        formatMax: UInt32 = FormatLevel.newest,
+        engine: (any EventEngine)? = nil
     ) throws {
+        self.engine = engine
         self.formatMax = formatMax
         self.nodeIDs = Array(1...UInt64(count))
         self.settings = settings
@@ -209,7 +214,8 @@ extension VirtualCluster {
 
     /// Starts a node from its data folder.
     package func start(_ id: UInt64) throws {
-        let configuration = try self.loadConfiguration(of: id)
+        var configuration = try self.loadConfiguration(of: id)
+        if let engine = self.engine { configuration.events.engine = engine }
         var environment = self.environment
         environment.formatMax = self.formatMax
         self.network.formats[id] = self.formatMax
@@ -218,7 +224,8 @@ extension VirtualCluster {
             of: try PeerIdentity(cluster: Self.name, name: .node(id)),
             id: id
         )
-        self.network.nodes[id] = try self.run { [environment, logger = self.log.logger] in
+        self.network.nodes[id] = try self.run {
+            [configuration, environment, logger = self.log.logger] in
             let node = try await NodeCore.open(configuration, in: environment, logger: logger)
             try await node.start { logger.critical("a node failed", metadata: ["error": "\($0)"]) }
             return node

@@ -20,11 +20,11 @@ from model import BATCH, FLAGS, observations, report, seeded
 SIZES = sorted(map(int, os.environ.get("BANDERA_ENGINE_SIZES", "1000000 10000000").split()))
 # After so many users, their companies, plans, roles and regions repeat.
 KINDS = 360
-# The error rate by plan, as simply as it can be written. Unlike a breakdown, it leaves events without a plan on their own.
+# The error rate by plan, from the fewest columns. Unlike a breakdown, it leaves events without a plan on their own.
 BY_HAND = """SELECT plan, count(*), sum(errors), sum(evaluations) FROM (
     SELECT plan, sum(CASE WHEN name = 'error' THEN occurrences ELSE 0 END) AS errors,
         sum(CASE WHEN name = 'evaluation' THEN occurrences ELSE 0 END) AS evaluations
-    FROM {} WHERE stream > 0 AND time_ms > 0 AND user_id <> '' GROUP BY user_hash, plan) AS users GROUP BY plan"""
+    FROM {} WHERE stream > 0 AND time_ms > 0 AND user_hash <> 0 GROUP BY user_hash, plan) AS users GROUP BY plan"""
 
 
 def cpu_seconds(processes):
@@ -76,12 +76,12 @@ def reference(cluster):
     """A function that runs the handwritten query: in the engine, or in DuckDB on the rows of the nodes."""
     engine = cluster.engine
     if engine.storage == "postgresql":
-        return lambda: engine.sql(BY_HAND.format("feature_usage"))
+        return lambda: engine.sql("SET jit = off; " + BY_HAND.format("feature_usage"))
     if engine.storage == "clickhouse":
         return lambda: engine.sql(BY_HAND.format("events.feature_usage FINAL"), 0)
     duck = duckdb.connect(engine.folder / "rows.duckdb")
     columns = {"stream": "int8", "time_ms": "int8", "user_hash": "int8", "occurrences": "int8"}
-    columns |= dict.fromkeys(["user_id", "name", "plan"], "text")
+    columns |= dict.fromkeys(["name", "plan"], "text")
     duck.sql(f"CREATE OR REPLACE TABLE events ({', '.join(map(' '.join, columns.items()))})")
     for node in cluster.nodes:
         file = sqlite3.connect(f"file:{node.folder}/data/events.sqlite?mode=ro", uri=True)

@@ -1,6 +1,7 @@
 """Removed nodes, a restored cluster, and a change of the engine."""
 
 import shutil
+import signal
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -48,6 +49,7 @@ def test_the_embedded_events_of_a_stopped_node_are_declared_lost(site, loss):
     node = cluster.nodes[2]
     node.stop()
     if loss == "removed":
+        eventually(lambda: "would be lost" in cluster.run("cluster remove 3 --dry-run").stderr)
         cluster.json("cluster remove 3 --wait 2m")
     else:
         for path in (node.folder / "data").glob("events.sqlite*"):
@@ -116,3 +118,36 @@ def test_embedded_events_move_into_a_new_engine(site):
     cluster.revive(*cluster.nodes)
     tenant.settle()
     tenant.check(rows)
+
+
+@pytest.mark.parametrize("store", ["pgbouncer", "shards", "chdb"])
+def test_a_quick_restore_of_the_disks_repeats_the_erasures(site, store):
+    cluster = site(store)
+    tenant, rows = loaded(cluster)
+    kept = len(rows[rows.user != "user-7"])
+    cluster.engine.back_up()
+    tenant.erase(users=["user-7"])
+    eventually(lambda: tenant.stored() == kept)
+    # Frozen nodes see no outage, and they have no new events to miss.
+    for node in cluster.nodes:
+        node.process.send_signal(signal.SIGSTOP)
+    cluster.engine.restore()
+    restored = tenant.stored()
+    for node in cluster.nodes:
+        node.process.send_signal(signal.SIGCONT)
+    assert restored == len(rows)
+    eventually(lambda: tenant.stored() == kept)
+
+
+def test_rows_from_before_a_constraint_are_not_lost_when_they_are_delivered_again(site):
+    cluster = site("postgresql")
+    tenant, rows = loaded(cluster, 300)
+    cluster.engine.sql("ALTER TABLE feature_usage ADD CHECK (plan <> 'free') NOT VALID")
+    cluster.engine.back_up()
+    later = Tenant(cluster)
+    later.spread(orders(["ana"] * 3).assign(plan="pro"))
+    later.settle()
+    cluster.engine.restore()
+    eventually(lambda: later.stored() == 3)
+    tenant.settle("incidents")
+    check_rows(as_rows(tenant.events()), rows)

@@ -42,16 +42,46 @@ struct EngineDutyTests {
         var random = SeededGenerator(seed: seed)
         let node = try EventNode(hasEngine: true)
         let streams = [try node.keep(), try node.keep("zeta")]
-        let users = ["bad"] + (0..<60).map { random.isOne(in: 10) ? "bad" : "u\($0)" }
+        let users = ["bad"] + (0..<300).map { random.isOne(in: 10) ? "bad" : "u\($0)" }
         for user in users { try node.add([node.click(by: user)], to: random.pick(streams)) }
         let engine = PickyEngine { $0 == "bad" ? EventError("no", rejection: "22P05") : nil }
-        let delivery = try #require(try node.file.nextDelivery(node.policies))
-        try node.file.finish(delivery, without: try engine.deliver(delivery, now: node.now))
+        while let delivery = try node.file.nextDelivery(node.policies) {
+            try node.file.finish(delivery, without: try engine.deliver(delivery, now: node.now))
+        }
         #expect(engine.users.withLock { $0 } == Set(users).subtracting(["bad"]))
         #expect(
             node.file.losses == [.rejected: UInt64(users.count { $0 == "bad" })]
                 && node.file.backlog == 0
         )
+    }
+
+    @Test func manyBadRowsDoNotHoldAnotherTenantsEvents() throws {
+        let node = try EventNode(hasEngine: true)
+        let (odd, plain) = (try node.keep(), try node.keep("zeta"))
+        let engine = PickyEngine { $0 == "bad" ? EventError("no", rejection: "22P05") : nil }
+        func deliver() throws {
+            let delivery = try #require(try node.file.nextDelivery(node.policies))
+            try node.file.finish(delivery, without: try engine.deliver(delivery, now: node.now))
+        }
+        func gaps() throws -> (lost: UInt64, undelivered: UInt64) {
+            let page = try node.pages(
+                LocalEventsRequest(selection: node.all(of: odd), reading: .gaps)
+            )[0]
+            return (page.lost, page.undelivered)
+        }
+        try node.add(
+            Array(repeating: node.click(by: "bad"), count: 1_200) + [node.click(by: "good")],
+            to: odd
+        )
+        for user in ["ana", "bo"] {
+            try node.add([node.click(by: user)], to: plain)
+            try deliver()
+            #expect(engine.users.withLock { $0.contains(user) })
+            #expect(try gaps().undelivered > 1_000 && gaps().lost + gaps().undelivered == 1_201)
+            try node.restart()
+        }
+        while node.file.backlog > 0 { try deliver() }
+        #expect(try gaps() == (1_200, 0) && engine.users.withLock { $0.contains("good") })
     }
 
     @Test(arguments: [
@@ -62,6 +92,20 @@ struct EngineDutyTests {
         try node.add([node.click(by: "ana")], to: try node.keep())
         let delivery = try #require(try node.file.nextDelivery(node.policies))
         #expect(throws: error) { try PickyEngine { _ in error }.deliver(delivery, now: node.now) }
+    }
+
+    @Test func theQuotaLeavesWitnessesDuringAnOutage() throws {
+        var quotas = EventQuotas()
+        quotas.bytes = 20_000
+        let node = try EventNode(quotas: quotas, hasEngine: true)
+        let stream = try node.keep()
+        func add() throws { try node.add((0..<100).map { node.click(by: "u\($0)") }, to: stream) }
+        try add()
+        try node.file.finish(try #require(try node.file.nextDelivery(node.policies)))
+        for _ in 0..<5 { try add() }
+        #expect(node.file.losses[.quota] != nil && node.file.bytes <= quotas.bytes)
+        try node.restart()
+        #expect(try node.file.witnesses(node.policies, now: node.now).count == 16)
     }
 
     @Test func anErasureStaysDueWhileAnOlderDeliveryIsUnderWay() throws {

@@ -4,33 +4,6 @@ import PropertyTestKit
 import Testing
 import VirtualCluster
 
-/// A cluster whose production keeps events on the nodes.
-private struct Shop {
-    let admin: User
-    let app: User
-
-    init(nodes: Int = 1, settings: [String: String] = [:]) throws {
-        self.admin = try Acme.start(on: try VirtualCluster(nodes: nodes, settings: settings))
-        self.app = try self.admin.limited(to: "server_sdk")
-        try self.admin.run("events keep --days 30")
-        self.admin.cluster.advance(by: .seconds(5))
-    }
-
-    @discardableResult
-    func send(_ events: [JSON], to node: UInt64 = 1) throws -> JSON {
-        try self.app.at(node: node).send(
-            "POST",
-            "\(Acme.production)/reports",
-            ["events": JSON(events), "wait_for_commit": true]
-        )
-    }
-
-    func list() throws -> (users: [String], gaps: JSON) {
-        let page = try self.admin.get("\(Acme.production)/usage-events?limit=10000")
-        return (page["events"].each("user").array.map(\.string).sorted(), page["gaps"])
-    }
-}
-
 struct EventClusterTests {
     private let complete: JSON = ["silent_nodes": [], "lost": 0, "undelivered": 0]
 
@@ -52,11 +25,16 @@ struct EventClusterTests {
         try shop.send([["name": "click", "user": "ana"]], to: 3)
         try shop.admin.cluster.kill(3)
         try shop.admin.cluster.waitUntilCurrent()
-        try shop.admin.send("DELETE", "/api/v1/cluster/nodes/3")
+        let removal = try shop.admin.send("DELETE", "/api/v1/cluster/nodes/3")
+        #expect(removal["warnings"][0].string.contains("raw events that only it had are lost"))
         shop.admin.cluster.advance(by: .seconds(5))
         #expect(try shop.list().gaps["incidents"].each("cause") == ["node_lost"])
         let export = try shop.admin.request("GET", "\(Acme.production)/usage-events/export")
-        #expect(export.headers("bandera-gaps").joined().contains("node_lost"))
+        let download = try shop.admin.visitor().page("events?download=csv")
+        for file in [export, download] {
+            #expect(file.headers("bandera-gaps").joined().contains("node_lost"))
+        }
+        #expect(download.headers("content-disposition").joined().contains("events-incomplete.csv"))
         #expect(
             try shop.admin.get(
                 "\(Acme.production)/usage-events?from=\(shop.admin.cluster.now.rfc3339)"
@@ -100,6 +78,18 @@ struct EventClusterTests {
                     : Set(users).isSubset(of: model.map(\.user))
             )
         }
+    }
+
+    @Test func thePanelErasesACompany() throws {
+        let shop = try Shop()
+        try shop.send([
+            ["name": "click", "user": "ana", "company": "alpha"],
+            ["name": "click", "user": "bo", "company": "beta"],
+        ])
+        let form = ["companies": " alpha\r\n\r\n", "reason": "ticket 7"]
+        #expect(try shop.admin.visitor().act("event-erase", form).text.contains("are erased"))
+        #expect(try shop.list().users == ["bo"])
+        #expect(try shop.admin.get("\(Acme.path)/history").description.contains("ticket 7"))
     }
 
     @Test func aConfirmationCountsTheEventsThatWereNotKept() throws {
@@ -191,6 +181,11 @@ struct EventClusterTests {
         }
         let latency = try shop.admin.run("events breakdown latency --experiment pay --step 2")
         #expect(latency["results"][0]["arms"][1]["value"] == 200)
+        let id = try shop.admin.run("experiment show pay")["id"]
+        let page = try shop.admin.visitor().page(
+            "events/breakdown?experiment=\(id)&metrics=latency&step=1"
+        )
+        #expect(page.text.contains(#"value="1" selected>Step 1"#) && page.text.contains(">300"))
         let (first, last) = (try units(" --step 1"), try units(""))
         #expect(
             first.reduce(0, +) == 300 && !first.contains(0) && last.reduce(0, +) == 200

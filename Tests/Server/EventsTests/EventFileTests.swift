@@ -142,11 +142,15 @@ struct EventFileTests {
         let stream = try heir.keep(hashesUsers: true)
         try leaver.add([leaver.click(by: "ana")], to: stream)
         try leaver.add([leaver.click(by: "no room")], to: stream, hasRoom: false)
-        try heir.file.adopt(try leaver.file.nextParcel(for: 2), heir.policies, now: heir.now)
+        try heir.file.adopt(
+            try leaver.file.nextParcel(for: 2, leaver.policies, now: leaver.now),
+            heir.policies,
+            now: heir.now
+        )
         try leaver.restart()
         try leaver.add([leaver.click(by: "ben")], to: stream)
         #expect(try leaver.file.heir == 2)
-        let parcel = try leaver.file.nextParcel(for: 2)
+        let parcel = try leaver.file.nextParcel(for: 2, leaver.policies, now: leaver.now)
         try heir.file.adopt(parcel, heir.policies, now: heir.now)
         try leaver.file.finish(parcel, sentTo: 2)
         #expect(try heir.users(of: stream) == ["ana", "ben"].map(stream.stored(user:)))

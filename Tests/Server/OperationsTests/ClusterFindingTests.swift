@@ -137,7 +137,7 @@ struct ClusterFindingTests {
         ])
         #expect(
             status.findings.map(\.problem.english) == [
-                "Raw events are lost on node 1 (MX), which cannot use its file events.sqlite.",
+                "Raw events are lost on node 1 (MX): its disk is nearly full, or its file events.sqlite fails.",
                 "Raw events wait on node 2 (CO), which cannot deliver them to postgresql.",
                 "Queries of raw events are incomplete: node 1 (MX) uses postgresql, but node 3 (AR) uses embedded.",
             ]

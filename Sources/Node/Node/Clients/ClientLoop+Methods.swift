@@ -107,19 +107,28 @@ extension ClientLoop {
             self.spawn(for: call) {
                 try await events.release(node, for: successor, on: host, within: limit)
             } then: { result in
-                if case .failure(let status) = result { return call.refuse(status) }
-                self.propose(action, for: call)
+                switch result {
+                case .success(let warning): self.propose(action, for: call, warning: warning)
+                case .failure(let status): call.refuse(status)
+                }
             }
         case .add, .promote, .transfer: self.propose(action, for: call)
         }
     }
 
-    private func propose(_ action: ClusterAction, for call: any ServiceCall) {
+    private func propose(_ action: ClusterAction, for call: any ServiceCall, warning: Phrase? = nil)
+    {
         let completion = PendingCall.Completion.reply { result in
             guard case .administered(let revision) = result else {
                 return call.fail(result.failure)
             }
-            call.answer(AdministerResponse(revision: revision, leader: self.leader?.rawValue))
+            call.answer(
+                AdministerResponse(
+                    revision: revision,
+                    leader: self.leader?.rawValue,
+                    warnings: warning.map { [$0.english] } ?? []
+                )
+            )
         }
         call.userState = self.ask(.clusterChange, for: call, completion) { .administer($0, action) }
     }

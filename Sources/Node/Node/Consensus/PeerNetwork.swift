@@ -39,11 +39,14 @@ struct TLSPeerNetwork: PeerNetwork {
     let start: NodeStart
     let certificates: NodeCertificates
     private let connections: MemberConnections
+    /// Pages of raw events are large, and would delay the acknowledgements behind them.
+    private let bulkConnections: MemberConnections
 
     init(start: NodeStart, certificates: NodeCertificates) {
         self.start = start
         self.certificates = certificates
         self.connections = MemberConnections(MemberCaller(start.configuration))
+        self.bulkConnections = MemberConnections(MemberCaller(start.configuration))
     }
 
     func link(to member: Member, from consensus: ConsensusLoop) -> (any PeerChannel)? {
@@ -76,15 +79,11 @@ struct TLSPeerNetwork: PeerNetwork {
         _ body: [UInt8],
         at member: Member
     ) async -> (end: End, node: UInt64) {
-        // Pages of raw events are large, and would delay the acknowledgements behind them.
-        guard method == .localEvents || method == .handOverEvents else {
-            return await self.connections.call(method, body, at: member.clientAddress)
-        }
-        return await MemberCaller(self.start.configuration).call(
-            method.rawValue,
+        let isBulk = method == .localEvents || method == .handOverEvents
+        return await (isBulk ? self.bulkConnections : self.connections).call(
+            method,
             body,
-            at: member.clientAddress,
-            timeout: NodeLimits.peerCallTimeout
+            at: member.clientAddress
         )
     }
 }

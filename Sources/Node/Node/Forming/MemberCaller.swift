@@ -84,13 +84,12 @@ package struct MemberCaller: Sendable {
         _ method: String,
         _ body: [UInt8],
         at address: String,
-        as node: UInt64 = 0,
-        timeout: TimeAmount = Self.timeout
+        as node: UInt64 = 0
     ) async -> (end: End, node: UInt64) {
         do {
             let connection = try await self.connect(to: address, as: node)
             defer { connection.close() }
-            let end = await connection.result(of: method, body: body, timeout: timeout)
+            let end = await connection.result(of: method, body: body, timeout: Self.timeout)
             return (end, connection.peerSettings.nodeID)
         } catch {
             let failure = error as? TransportError

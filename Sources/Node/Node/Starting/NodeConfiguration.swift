@@ -1,6 +1,6 @@
 package import Backups
 package import BanderaClientProtocol
-internal import Events
+package import Events
 internal import FoundationEssentials
 internal import Measurement
 package import Notifications
@@ -109,7 +109,7 @@ package struct NodeConfiguration: Sendable {
     /// Whether the node waits to be added to a cluster that runs, instead of founding one.
     package var join = false
     /// Where raw events are stored.
-    var events = EventSettings()
+    package var events = EventSettings()
     /// `nil` if `members` lists the nodes, each with a fixed id.
     package var group: NodeGroup?
     /// `nil` unless the settings name no cluster.

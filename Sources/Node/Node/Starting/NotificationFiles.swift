@@ -17,7 +17,13 @@ struct NotificationFiles: SettingFiles {
                 "cannot read \(path); check the path and the permissions"
             )
         }
-        let text = String(decoding: SavedText.utf8(Array(contents)) ?? [], as: UTF8.self)
+        guard let bytes = SavedText.utf8(Array(contents)) else {
+            throw FlagsError(
+                .invalidDocument,
+                "\(path) is neither UTF-8 nor UTF-16; save it as UTF-8"
+            )
+        }
+        let text = String(decoding: bytes, as: UTF8.self)
         let line = text.trimmed.prefix { !$0.isNewline }.trimmed
         let bytesMax = NotificationLimits.secretBytesMax
         guard !line.isEmpty, contents.count <= bytesMax else {

@@ -757,6 +757,7 @@ extension LocalEventsResponse: JSONAnswer {
         if self.undelivered != 0 { json.member("undelivered", self.undelivered) }
         if self.storage != "" { json.member("storage", self.storage) }
         if self.isTallied { json.member("tallied", self.isTallied) }
+        if self.incidents != [] { json.member("incidents", self.incidents) }
         json.endObject()
     }
 }

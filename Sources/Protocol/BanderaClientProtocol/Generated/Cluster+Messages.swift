@@ -998,10 +998,19 @@ package struct AdministerResponse: Hashable, Sendable {
     ///
     /// 0 = unknown.
     package var leader: UInt64?
+    /// The side effects, such as raw events that a removed node could not hand over.
+    package var warnings: [String]
 
-    package init(revision: Revision, leader: UInt64? = nil) {
+    package init(revision: Revision, leader: UInt64? = nil, warnings: [String] = []) {
         self.revision = revision
         self.leader = leader
+        self.warnings = warnings
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.revision == rhs.revision && lhs.leader == rhs.leader
+            && lhs.warnings.isSame(as: rhs.warnings)
     }
 }
 
@@ -1015,11 +1024,17 @@ extension AdministerResponse: WireStruct {
     package func fill(_ message: inout Bandera__V1__AdministerResponse, in arena: Arena) {
         message.revision = self.revision.rawValue
         message.leader = self.leader ?? 0
+        message.n_warnings = self.warnings.count
+        message.warnings = arena.strings(self.warnings)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__AdministerResponse>) throws(WireError) {
         let raw = message.pointee
-        self.init(revision: Revision(raw.revision), leader: raw.leader == 0 ? nil : raw.leader)
+        self.init(
+            revision: Revision(raw.revision),
+            leader: raw.leader == 0 ? nil : raw.leader,
+            warnings: try readTexts(raw.n_warnings, raw.warnings, max: 64, "warnings")
+        )
     }
 }
 

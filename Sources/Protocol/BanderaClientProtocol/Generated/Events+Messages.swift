@@ -1481,6 +1481,10 @@ package struct LocalEventsRequest: Hashable, Sendable {
     /// They must lie in the period of the members, and include their flags. Version 0.3 ignores
     /// it.
     package var outcomes: EventSelection?
+    /// Fail unless the engine is seen to have the events that the node has delivered.
+    ///
+    /// Version 0.3 ignores it.
+    package var auditsEngine: Bool
 
     package init(
         selection: EventSelection,
@@ -1490,7 +1494,8 @@ package struct LocalEventsRequest: Hashable, Sendable {
         isByCompany: Bool = false,
         dimension: UsageDimension = .total,
         atLeast: Revision = .zero,
-        outcomes: EventSelection? = nil
+        outcomes: EventSelection? = nil,
+        auditsEngine: Bool = false
     ) {
         self.selection = selection
         self.reading = reading
@@ -1500,6 +1505,7 @@ package struct LocalEventsRequest: Hashable, Sendable {
         self.dimension = dimension
         self.atLeast = atLeast
         self.outcomes = outcomes
+        self.auditsEngine = auditsEngine
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1508,6 +1514,7 @@ package struct LocalEventsRequest: Hashable, Sendable {
             && lhs.after.isSame(as: rhs.after) && lhs.limit == rhs.limit
             && lhs.isByCompany == rhs.isByCompany && lhs.dimension == rhs.dimension
             && lhs.atLeast == rhs.atLeast && lhs.outcomes == rhs.outcomes
+            && lhs.auditsEngine == rhs.auditsEngine
     }
 }
 
@@ -1527,6 +1534,7 @@ extension LocalEventsRequest: WireStruct {
         message.dimension = self.dimension.raw
         message.at_least = self.atLeast.rawValue
         message.outcomes = self.outcomes?.build(in: arena)
+        message.audit_engine = self.auditsEngine ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__LocalEventsRequest>) throws(WireError) {
@@ -1539,7 +1547,8 @@ extension LocalEventsRequest: WireStruct {
             isByCompany: raw.by_company != 0,
             dimension: try UsageDimension(raw.dimension),
             atLeast: Revision(raw.at_least),
-            outcomes: try readMessageIfAny(raw.outcomes)
+            outcomes: try readMessageIfAny(raw.outcomes),
+            auditsEngine: raw.audit_engine != 0
         )
     }
 }
@@ -1584,6 +1593,10 @@ package struct LocalEventsResponse: Hashable, Sendable {
     package var tallies: [UInt8]
     /// Whether the node has added up the `outcomes` of the request.
     package var isTallied: Bool
+    /// As in `EventGaps`, at any time.
+    ///
+    /// The node that asks may not have applied them yet.
+    package var incidents: [EventIncident]
 
     package init(
         events: [RawEvent] = [],
@@ -1594,7 +1607,8 @@ package struct LocalEventsResponse: Hashable, Sendable {
         undelivered: UInt64 = 0,
         storage: String = "",
         tallies: [UInt8] = [],
-        isTallied: Bool = false
+        isTallied: Bool = false,
+        incidents: [EventIncident] = []
     ) {
         self.events = events
         self.units = units
@@ -1605,6 +1619,7 @@ package struct LocalEventsResponse: Hashable, Sendable {
         self.storage = storage
         self.tallies = tallies
         self.isTallied = isTallied
+        self.incidents = incidents
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1613,6 +1628,7 @@ package struct LocalEventsResponse: Hashable, Sendable {
             && lhs.next.isSame(as: rhs.next) && lhs.lost == rhs.lost
             && lhs.undelivered == rhs.undelivered && lhs.storage.isSame(as: rhs.storage)
             && lhs.tallies == rhs.tallies && lhs.isTallied == rhs.isTallied
+            && lhs.incidents == rhs.incidents
     }
 }
 
@@ -1635,6 +1651,8 @@ extension LocalEventsResponse: WireStruct {
         message.storage = arena.bytes(self.storage)
         message.tallies = arena.bytes(self.tallies)
         message.tallied = self.isTallied ? 1 : 0
+        message.n_incidents = self.incidents.count
+        message.incidents = arena.messages(self.incidents)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__LocalEventsResponse>) throws(WireError) {
@@ -1649,6 +1667,12 @@ extension LocalEventsResponse: WireStruct {
         self.storage = try raw.storage.identifier("storage")
         self.tallies = raw.tallies.array()
         self.isTallied = raw.tallied != 0
+        self.incidents = try readMessages(
+            raw.n_incidents,
+            raw.incidents,
+            max: ListMax.eventIncident,
+            "incidents"
+        )
     }
 }
 
@@ -1726,12 +1750,22 @@ package struct EventParcel: Hashable, Sendable {
     package var rows: [UInt8]
     /// Tab-separated rows with a stream, and its lost events.
     package var losses: [UInt8]
+    /// Tab-separated rows that an engine must have: stream, time, origin, number, the user's
+    /// hash, and company.
+    package var witnesses: [UInt8]
 
-    package init(origin: Int64, through: Int64, rows: [UInt8] = [], losses: [UInt8] = []) {
+    package init(
+        origin: Int64,
+        through: Int64,
+        rows: [UInt8] = [],
+        losses: [UInt8] = [],
+        witnesses: [UInt8] = []
+    ) {
         self.origin = origin
         self.through = through
         self.rows = rows
         self.losses = losses
+        self.witnesses = witnesses
     }
 }
 
@@ -1745,6 +1779,7 @@ extension EventParcel: WireStruct {
         message.through = self.through
         message.rows = arena.bytes(self.rows)
         message.losses = arena.bytes(self.losses)
+        message.witnesses = arena.bytes(self.witnesses)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__EventParcel>) throws(WireError) {
@@ -1753,7 +1788,8 @@ extension EventParcel: WireStruct {
             origin: raw.origin,
             through: raw.through,
             rows: raw.rows.array(),
-            losses: raw.losses.array()
+            losses: raw.losses.array(),
+            witnesses: raw.witnesses.array()
         )
     }
 }

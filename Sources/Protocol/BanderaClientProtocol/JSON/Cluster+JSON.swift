@@ -137,6 +137,7 @@ package struct ClusterChangeAnswer: JSONAnswer {
         self.command.writeMembers(to: &json)
         json.member("revision", self.response.revision.rawValue)
         json.member("leader", self.response.leader)
+        if !self.response.warnings.isEmpty { json.member("warnings", self.response.warnings) }
         json.endObject()
     }
 }

@@ -72,8 +72,9 @@ extension Phrase {
             "Da más memoria a los nodos o elimina datos: 'bandera overview --by-organization' muestra quién la usa."
     )
     static let eventFileFails = Phrase(
-        en: "Raw events are lost on {0}, which cannot use its file events.sqlite.",
-        es: "Se pierden eventos sin agregar en {0}, que no puede usar su archivo events.sqlite."
+        en: "Raw events are lost on {0}: its disk is nearly full, or its file events.sqlite fails.",
+        es:
+            "Se pierden eventos sin agregar en {0}: su disco está casi lleno, o su archivo events.sqlite falla."
     )
     static let readEventFileLog = Phrase(
         en: "The event 'cannot keep raw events' in its log has the cause.",

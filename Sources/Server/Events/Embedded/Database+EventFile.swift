@@ -1,6 +1,9 @@
 internal import SQLite
 
 extension Database {
+    /// The rows that no engine has got, in SQL.
+    static let undelivered = "(seq > (SELECT delivered FROM progress) OR seq IN suspects)"
+
     /// Opens the existing file of events in a data folder.
     convenience init(eventsIn folder: String) throws {
         try self.init(path: EventFile.path(in: folder))

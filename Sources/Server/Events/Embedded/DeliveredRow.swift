@@ -3,75 +3,99 @@ internal import SQLite
 
 /// A row that an engine has taken; if it lacks it later, its database was replaced or restored.
 package struct DeliveredRow: Sendable {
-    fileprivate let stream: UInt64
-    fileprivate let position: EventPosition
+    fileprivate static let names = "stream, time_ms, origin, seq, user_hash, company"
+
+    package let key: RowKey
     fileprivate let userHash: Int64
     fileprivate let company: String
-}
 
-extension EventEngine {
-    /// The rows that it lacks; without any, it only shows that the table can be read.
-    package func lacking(_ rows: [DeliveredRow]) throws(EventError) -> [DeliveredRow] {
-        let keys = rows.map {
-            "stream = \($0.stream) AND time_ms = \($0.position.time) AND origin = \($0.position.origin) AND seq = \($0.position.sequence)"
+    init(columns: [String]) throws(EventError) {
+        let numbers = columns.dropLast().compactMap { Int64($0) }
+        guard numbers.count == 5, columns.count == 6 else {
+            throw EventError("a witness has other columns")
         }
-        let condition = keys.isEmpty ? "stream = 0" : keys.joined(separator: " OR ")
-        var lacking = rows
-        func found(_ row: [String]) { lacking.removeAll { row == ["\($0.position.sequence)"] } }
-        try self.glance(at: "seq", where: condition).forEach(found)
-        guard !lacking.isEmpty else { return [] }
-        // Only a complete answer shows a loss.
-        try self.select("SELECT seq FROM \(self.table) WHERE \(condition)", found)
-        return lacking
+        self.key = RowKey(
+            stream: UInt64(bitPattern: numbers[0]),
+            position: EventPosition(time: numbers[1], origin: numbers[2], sequence: numbers[3])
+        )
+        (self.userHash, self.company) = (numbers[4], columns[5])
+    }
+
+    var columns: [String] {
+        let position = self.key.position
+        return ["\(self.key.stream)"]
+            + [position.time, position.origin, position.sequence, self.userHash].map(String.init)
+            + [self.company]
     }
 }
 
 extension EventFile {
-    /// The newest delivered rows that the engine must still have.
+    /// The rows up to a number that the engine has got, for a `FROM` clause.
+    func deliveredRows(through last: Int64) -> String {
+        "feature_usage WHERE seq <= \(min(last, self.delivered)) AND seq NOT IN suspects"
+    }
+
+    /// The newest delivered rows that the engine must still have, and those of removed nodes.
+    ///
+    /// Their users differ, so that they lie in all shards.
     package func witnesses(_ policies: EventPolicies, now: Timestamp) throws -> [DeliveredRow] {
         let found = try self.database.prepare(
             sql: """
-                SELECT stream, time_ms, seq, user_hash, company FROM feature_usage
-                WHERE seq <= \(self.delivered) ORDER BY seq DESC LIMIT \(EventLimits.witnessesMax)
+                SELECT \(DeliveredRow.names) FROM \(self.deliveredRows(through: .max))
+                ORDER BY seq DESC LIMIT \(self.quotas.sparedRows)
                 """
         )
-        var rows: [DeliveredRow] = []
-        while try found.step() {
-            let position = EventPosition(
-                time: found.integer(1),
-                origin: self.origin,
-                sequence: found.integer(2)
-            )
-            rows.append(
-                DeliveredRow(
-                    stream: UInt64(found.integer(0)),
-                    position: position,
-                    userHash: found.integer(3),
-                    company: found.text(4)
-                )
-            )
+        var rows: [Int64: DeliveredRow] = [:]
+        while rows.count < EventLimits.witnessesMax, try found.step() {
+            guard rows[found.integer(4)] == nil else { continue }
+            let row = try DeliveredRow(columns: found.columns.map(found.text))
+            if self.isKept(row, policies, now: now) { rows[row.userHash] = row }
         }
-        self.upkeep.witnesses = self.kept(
-            rows.isEmpty ? self.upkeep.witnesses : rows,
-            policies,
-            now: now
-        )
-        return self.upkeep.witnesses
+        return try rows.values + self.inherited().filter { self.isKept($0, policies, now: now) }
     }
 
-    /// The rows that no setting, retention or erasure can have deleted.
-    package func kept(
-        _ rows: [DeliveredRow],
-        _ policies: EventPolicies,
-        now: Timestamp
-    ) -> [DeliveredRow] {
-        rows.filter { row in
-            row.position.time >= policies.streams[row.stream]?.oldest(at: now).milliseconds ?? .max
-                && !self.erasedEvents(of: row.stream, policies).contains(
-                    user: row.userHash,
-                    company: row.company,
-                    at: row.position.time
-                )
+    /// Whether no setting, retention or erasure can have deleted a row.
+    package func isKept(_ row: DeliveredRow, _ policies: EventPolicies, now: Timestamp) -> Bool {
+        let (stream, time) = (row.key.stream, row.key.position.time)
+        return time >= policies.streams[stream]?.oldest(at: now).milliseconds ?? .max
+            && !self.erasedEvents(of: stream, policies).contains(
+                user: row.userHash,
+                company: row.company,
+                at: time
+            )
+    }
+
+    /// Takes the witnesses of a node that is being removed; the newest ones replace the oldest.
+    func inherit(_ rows: [DeliveredRow]) throws {
+        for row in rows.sorted(by: { $0.key.position < $1.key.position }) {
+            let insert = try self.database.cachedStatement(
+                sql: "REPLACE INTO inherited VALUES (?,?,?,?,?,?)"
+            )
+            for column in row.columns { insert.bind(column) }
+            try insert.step()
         }
+        try self.database.execute(
+            sql:
+                "DELETE FROM inherited WHERE rowid NOT IN (SELECT rowid FROM inherited ORDER BY rowid DESC LIMIT \(EventLimits.inheritedWitnessesMax))"
+        )
+    }
+
+    /// Deletes the inherited witnesses that are erased or expired.
+    func pruneInherited(_ policies: EventPolicies, now: Timestamp) throws {
+        for row in try self.inherited() where !self.isKept(row, policies, now: now) {
+            // A node that is catching up may not know the stream yet.
+            guard try policies.streams[row.key.stream] != nil || self.hasEnded(row.key.stream)
+            else { continue }
+            try self.database.execute(sql: "DELETE FROM inherited WHERE \(row.key.condition)")
+        }
+    }
+
+    private func inherited() throws -> [DeliveredRow] {
+        let found = try self.database.prepare(sql: "SELECT \(DeliveredRow.names) FROM inherited")
+        var rows: [DeliveredRow] = []
+        while try found.step() {
+            rows.append(try DeliveredRow(columns: found.columns.map(found.text)))
+        }
+        return rows
     }
 }

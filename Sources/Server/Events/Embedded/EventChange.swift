@@ -9,15 +9,10 @@ package enum EventChange: Sendable {
     /// The outcome of a ticket's report is unknown: the marks of the cluster will tell.
     case abandon(UInt64)
 
-    /// The same with its events counted as lost.
-    package var withoutRows: EventChange {
-        guard case .append(let stream, let rows, let lost, _) = self else { return self }
+    /// The same with its events counted as lost; those with a ticket were admitted before, and their sender waits.
+    package var shed: EventChange {
+        guard case .append(let stream, let rows, let lost, nil) = self else { return self }
         return .append(stream, [], lost: lost &+ rows.eventCount)
-    }
-
-    /// The number of the ticket of its events.
-    package var ticket: UInt64? {
-        if case .append(_, _, _, let ticket) = self { ticket?.number } else { nil }
     }
 
     /// About the bytes that it holds.
@@ -62,4 +57,10 @@ package struct EventQuotas: Sendable, Equatable {
     package var organizationEventsPerDay: Int64 = 100_000_000
 
     package init() {}
+
+    /// The last delivered rows, which stay as witnesses; even the largest take only a part of a quota.
+    var sparedRows: Int {
+        let fitting = Int(min(self.bytes, self.organizationBytes) >> 16)
+        return max(EventLimits.witnessesMax, min(fitting, EventLimits.sparedRowsMax))
+    }
 }

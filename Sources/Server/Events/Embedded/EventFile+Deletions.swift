@@ -92,7 +92,11 @@ extension EventFile {
     /// Makes all deletions due again: a restored backup brings their rows back.
     package func repeatDeletions() {
         (self.upkeep.checkedErasures, self.upkeep.expiredInEngine) = ([:], [:])
+        self.upkeep.needsSweep = true
     }
+
+    /// Whether the engine may have ended streams again since the last call.
+    package func takeSweep() -> Bool { exchange(&self.upkeep.needsSweep, with: false) }
 
     /// The erased events that a query of the engine must hide.
     package func hidden(

@@ -4,8 +4,7 @@ internal import SQLite
 /// Rows on their way out of a node's file; repeating a delivery does no harm.
 package struct Delivery: Sendable {
     struct Row {
-        let sequence: Int64
-        let stream: UInt64
+        let key: RowKey
         let bytes: Range<Int>
     }
 
@@ -18,61 +17,77 @@ package struct Delivery: Sendable {
 }
 
 extension EventFile {
+    private static let firstSuspects =
+        "(SELECT seq FROM suspects ORDER BY seq LIMIT \(EventLimits.retriedRowsMax))"
+
     /// The next delivery; `nil` if the engine has all settled events.
     package func nextDelivery(_ policies: EventPolicies) throws -> Delivery? {
-        for stream in policies.erasures.keys { try self.erase(in: stream, policies) }
+        try self.erase(policies)
         let delivery = try self.rows(after: self.delivered, bytesMax: EventLimits.deliveryBytesMax)
-        let streams = Set(delivery.rows.map(\.stream))
+        let streams = Set(delivery.rows.map(\.key.stream))
         self.upkeep.delivering = self.accounts.filter { streams.contains($0.key) }.mapValues(
             \.erased
         )
-        return delivery.through > self.delivered ? delivery : nil
+        return delivery.through > self.delivered || self.suspects > 0 ? delivery : nil
     }
 
+    /// The first suspects up to a row, and the settled rows after it.
     func rows(after start: Int64, bytesMax: Int) throws -> Delivery {
         let settled = try self.database.lastSettledRow()
-        let found = try self.database.prepare(
-            sql: """
-                SELECT \(SQLDialect.deliveredColumns) FROM feature_usage CROSS JOIN streams USING (stream)
-                WHERE seq > \(start) AND seq <= \(settled) ORDER BY seq
-                """
-        )
         var (text, rows) = (TabSeparatedText(), [Delivery.Row]())
-        while try found.step() {
-            let (first, stream, sequence) = (text.bytes.count, found.integer(0), found.integer(5))
-            for column in found.columns { text.add(found.bytes(column)) }
-            text.endRow()
-            rows.append(
-                Delivery.Row(
-                    sequence: sequence,
-                    stream: UInt64(stream),
-                    bytes: first..<text.bytes.count
-                )
+        for condition in [
+            "seq <= \(start) AND seq IN \(Self.firstSuspects)",
+            "seq > \(start) AND seq <= \(settled)",
+        ] {
+            let found = try self.database.prepare(
+                sql: """
+                    SELECT \(SQLDialect.deliveredColumns) FROM feature_usage CROSS JOIN streams USING (stream)
+                    WHERE \(condition) ORDER BY seq
+                    """
             )
-            if text.bytes.count >= bytesMax || rows.count == EventLimits.deliveryRowsMax {
-                return Delivery(text: text.bytes, rows: rows, through: sequence, isLast: false)
+            while try found.step() {
+                let (first, sequence) = (text.bytes.count, found.integer(5))
+                let position = EventPosition(
+                    time: found.integer(6),
+                    origin: self.origin,
+                    sequence: sequence
+                )
+                let key = RowKey(stream: UInt64(found.integer(0)), position: position)
+                for column in found.columns { text.add(found.bytes(column)) }
+                text.endRow()
+                rows.append(Delivery.Row(key: key, bytes: first..<text.bytes.count))
+                if sequence > start,
+                    text.bytes.count >= bytesMax || rows.count == EventLimits.deliveryRowsMax
+                {
+                    return Delivery(text: text.bytes, rows: rows, through: sequence, isLast: false)
+                }
             }
         }
-        return Delivery(text: text.bytes, rows: rows, through: settled, isLast: true)
+        return Delivery(text: text.bytes, rows: rows, through: settled, isLast: self.suspects == 0)
     }
 
     /// Names a row for the log, without personal data.
-    package func describe(_ row: RejectedRow) throws -> String {
-        let time = Timestamp(
-            milliseconds: try self.database.number(
-                "SELECT time_ms FROM feature_usage WHERE seq = \(row.sequence)"
-            )
-        )
+    package func describe(_ row: RejectedRow) -> String {
+        let (position, environment) = (row.key.position, self.accounts[row.key.stream]?.environment)
         return
-            "\(self.accounts[row.stream]?.environment.description ?? "") \(self.origin)-\(row.sequence) at \(time.rfc3339), code \(row.code)"
+            "\(environment?.description ?? "") \(position.origin)-\(position.sequence) at \(Timestamp(milliseconds: position.time).rfc3339), code \(row.code)"
     }
 
     /// Records a delivery, and counts the rows that the engine has rejected as lost.
-    package func finish(_ delivery: Delivery, without rejected: [RejectedRow] = []) throws {
+    package func finish(_ delivery: Delivery, without rejected: Rejections = Rejections()) throws {
         try self.transaction {
-            for row in rejected { try self.delete("seq = \(row.sequence)", loss: .rejected) }
+            for row in rejected.rows {
+                try self.delete("seq = \(row.key.position.sequence)", loss: .rejected)
+            }
+            try self.database.execute(
+                sql: """
+                    DELETE FROM suspects WHERE seq IN \(Self.firstSuspects);
+                    INSERT INTO suspects SELECT value FROM json_each('\(rejected.suspects)')
+                    """
+            )
             self.delivered = delivery.through
         }
+        self.suspects = try self.database.number("SELECT count(*) FROM suspects")
         self.upkeep.delivering = [:]
     }
 
@@ -82,7 +97,10 @@ extension EventFile {
             "SELECT coalesce(min(seq), \(self.last + 1)) FROM feature_usage"
         )
         for stream in self.accounts.keys { self.accounts[stream]?.erasedInEngine = 0 }
-        try self.transaction { self.delivered = min(self.delivered, first - 1) }
-        (self.upkeep.delivered, self.upkeep.witnesses) = ((self.delivered, now), [])
+        try self.transaction {
+            try self.database.execute(sql: "DELETE FROM suspects; DELETE FROM inherited")
+            (self.delivered, self.suspects) = (min(self.delivered, first - 1), 0)
+        }
+        self.upkeep.delivered = (self.delivered, now)
     }
 }

@@ -11,21 +11,24 @@ extension EventFile {
         }
     }
 
-    /// The number of the last row.
-    package var end: Int64 { self.last }
-
     /// Whether only this file has a row up to a number.
     package func holdsRows(through end: Int64) throws -> Bool {
-        let start = self.hasEngine ? self.delivered : 0
-        return try self.database.number(
-            "SELECT 1 FROM feature_usage WHERE seq > \(start) AND seq <= \(end) LIMIT 1"
+        try self.database.number(
+            "SELECT 1 FROM feature_usage WHERE \(self.ownRows) AND +seq <= \(end) LIMIT 1"
         ) != 0
     }
 
-    /// The next rows, and the counts of lost events; an engine gets its rows as usual.
-    package func nextParcel(for heir: UInt64) throws -> EventParcel {
+    /// The next rows, and the counts of lost events; an engine gets its rows as usual, and the heir their witnesses.
+    package func nextParcel(
+        for heir: UInt64,
+        _ policies: EventPolicies,
+        now: Timestamp
+    ) throws -> EventParcel {
         var parcel = EventParcel(origin: self.origin, through: 0)
-        if !self.hasEngine {
+        if self.hasEngine {
+            parcel.witnesses =
+                TabSeparatedText(try self.witnesses(policies, now: now).map(\.columns)).bytes
+        } else {
             let next = try self.rows(after: 0, bytesMax: EventLimits.parcelBytesMax)
             (parcel.rows, parcel.through) = (next.text, next.through)
         }
@@ -63,7 +66,12 @@ extension EventFile {
             }
         }
         let losses = try parcel.lostEvents
+        var witnesses: [DeliveredRow] = []
+        try TabSeparatedText.read(parcel.witnesses) { columns throws(EventError) in
+            witnesses.append(try DeliveredRow(columns: columns))
+        }
         try self.transaction {
+            try self.inherit(witnesses)
             for stream in Set(rows.keys).union(losses.keys).compactMap({ policies.streams[$0] }) {
                 self.open(stream, day: now.milliseconds / EventLimits.day)
                 try self.append(

@@ -16,8 +16,7 @@ extension EventFile {
         var checkedErasures: [UInt64: Int64] = [:]
         /// While a delivery is under way: by stream, the revision of the erasures that it respects.
         var delivering: [UInt64: Int64] = [:]
-        /// The last rows that the engine has taken, also after they have left the file.
-        var witnesses: [DeliveredRow] = []
+        var needsSweep = false
         /// Whether the journal may hold rows that must be gone; after a start, nobody knows.
         var hasTraces = true
     }
@@ -43,21 +42,30 @@ extension EventFile {
             for (id, account) in self.accounts {
                 if policies.hasEnded(id, account) {
                     if account.bytes > 0 { self.upkeep.hasTraces = true }
-                    if try self.deleteOldest(of: id, Self.chunk) == 0, !self.hasEngine {
+                    if try self.deleteOldest(Self.chunk, "stream = \(id)") == 0, !self.hasEngine {
                         try self.forget(id)
                     }
                 } else if isExpiring, let oldest = policies.streams[id]?.oldest(at: now),
-                    try self.deleteOldest(of: id, Self.chunk, before: oldest.milliseconds)
+                    try self.deleteOldest(
+                        Self.chunk,
+                        "stream = \(id) AND time_ms < \(oldest.milliseconds)"
+                    )
                         == Self.chunk
                 {
                     self.upkeep.expiry = now
                 }
             }
-            if self.hasEngine { try self.deleteDelivered(now: now) }
+            if isExpiring { try self.pruneInherited(policies, now: now) }
+            let (sequence, time) = self.upkeep.delivered
+            if now.milliseconds(since: time) >= EventLimits.tailMilliseconds,
+                try self.deleteDelivered(through: sequence) < Self.chunk
+            {
+                self.upkeep.delivered = (self.delivered, now)
+            }
             // A restart can have lowered a quota.
             try self.evict()
         }
-        for id in policies.erasures.keys { try self.erase(in: id, policies) }
+        try self.erase(policies)
         // A reader can prevent it; the next call then tries again.
         if self.upkeep.hasTraces {
             self.upkeep.hasTraces = try self.database.number("PRAGMA wal_checkpoint(TRUNCATE)") != 0
@@ -74,6 +82,11 @@ extension EventFile {
     package func hasEnded(_ stream: UInt64) throws -> Bool { try self.note("ended \(stream)") != 0 }
 
     /// Deletes the events that were erased since the last call.
+    func erase(_ policies: EventPolicies) throws {
+        for stream in policies.erasures.keys { try self.erase(in: stream, policies) }
+    }
+
+    /// The same for one stream.
     package func erase(in stream: UInt64, _ policies: EventPolicies) throws {
         while let done = self.accounts[stream]?.erased,
             let (events, revision) = policies.erasures(of: stream, after: done)
@@ -106,45 +119,36 @@ extension EventFile {
             )
             guard excess > 0 else { return }
             // Tails can do without delivered rows.
-            if self.hasEngine, try self.delete(self.firstRows(through: self.delivered)) > 0 {
-                continue
-            }
-            let count = try self.oldestRows(of: stream, holding: excess)
-            guard try self.deleteOldest(of: stream, count, loss: .quota) > 0 else { return }
+            if try self.deleteDelivered(through: self.delivered) > 0 { continue }
+            let rows = "stream = \(stream) AND \(self.ownRows)"
+            let count = try self.oldest(rows, holding: excess)
+            guard try self.deleteOldest(count, rows, loss: .quota) > 0 else { return }
         }
     }
 
-    private func oldestRows(of stream: UInt64, holding bytes: Int64) throws -> Int {
+    private func oldest(_ rows: String, holding bytes: Int64) throws -> Int {
         let sizes = try self.database.prepare(
-            sql:
-                "SELECT size FROM feature_usage WHERE stream = \(stream) ORDER BY time_ms LIMIT \(Self.chunk)"
+            sql: "SELECT size FROM feature_usage WHERE \(rows) ORDER BY time_ms LIMIT \(Self.chunk)"
         )
         var (count, sum) = (0, Int64(0))
         while sum < bytes, try sizes.step() { (count, sum) = (count + 1, sum + sizes.integer(0)) }
         return count
     }
 
-    private func firstRows(through last: Int64) -> String {
-        "seq IN (SELECT seq FROM feature_usage WHERE seq <= \(last) ORDER BY seq LIMIT \(Self.chunk))"
+    /// Deletes rows that the engine has; the last ones stay, to show whether it is still the same.
+    private func deleteDelivered(through sequence: Int64) throws -> Int {
+        guard self.hasEngine else { return 0 }
+        let unneeded = try self.database.number(
+            "SELECT seq FROM \(self.deliveredRows(through: .max)) ORDER BY seq DESC LIMIT 1 OFFSET \(self.quotas.sparedRows)"
+        )
+        return try self.delete(
+            "seq IN (SELECT seq FROM \(self.deliveredRows(through: min(sequence, unneeded))) ORDER BY seq LIMIT \(Self.chunk))"
+        )
     }
 
-    private func deleteDelivered(now: Timestamp) throws {
-        let (sequence, time) = self.upkeep.delivered
-        guard now.milliseconds(since: time) >= EventLimits.tailMilliseconds,
-            try self.delete(self.firstRows(through: sequence)) < Self.chunk
-        else { return }
-        // The last ones stay, to show after a restart whether the engine is still the same.
-        self.upkeep.delivered = (self.delivered - Int64(EventLimits.witnessesMax), now)
-    }
-
-    private func deleteOldest(
-        of stream: UInt64,
-        _ count: Int,
-        before time: Int64 = .max,
-        loss: EventLoss? = nil
-    ) throws -> Int {
+    private func deleteOldest(_ count: Int, _ rows: String, loss: EventLoss? = nil) throws -> Int {
         try self.delete(
-            "seq IN (SELECT seq FROM feature_usage WHERE stream = \(stream) AND time_ms < \(time) ORDER BY time_ms LIMIT \(count))",
+            "seq IN (SELECT seq FROM feature_usage WHERE \(rows) ORDER BY time_ms LIMIT \(count))",
             loss: loss
         )
     }

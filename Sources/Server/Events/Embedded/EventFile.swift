@@ -46,9 +46,11 @@ package final class EventFile {
     let hasEngine: Bool
     var accounts: [UInt64: Account] = [:]
     var changed: Set<UInt64> = []
-    /// The number of the last row, and of the last one that the engine has.
-    var last: Int64
+    /// The number of the last row.
+    package private(set) var last: Int64
+    /// The number of the last row that an engine has got, and how many earlier ones wait in the table `suspects`.
     var delivered: Int64
+    var suspects: Int64
     /// The tickets that nobody will settle, and since when.
     var orphans: [UInt64: Timestamp] = [:]
     var upkeep = Upkeep()
@@ -90,15 +92,22 @@ package final class EventFile {
         }
         (self.database, self.quotas, self.hasEngine) = (database, quotas, hasEngine)
         self.isNew = version == 0
-        // Version 0.3 ignores this table, so it needs no new version.
+        // Version 0.3 ignores these tables, so they need no new version.
         try database.execute(
-            sql: "CREATE TABLE IF NOT EXISTS notes (name TEXT PRIMARY KEY, value INTEGER)"
+            sql: """
+                CREATE TABLE IF NOT EXISTS notes (name TEXT PRIMARY KEY, value INTEGER);
+                CREATE TABLE IF NOT EXISTS suspects (seq INTEGER PRIMARY KEY);
+                CREATE TABLE IF NOT EXISTS inherited (
+                    stream INTEGER, time_ms INTEGER, origin INTEGER, seq INTEGER, user_hash INTEGER, company TEXT,
+                    UNIQUE (origin, seq));
+                """
         )
         self.origin = try database.number(
             "SELECT CAST(substr(sql, instr(sql, 'AS (') + 4) AS INTEGER) FROM sqlite_master WHERE name = 'feature_usage'"
         )
         self.last = try database.number("SELECT last FROM progress")
         self.delivered = try database.number("SELECT delivered FROM progress")
+        self.suspects = try database.number("SELECT count(*) FROM suspects")
         let rows = try database.prepare(sql: "SELECT * FROM streams")
         while try rows.step() {
             self.accounts[UInt64(rows.integer(0))] = Account(
@@ -139,7 +148,10 @@ package final class EventFile {
     package var bytes: Int64 { self.accounts.values.reduce(0) { $0 + $1.bytes } }
 
     /// About the number of events that the engine lacks.
-    package var backlog: Int64 { self.hasEngine ? self.last - self.delivered : 0 }
+    package var backlog: Int64 { self.hasEngine ? self.last - self.delivered + self.suspects : 0 }
+
+    /// The rows that only this file has, in SQL.
+    var ownRows: String { self.hasEngine ? Database.undelivered : "1" }
 
     /// Makes changes durable, in one transaction.
     ///
@@ -310,14 +322,14 @@ package final class EventFile {
     func delete(_ condition: String, loss: EventLoss? = nil) throws -> Int {
         let rows = try self.database.prepare(
             sql:
-                "DELETE FROM feature_usage WHERE \(condition) RETURNING stream, size, seq, occurrences"
+                "DELETE FROM feature_usage WHERE \(condition) RETURNING stream, size, \(self.ownRows), occurrences"
         )
         var count = 0
         while try rows.step() {
             let stream = UInt64(rows.integer(0))
             self.accounts[stream]?.bytes -= rows.integer(1)
             self.changed.insert(stream)
-            if let loss, !self.hasEngine || rows.integer(2) > self.delivered {
+            if let loss, rows.integer(2) != 0 {
                 self.lose(UInt64(rows.integer(3)), of: stream, to: loss)
             }
             count += 1

@@ -27,7 +27,7 @@ package struct EventReader {
         switch request.reading {
         case .gaps:
             let rows =
-                "feature_usage NOT INDEXED WHERE seq > (SELECT delivered FROM progress) AND stream = \(stream)"
+                "feature_usage NOT INDEXED WHERE \(Database.undelivered) AND stream = \(stream)"
             reader.response.undelivered = UInt64(
                 try reader.database.number("SELECT sum(occurrences) FROM \(rows)")
             )

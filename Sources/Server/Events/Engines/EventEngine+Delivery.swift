@@ -2,46 +2,65 @@ package import Flags
 
 /// A row that an engine does not take, although it takes others.
 package struct RejectedRow: Sendable {
-    package let sequence: Int64
-    package let stream: UInt64
+    let key: RowKey
     /// The engine's code; its message can quote the row.
     package let code: String
 }
 
+/// The rows of a delivery that an engine has not got.
+package struct Rejections: Sendable {
+    package var rows: [RejectedRow] = []
+    /// The numbers of rows that may be bad too; later deliveries find out, so that other tenants do not wait for it.
+    var suspects: [Int64] = []
+
+    package init() {}
+}
+
 extension EventEngine {
-    /// Inserts rows, and divides those that the engine rejects until it knows the bad ones.
+    /// Inserts rows, and divides those that the engine rejects: first by stream, and then by row.
     ///
     /// - Throws: at any other failure, and if the engine rejects even a plain row.
-    package func deliver(_ delivery: Delivery, now: Timestamp) throws(EventError) -> [RejectedRow] {
+    package func deliver(_ delivery: Delivery, now: Timestamp) throws(EventError) -> Rejections {
+        var found = Rejections()
         guard !delivery.rows.isEmpty, try self.rejection(of: delivery.text) != nil else {
-            return []
+            return found
         }
-        var rejected: [RejectedRow] = []
-        // Breadth first, so that the other tenants' rows do not wait for the search.
-        var parts = Dictionary(grouping: delivery.rows, by: \.stream).values.map { $0[...] }[...]
-        var (takesRows, attempts) = (false, 0)
-        while let part = parts.popFirst() {
-            guard let code = try self.rejection(of: part.flatMap { delivery.text[$0.bytes] }) else {
-                takesRows = true
-                continue
-            }
-            if part.count > 1 {
-                parts += [part.prefix(part.count / 2), part.dropFirst(part.count / 2)]
-            } else {
-                rejected += part.map {
-                    RejectedRow(sequence: $0.sequence, stream: $0.stream, code: code)
-                }
-            }
-            attempts += 1
-            // A rule of the table that no row can meet is the operator's mistake, and must not cost all events.
-            guard !takesRows, parts.isEmpty || attempts == EventLimits.rejectionsBeforeProbe else {
-                continue
-            }
+        let streams = Array(Dictionary(grouping: delivery.rows, by: \.key.stream).values)
+        let odd = try self.bisect(streams, inserts: .max) { $0.flatMap { delivery.text[$0.bytes] } }
+        let rows = odd.bad.flatMap(\.item)
+        let search = try self.bisect(rows, inserts: EventLimits.searchInsertsMax) {
+            Array(delivery.text[$0.bytes])
+        }
+        found.suspects = search.untried.map(\.key.position.sequence)
+        // A rule of the table that no row can meet is the operator's mistake, and must not cost all events.
+        if search.bad.count + found.suspects.count == delivery.rows.count {
             try self.insertProbe(at: now)
             _ = try? self.delete(from: 0, where: nil)
-            takesRows = true
         }
-        return rejected
+        // A row that is delivered again can have arrived before the rule that rejects it.
+        found.rows = try self.lacking(search.bad, key: \.item.key).map {
+            RejectedRow(key: $0.item.key, code: $0.code)
+        }
+        return found
+    }
+
+    /// Inserts items in ever smaller parts, and returns those that are rejected alone.
+    private func bisect<Item>(
+        _ items: [Item],
+        inserts: Int,
+        text: (Item) -> [UInt8]
+    ) throws(EventError) -> (bad: [(item: Item, code: String)], untried: [Item]) {
+        var (parts, bad) = (items.isEmpty ? [] : [items[...]], [(item: Item, code: String)]())
+        for _ in 0..<inserts {
+            guard let part = parts.popLast() else { break }
+            guard let code = try self.rejection(of: part.flatMap(text)) else { continue }
+            if part.count > 1 {
+                parts += [part.dropFirst(part.count / 2), part.prefix(part.count / 2)]
+            } else {
+                bad += part.map { ($0, code) }
+            }
+        }
+        return (bad, Array(parts.joined()))
     }
 
     /// Inserts a plain row without events into the stream 0, which no environment has.

@@ -29,7 +29,7 @@ package protocol EventEngine: Sendable {
 
 /// The result of inspecting an engine.
 package struct EngineState: Sendable {
-    /// Changes when the table of events is created anew, as by a restore.
+    /// Changes when the table of events is created anew or a server restarts, as at any restore.
     package var identity = ""
     /// With the details for the log.
     package var warnings: [EngineWarning: String] = [:]

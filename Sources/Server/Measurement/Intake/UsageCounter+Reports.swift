@@ -53,7 +53,13 @@ extension UsageCounter {
                 }
             }
         }
-        for await result in results { return try result.get() }
+        for await result in results {
+            let receipt = try result.get()
+            if receipt.keepsEvents {
+                try await self.keeper.enterCustody(following: context.store, on: context.host)
+            }
+            return receipt
+        }
         throw Status(code: .cancelled)
     }
 

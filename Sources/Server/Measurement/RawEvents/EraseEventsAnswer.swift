@@ -94,7 +94,7 @@ extension EraseEventsRequest {
         let companies = absent.filter { $0 >= self.users.count }.map {
             TextRules.quoted(self.companies[$0 - self.users.count])
         }
-        let incidents = streams.flatMap { source.incidents(of: $0, since: $0.since) }
+        let incidents = source.custody.incidents(since: streams.map(\.since).min() ?? now)
         var warnings: [Phrase] =
             places.isEmpty ? [] : [.erasedUsersWithoutEvents(places, self.users.count)]
         if !companies.isEmpty {

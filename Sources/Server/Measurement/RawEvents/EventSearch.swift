@@ -13,7 +13,9 @@ struct EventSearch {
     private let stream: KeptStream
     /// The nodes must know all erasures up to it.
     private let revision: Revision
-    private var incidents: [EventIncident] = []
+    private var custody: EventCustody
+    /// The start of the period; `nil` for a tail, which no incident concerns.
+    private var start: Timestamp?
     private var silent: [UInt64: String] = [:]
     private var counts: [UInt64: (lost: UInt64, undelivered: UInt64)] = [:]
 
@@ -21,6 +23,7 @@ struct EventSearch {
         self.source = source
         self.stream = stream
         self.revision = revision
+        self.custody = source.custody
     }
 
     var gaps: EventGaps {
@@ -30,7 +33,8 @@ struct EventSearch {
             },
             lost: self.counts.values.reduce(0) { $0 &+ $1.lost },
             undelivered: self.counts.values.reduce(0) { $0 &+ $1.undelivered },
-            incidents: self.incidents
+            incidents: self.start.map { self.custody.incidents(since: max($0, self.stream.since)) }
+                ?? []
         )
     }
 
@@ -38,14 +42,13 @@ struct EventSearch {
     mutating func page(
         _ request: LocalEventsRequest
     ) async throws(Status) -> (events: [RawEvent], hasMore: Bool) {
-        self.incidents = self.source.incidents(of: self.stream, since: request.selection.from)
+        self.start = request.selection.from
         let pages: [LocalEventsResponse]
         if self.source.storage == .sqlite {
             pages = Array(try await self.readAll { _ in request }.values)
         } else {
-            try await self.countBacklog(of: request.selection)
             pages = [
-                try await self.source.ask(about: self.stream.id) {
+                try await self.askEngine(about: request.selection) {
                     engine,
                     erasures throws(EventError) in try engine.read(request, without: erasures)
                 }
@@ -103,10 +106,9 @@ struct EventSearch {
 
     /// The values of a metric in a cohort.
     mutating func values(of query: CohortQuery) async throws(Status) -> CohortValues {
-        self.incidents = self.source.incidents(of: self.stream, since: query.members.from)
+        self.start = query.members.from
         guard self.source.storage == .sqlite else {
-            try await self.countBacklog(of: query.members)
-            return try await self.source.ask(about: self.stream.id) {
+            return try await self.askEngine(about: query.members) {
                 engine,
                 erased throws(EventError) in try engine.values(of: query, without: erased)
             }
@@ -169,9 +171,17 @@ struct EventSearch {
         return Array(untallied)
     }
 
-    private mutating func countBacklog(of selection: EventSelection) async throws(Status) {
-        guard self.counts.isEmpty else { return }
-        _ = try await self.readAll { _ in LocalEventsRequest(selection: selection, reading: .gaps) }
+    /// The nodes say before the query which events the engine has not got, and after it whether it has kept the others.
+    private mutating func askEngine<Found: Sendable>(
+        about selection: EventSelection,
+        _ query: @escaping @Sendable (any EventEngine, ErasedEvents) throws(EventError) -> Found
+    ) async throws(Status) -> Found {
+        var request = LocalEventsRequest(selection: selection, reading: .gaps)
+        if self.counts.isEmpty { _ = try await self.readAll { [request] _ in request } }
+        let found = try await self.source.ask(about: self.stream.id, query)
+        request.auditsEngine = true
+        _ = try await self.readAll { [request] _ in request }
+        return found
     }
 
     /// Asks the nodes side by side; one that fails is not asked again.
@@ -203,7 +213,9 @@ struct EventSearch {
             switch result {
             case .success(let page) where page.storage == source.storage.rawValue:
                 pages[node] = page
-                self.counts[node] = (page.lost, page.undelivered)
+                let undelivered = max(page.undelivered, self.counts[node]?.undelivered ?? 0)
+                self.counts[node] = (page.lost, undelivered)
+                self.custody.learn(page.incidents)
             case .success(let page):
                 self.silent[node] =
                     "its storage is \(page.storage), not \(source.storage.rawValue); "

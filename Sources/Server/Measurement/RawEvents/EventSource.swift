@@ -22,11 +22,11 @@ struct EventSource: Sendable {
     /// Where this node stores events.
     var storage: SQLDialect { self.events.storage }
 
-    /// The incidents that can have cost events of a stream from a time on, with those that the leader has yet to record.
-    func incidents(of stream: KeptStream, since start: Timestamp) -> [EventIncident] {
+    /// The list of event files, with the losses that the leader has yet to record.
+    var custody: EventCustody {
         var custody = EventCustody(in: self.store)
         custody.keep(self.nodes, now: self.host.now)
-        return custody.incidents(since: max(start, stream.since))
+        return custody
     }
 
     /// Reads from a node's disk.
@@ -71,7 +71,6 @@ struct EventSource: Sendable {
         _ query: @escaping @Sendable (any EventEngine, ErasedEvents) throws(EventError) -> Found
     ) async throws(Status) -> Found {
         let keeper = self.events.keeper
-
         guard let engine = keeper.settings.engine, !Task.isCancelled else {
             throw Status(code: .cancelled)
         }

@@ -29,7 +29,7 @@ struct Custodian {
         let keeper = self.events.keeper
         let (custody, id, now) = (EventCustody(in: store), self.host.node.id, self.host.now)
         let file = try? await keeper.withFile(following: store) { file, _ in
-            (origin: file.origin, end: file.end, heir: try file.heir)
+            (origin: file.origin, end: file.last, heir: try file.heir)
         }
         guard file != nil || !custody.holdings.isEmpty else { return }
         let report = try await self.host.nodes()
@@ -41,7 +41,6 @@ struct Custodian {
                 storage: self.events.storage.rawValue
             )
             self.end = keeper.hasSettledForLeaving ? self.end ?? file.end : nil
-
             if self.end != nil || file.heir != nil {
                 holding.isHandedOver = try await self.handOver(
                     to: report.nodes.filter { $0.member.id.rawValue != id },
@@ -80,8 +79,12 @@ struct Custodian {
             guard let id = pinned.take() ?? held.min(by: { $0.value < $1.value })?.key,
                 let heir = others.first(where: { $0.member.id.rawValue == id })?.member
             else { return false }
-            let next = try await keeper.withFile(following: store) { [end = self.end] file, _ in
-                (try file.nextParcel(for: id), try file.holdsRows(through: end ?? 0))
+            let next = try await keeper.withFile(following: store) {
+                [end = self.end, now = self.host.now] file, policies in
+                (
+                    try file.nextParcel(for: id, policies, now: now),
+                    try file.holdsRows(through: end ?? 0)
+                )
             }
             guard let (parcel, holdsRows) = next else { return false }
             held[id] = try await self.events.ask(
@@ -102,26 +105,37 @@ extension FlagStore {
     var hasEventCustody: Bool { self.cluster.format >= FormatLevel.fourth }
 }
 
+extension EventKeeper {
+    /// Enters a new file into the list at once: the loss of an unlisted one would not be noticed.
+    func enterCustody(following store: FlagStore, on host: any FeatureHost) async throws(Status) {
+        let id = host.node.id
+        guard store.hasEventCustody, EventCustody(in: store).holdings[id] == nil,
+            let origin = try? await self.withFile(following: store, { file, _ in file.origin })
+        else { return }
+        let holding = EventCustody.Holding(origin: origin, storage: self.settings.storage.rawValue)
+        try await host.changeCustody { custody in
+            guard custody.holdings[id] == nil else { return false }
+            custody.register(holding, of: id, now: host.now)
+            return true
+        }
+    }
+}
+
 extension FeatureHost {
-    /// Writes the list of event files, and returns a state with every earlier write.
+    /// Writes the list of event files unless `change` returns false; the result of a write has every earlier one.
     @discardableResult
     func changeCustody(
-        _ change: @Sendable (inout EventCustody) -> Void
-    ) async throws(EventError) -> FlagStore {
-        do throws(Status) {
-            while case let store = try await self.state(), store.hasEventCustody {
-                var custody = EventCustody(in: store)
-                change(&custody)
-                guard
-                    case .refused(let refusal) = try await self.commit(
-                        WriteRequest(command: custody.command)
-                    )
-                else { break }
-                guard refusal.code == .stale else { throw Status(refusal) }
-            }
-            return try await self.state()
-        } catch {
-            throw EventError("cannot record that the engine has lost events: \(error.message)")
+        _ change: @Sendable (inout EventCustody) -> Bool
+    ) async throws(Status) -> FlagStore {
+        while case let store = try await self.state(), store.hasEventCustody {
+            var custody = EventCustody(in: store)
+            guard change(&custody),
+                case .refused(let refusal) = try await self.commit(
+                    WriteRequest(command: custody.command)
+                )
+            else { break }
+            guard refusal.code == .stale else { throw Status(refusal) }
         }
+        return try await self.state()
     }
 }

@@ -4,13 +4,12 @@ internal import FlagStore
 internal import Flags
 internal import Logging
 internal import Service
-internal import Synchronization
 
 /// Deletes erased, expired and abandoned events in the engine, and repeats each deletion until the rows are gone.
 struct EngineDeletions {
     private struct Attempt {
-        var since = ContinuousClock.now
-        var next = ContinuousClock.now
+        let since: Duration
+        var next = Duration.zero
         var problem: String?
     }
 
@@ -24,18 +23,20 @@ struct EngineDeletions {
     private let host: any FeatureHost
     private var attempts: [Deletion: Attempt] = [:]
     /// By stream, since when it has had unfinished deletions.
-    private var waiting: [UInt64: ContinuousClock.Instant] = [:]
+    private var waiting: [UInt64: Duration] = [:]
     private var unknown: [UnknownStream] = []
-    private var nextSweep = ContinuousClock.now
+    private var nextSweep = Duration.zero
 
     init(events: EventService, engine: any EventEngine, host: any FeatureHost) {
         (self.events, self.engine, self.host) = (events, engine, host)
     }
 
+    private var uptime: Duration { self.host.runtime.uptime }
+
     /// Works until the task is cancelled.
     consuming func run() async {
         while !Task.isCancelled, let store = try? await self.host.state() {
-            let (start, now) = (ContinuousClock.now, self.host.now)
+            let (start, now) = (self.uptime, self.host.now)
             var due =
                 (try? await self.events.keeper.withFile(following: store) {
                     $0.deletions($1, now: now)
@@ -50,9 +51,9 @@ struct EngineDeletions {
             }
             for deletion in due.filter({ turn($0) <= start }).sorted(by: { turn($0) < turn($1) }) {
                 await self.perform(deletion, store)
-                if .now - start > EventService.interval * 5 { break }
+                if self.uptime - start > EventService.interval * 5 { break }
             }
-            let late = self.waiting.filter { .now - $1 > Self.patience }.keys.min().map {
+            let late = self.waiting.filter { start - $1 > Self.patience }.keys.min().map {
                 "rows of the stream \($0) are not deleted yet; in ClickHouse, see system.mutations"
             }
             self.events.warn(
@@ -65,7 +66,7 @@ struct EngineDeletions {
     }
 
     private mutating func perform(_ deletion: Deletion, _ store: FlagStore) async {
-        var attempt = self.attempts[deletion] ?? Attempt()
+        var attempt = self.attempts[deletion] ?? Attempt(since: self.uptime)
         let engine = self.engine
         do throws(EventError) {
             if try await self.events.deletion.attempt({ try engine.perform(deletion) }),
@@ -89,7 +90,7 @@ struct EngineDeletions {
             // The first failure is usually an outage, which the delivery reports.
             attempt.problem = self.attempts[deletion] == nil ? nil : error.message
         }
-        attempt.next = .now + min((.now - attempt.since) / 4, Self.retryIntervalMax)
+        attempt.next = self.uptime + min((self.uptime - attempt.since) / 4, Self.retryIntervalMax)
         self.attempts[deletion] = attempt
         self.waiting[deletion.stream] = self.waiting[deletion.stream] ?? attempt.since
     }
@@ -100,14 +101,16 @@ struct EngineDeletions {
     /// cluster forget it and its organization then erases somebody: without its key, nobody can tell whose rows it has.
     private mutating func abandoned(in store: FlagStore) async -> [Deletion] {
         let (keeper, engine) = (self.events.keeper, self.engine)
-        if self.events.needsSweep.exchange(false, ordering: .relaxed) || .now >= self.nextSweep {
+        let isDue = try? await keeper.withFile(following: store) { file, _ in file.takeSweep() }
+        if isDue == true || self.uptime >= self.nextSweep {
             let known =
                 (try? await keeper.withFile(following: store) { Array($1.streams.keys) }) ?? []
             let found = try? await self.events.deletion.attempt {
                 try engine.streams(besides: known)
             }
             self.unknown = found ?? self.unknown
-            self.nextSweep = .now + (found == nil ? Self.retryIntervalMax : Self.sweepInterval)
+            self.nextSweep =
+                self.uptime + (found == nil ? Self.retryIntervalMax : Self.sweepInterval)
         }
         var forgotten: [UnknownStream] = []
         defer {
@@ -141,7 +144,7 @@ struct EngineDeletions {
                     ?? .zero > restore.resumed
             }
             if !forgotten.isEmpty {
-                self.nextSweep = min(self.nextSweep, .now + Self.retryIntervalMax)
+                self.nextSweep = min(self.nextSweep, self.uptime + Self.retryIntervalMax)
             }
         }
         return doomed.map(\.deletion)

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Events
 internal import FlagStore
 internal import Flags
@@ -18,10 +19,12 @@ struct EngineDelivery {
     private let events: EventService
     private let engine: any EventEngine
     private let host: any FeatureHost
-    /// `nil` at the start and after a failure, when somebody may have replaced the database.
+    /// False at the start and after a failure, when the tables may be gone.
+    private var isPrepared = false
+    /// `nil` at the start and after a new kind of failure, when somebody may have replaced the database.
     private var identity: String?
-    private var nextCopy = ContinuousClock.now
-    private var nextCheck = ContinuousClock.now
+    private var nextCopy = Duration.zero
+    private var nextCheck = Duration.zero
     /// By stream, the last row of the history that the engine has.
     private var copied: [UInt64: UInt64] = [:]
 
@@ -43,26 +46,29 @@ struct EngineDelivery {
                 pause = try await self.step(store) ? .zero : EventService.interval
             } catch {
                 problem = error.message
-                self.identity = nil
+                self.isPrepared = false
                 pause = min(max(pause * 2, EventService.interval), Self.retryIntervalMax)
             }
             guard !Task.isCancelled else { return }
-            self.report(problem)
+            if self.report(problem), problem != nil { self.identity = nil }
             try? await self.host.runtime.sleep(for: pause)
         }
     }
 
     /// Makes one delivery, and returns whether more is due at once.
     private mutating func step(_ store: FlagStore) async throws(EventError) -> Bool {
-        let (keeper, start) = (self.events.keeper, ContinuousClock.now)
-        let isCheckDue = self.identity == nil || start >= self.nextCheck
+        let (keeper, start) = (self.events.keeper, self.host.runtime.uptime)
+        let isCheckDue = !self.isPrepared || start >= self.nextCheck
         if isCheckDue { try await self.inspect(store) }
         let delivery =
             try await keeper.withFile(following: store) { try $0.nextDelivery($1) }
             ?? nil
-        // The next delivery would cover the traces of a loss.
+        let rejected = try await self.events.delivery.attempt { [engine, now = self.host.now] in
+            try delivery.map { try engine.deliver($0, now: now) } ?? Rejections()
+        }
+        // Once a delivery is finished, its rows are the witnesses; they cannot show a restore before the insert.
         if isCheckDue || delivery != nil, try await self.repairLoss(store) { return true }
-        if let delivery { try await self.deliver(delivery, store) }
+        if let delivery { try await self.finish(delivery, without: rejected, store) }
         if delivery?.isLast != false { keeper.metrics.withLock { $0.caughtUp = start } }
         if let postgres = self.engine as? Postgres, start >= self.nextCopy {
             self.nextCopy = start + Self.copyInterval
@@ -76,19 +82,20 @@ struct EngineDelivery {
         return delivery?.isLast == false
     }
 
-    private func deliver(_ delivery: Delivery, _ store: FlagStore) async throws(EventError) {
-        let (engine, now, logger) = (self.engine, self.host.now, self.host.node.logger)
-        let rejected = try await self.events.delivery.attempt {
-            try engine.deliver(delivery, now: now)
-        }
+    private func finish(
+        _ delivery: Delivery,
+        without rejected: Rejections,
+        _ store: FlagStore
+    ) async throws(EventError) {
+        let logger = self.host.node.logger
         try await self.events.keeper.withFile(following: store) { file, _ in
-            let names = try rejected.prefix(Self.namedRowsMax).map(file.describe)
+            let names = rejected.rows.prefix(Self.namedRowsMax).map(file.describe)
             try file.finish(delivery, without: rejected)
-            guard !rejected.isEmpty else { return }
+            guard !names.isEmpty else { return }
             logger.error(
                 "the event engine has rejected events, which are lost",
                 metadata: [
-                    "rows": "\(rejected.count)", "first": "\(names.joined(separator: "; "))",
+                    "rows": "\(rejected.rows.count)", "first": "\(names.joined(separator: "; "))",
                 ]
             )
         }
@@ -96,21 +103,20 @@ struct EngineDelivery {
 
     /// Prepares the engine if that may be needed, and takes its warnings.
     private mutating func inspect(_ store: FlagStore) async throws(EventError) {
-        let (engine, isPrepared) = (self.engine, self.identity != nil)
+        let (engine, isPrepared) = (self.engine, self.isPrepared)
         let state = try await self.events.delivery.attempt {
             if !isPrepared { try engine.prepare() }
             return try engine.inspect()
         }
         self.events.warn(state.warnings, of: .delivery, on: self.host)
         if state.identity != self.identity { try await self.distrust(store) }
-        self.identity = state.identity
-        self.nextCheck = .now + Self.checkInterval
+        (self.identity, self.isPrepared) = (state.identity, true)
+        self.nextCheck = self.host.runtime.uptime + Self.checkInterval
     }
 
     /// Forgets which deletions and copies the engine has done.
     private mutating func distrust(_ store: FlagStore) async throws(EventError) {
         self.copied = [:]
-        self.events.needsSweep.store(true, ordering: .relaxed)
         try await self.events.keeper.withFile(following: store) { file, _ in file.repeatDeletions()
         }
     }
@@ -125,12 +131,12 @@ struct EngineDelivery {
         )
         guard !lacking.isEmpty else { return false }
         // Another node may know of an erasure already; after a write, this one does too.
-        let current = try await self.host.changeCustody { _ in }
-        guard
-            try await keeper.withFile(following: current, { $0.kept(lacking, $1, now: now) })?
-                .isEmpty == false
-        else { return false }
-        try await self.host.changeCustody { $0.record(.engineLost, now: now) }
+        let current = try await self.commit { _ in }
+        let isLost = try await keeper.withFile(following: current) { file, policies in
+            lacking.contains { file.isKept($0, policies, now: now) }
+        }
+        guard isLost == true else { return false }
+        try await self.commit { $0.record(.engineLost, now: now) }
         try await keeper.withFile(following: current) { file, _ in
             try file.repeatDeliveries(now: now)
         }
@@ -139,6 +145,20 @@ struct EngineDelivery {
             "the event engine has lost events: this node delivers those of the last minutes again; restore older ones from a backup of the engine"
         )
         return true
+    }
+
+    @discardableResult
+    private func commit(
+        _ change: @Sendable (inout EventCustody) -> Void
+    ) async throws(EventError) -> FlagStore {
+        do {
+            return try await self.host.changeCustody {
+                change(&$0)
+                return true
+            }
+        } catch {
+            throw EventError("cannot record that the engine has lost events: \(error.message)")
+        }
     }
 
     /// Every change of a flag has a row in the history, so the history tells when to copy.
@@ -179,21 +199,22 @@ struct EngineDelivery {
             }
         }
         self.copied[stream.id] = rows.last?.id ?? last
-        if page.hasMore { self.nextCopy = .now }
+        if page.hasMore { self.nextCopy = .zero }
     }
 
-    private func report(_ problem: String?) {
-        guard
-            self.events.keeper.metrics.withLock({ exchange(&$0.engineProblem, with: problem) })
-                != problem
-        else { return }
-        guard let problem else {
-            return self.host.node.logger.notice("the event engine works again")
+    /// Publishes the state of the engine, and tells whether it has changed.
+    private func report(_ problem: String?) -> Bool {
+        let old = self.events.keeper.metrics.withLock { exchange(&$0.engineProblem, with: problem) }
+        guard old != problem else { return false }
+        if let problem {
+            self.host.node.logger.error(
+                "cannot deliver raw events; they wait on this node",
+                metadata: ["error": "\(problem)"]
+            )
+        } else {
+            self.host.node.logger.notice("the event engine works again")
         }
-        self.host.node.logger.error(
-            "cannot deliver raw events; they wait on this node",
-            metadata: ["error": "\(problem)"]
-        )
+        return true
     }
 }
 

@@ -33,7 +33,7 @@ package final class EventKeeper: Sendable {
 
     let settings: EventSettings
     let folder: String
-    let metrics = Mutex(EventMetrics())
+    let metrics: Mutex<EventMetrics>
     private let runtime: any Runtime
     private let now: @Sendable () -> Timestamp
     private let freeBytes: @Sendable () -> UInt64
@@ -58,6 +58,7 @@ package final class EventKeeper: Sendable {
         self.settings = settings
         self.folder = folder
         self.runtime = runtime
+        self.metrics = Mutex(EventMetrics(caughtUp: runtime.uptime))
         self.logger = logger
         self.now = now
         self.freeBytes = freeBytes
@@ -77,6 +78,14 @@ package final class EventKeeper: Sendable {
             isFileFailing: metrics.diskProblem != nil,
             isEngineFailing: metrics.engineProblem != nil,
             engineWarning: warning?.rawValue ?? ""
+        )
+    }
+
+    func addMetrics(to text: inout PrometheusText) {
+        self.metrics.withLock { $0 }.add(
+            to: &text,
+            hasEngine: self.settings.engine != nil,
+            uptime: self.runtime.uptime
         )
     }
 
@@ -111,8 +120,7 @@ package final class EventKeeper: Sendable {
     /// Queues changes; without room, their events count as lost.
     func submit(_ changes: [EventChange]) {
         guard !changes.isEmpty else { return }
-        // Reports with a ticket were admitted before, and their senders wait.
-        let taken = self.hasRoom ? changes : changes.map { $0.ticket == nil ? $0.withoutRows : $0 }
+        let taken = self.hasRoom ? changes : changes.map(\.shed)
         let bytes = taken.reduce(0) { $0 + $1.size }
         self.queuedBytes.add(bytes, ordering: .relaxed)
         self.submit(.change(taken, bytes: bytes))

@@ -12,10 +12,10 @@ struct EventMetrics: Sendable {
     var engineProblem: String?
     /// The warnings of each part of the background work, with their details.
     var warnings: [EventService.Duty: [EngineWarning: String]] = [:]
-    /// When the engine last had all settled events of this node.
-    var caughtUp = ContinuousClock.now
+    /// The uptime at which the engine last had all settled events of this node.
+    var caughtUp: Duration
 
-    func add(to text: inout PrometheusText, hasEngine: Bool) {
+    func add(to text: inout PrometheusText, hasEngine: Bool, uptime: Duration) {
         text.add(
             "bandera_raw_events_bytes",
             "Approximate size of the raw events on this node.",
@@ -42,7 +42,7 @@ struct EventMetrics: Sendable {
             "Rows that wait for their delivery to the event engine.",
             hasEngine ? Double(self.backlog) : nil
         )
-        let lag = self.backlog == 0 ? 0 : (.now - self.caughtUp) / .seconds(1)
+        let lag = self.backlog == 0 ? 0 : (uptime - self.caughtUp) / .seconds(1)
         text.add(
             "bandera_raw_events_lag_seconds",
             "Time since the event engine last had all events of this node.",

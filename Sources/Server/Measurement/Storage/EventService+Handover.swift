@@ -2,7 +2,7 @@ internal import BanderaClientProtocol
 package import BanderaWire
 internal import Events
 internal import FlagStore
-internal import Flags
+package import Flags
 internal import PeerProtocol
 internal import Raft
 internal import Replica
@@ -15,13 +15,14 @@ extension EventService {
 
     /// Returns once a node can be removed without losing events that could be saved.
     ///
+    /// - Returns: a warning if its events stay behind.
     /// - Throws: if that takes longer than `limit`; the node goes on for a while, so repeat the call.
     package func release(
         _ node: UInt64,
         for successor: UInt64?,
         on host: any FeatureHost,
         within limit: Duration
-    ) async throws(Status) {
+    ) async throws(Status) -> Phrase? {
         let deadline = host.runtime.uptime + limit
         while true {
             let store = try await host.state()
@@ -33,16 +34,19 @@ extension EventService {
             guard store.hasEventCustody,
                 !store.organizations(withResources: EventKind.settings).isEmpty,
                 successor.map(others.contains) ?? !others.isEmpty,
-                let view = report.nodes.first(where: { $0.member.id.rawValue == node }),
-                view.isReachable
-            else { return }
+                let view = report.nodes.first(where: { $0.member.id.rawValue == node })
+            else { return nil }
+            guard view.isReachable else {
+                return EventCustody(in: store).holdings[node]?.isHandedOver == false
+                    ? .eventsLeftBehind(node) : nil
+            }
             let response =
                 node == host.node.id
                 ? self.leave(node, store)
                 : try? await host.runtime.within(limit / 2) {
                     try await self.ask(HandoverRequest(), of: view.member)
                 }
-            if response?.isDone == true { return }
+            if response?.isDone == true { return nil }
             guard host.runtime.uptime < deadline else {
                 throw Status(
                     code: .failedPrecondition,

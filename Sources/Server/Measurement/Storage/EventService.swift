@@ -23,8 +23,6 @@ package final class EventService: Sendable {
     /// The breakdowns that are running.
     let breakdowns = Atomic(0)
     let tallies = OpenTallies()
-    /// Whether the engine may have streams again that had ended.
-    let needsSweep = Atomic(false)
     let askPeer: PeerCall
     let results = EngineResults()
     private let calls = ConcurrencyLimit(refusal: .tooManyEventQueries)
@@ -93,7 +91,7 @@ package final class EventService: Sendable {
         let rows = try await self.keeper.withFile(following: store) {
             try $0.witnesses($1, now: now)
         }
-        return try await pool.attempt { try engine.lacking(rows ?? []) }
+        return try await pool.attempt { try engine.lacking(rows ?? [], key: \.key) }
     }
 
     /// Reads this node's file, with all earlier writes, and without the users that `store` erases.
@@ -107,28 +105,38 @@ package final class EventService: Sendable {
                 try file.erase(in: request.selection.stream, policies)
                 return (origin: file.origin, heir: try file.heir)
             }
+            if request.auditsEngine {
+                // Tenants read the cause, and the engine's own words name addresses.
+                let lost = try? await self.lostRows(
+                    following: store,
+                    now: host.now,
+                    on: self.queries
+                )
+                guard lost?.isEmpty == true else {
+                    throw EventError(
+                        "it cannot confirm that the engine has the events that it has delivered"
+                    )
+                }
+            }
+            // A repair records its incident first, so a state from after the audit has it.
+            let custody = EventCustody(in: (try? await host.state()) ?? store)
             var page = LocalEventsResponse()
             if let file {
                 let holding = EventCustody.Holding(
                     origin: file.origin,
                     storage: self.storage.rawValue
                 )
-                guard EventCustody(in: store).losses(shownBy: holding, of: host.node.id).isEmpty
-                else { throw EventError("it has lost events") }
+                guard custody.losses(shownBy: holding, of: host.node.id).isEmpty else {
+                    throw EventError("it has lost events")
+                }
                 guard file.heir == nil, self.storage != .sqlite || !self.keeper.isLeaving else {
                     throw EventError("it hands its events over to another node")
-                }
-                // A failure of the engine is the query's to report.
-                if request.reading == .gaps,
-                    (try? await self.lostRows(following: store, now: host.now, on: self.queries))?
-                        .isEmpty == false
-                {
-                    throw EventError("the engine lacks events that it has delivered")
                 }
                 page = try await self.readers.attempt {
                     try EventReader.read(request, in: self.keeper.folder, tallies: self.tallies)
                 }
             }
+            page.incidents = custody.incidents(since: Timestamp(milliseconds: 0))
             page.storage = self.keeper.settings.storage.rawValue
             return page
         } catch {

@@ -179,11 +179,17 @@ extension Phrase {
         es:
             "el disco de un nodo que el clúster perdió conserva sus copias, salvo que un operador lo haya borrado"
     )
+    static let eventsLeftBehind = Phrase(
+        en:
+            "node {0} could not be reached, so the raw events that only it had are lost; wipe its data folder, because no erasure reaches it",
+        es:
+            "no se pudo alcanzar el nodo {0}, así que se pierden los eventos sin agregar que solo él tenía; borra su carpeta de datos, porque ningún borrado la alcanza"
+    )
     static let handsOverEvents = Phrase(
         en:
-            "node {0} is still handing over its raw events, for which it must reach the other nodes and any engine: repeat the request, as --wait 10m does; to remove it without them, stop it first",
+            "node {0} is still handing over its raw events, for which it must reach another node with free disk space, and any engine: repeat the request, as --wait 10m does; to remove it without them, stop it first",
         es:
-            "el nodo {0} todavía está entregando sus eventos sin agregar, y para eso debe alcanzar los otros nodos y el motor, si lo hay: repite la solicitud, como hace --wait 10m; para quitarlo sin ellos, detenlo primero"
+            "el nodo {0} todavía está entregando sus eventos sin agregar, y para eso debe alcanzar otro nodo con espacio en disco y el motor, si lo hay: repite la solicitud, como hace --wait 10m; para quitarlo sin ellos, detenlo primero"
     )
     static let stepWithoutRelease = Phrase(
         en:

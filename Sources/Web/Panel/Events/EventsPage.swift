@@ -76,7 +76,7 @@ struct EventsPage: PanelPage {
             """
     }
 
-    /// All matching events; a download is complete, or it fails.
+    /// All matching events; the name of the file says if some may be missing.
     func download(_ name: String) async throws -> WebResponse? {
         guard ["csv", "jsonl"].contains(name) else { return nil }
         let filter = self.frame.request
@@ -89,15 +89,22 @@ struct EventsPage: PanelPage {
             company: filter.company,
             format: name
         )
-        var bytes: [UInt8] = []
+        var (bytes, gaps) = ([UInt8](), EventGaps.none)
         repeat {
             let part = try await self.context.ask(request)
             bytes += part.content.utf8
+            if part.gaps != .none { gaps = part.gaps }
             guard bytes.count <= PanelLimits.auditExportBytesMax else {
                 throw self.exportTooLarge(command: "bandera events export")
             }
             request.after = part.next
         } while !request.after.isEmpty
-        return .download("events.\(name)", type: request.mediaType, bytes)
+        var response = WebResponse.download(
+            "events\(gaps == .none ? "" : "-incomplete").\(name)",
+            type: request.mediaType,
+            bytes
+        )
+        if gaps != .none { response.headers.append(("bandera-gaps", gaps.json.filter(\.isASCII))) }
+        return response
     }
 }

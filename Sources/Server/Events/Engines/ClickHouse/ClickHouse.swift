@@ -19,6 +19,8 @@ final class ClickHouse: EventEngine {
     let cluster: String?
     let database: String
     private let lastDoor = Mutex<ClickHouseServer?>(nil)
+    /// By URL, the second at which a server started.
+    private let starts = Mutex([String: Int]())
     private let prepared = Mutex<Layout?>(nil)
 
     init(entry: ClickHouseServer, listed: [ClickHouseServer], cluster: String?, database: String) {
@@ -53,7 +55,7 @@ final class ClickHouse: EventEngine {
             let sql =
                 "SELECT name, metadata_modification_time FROM system.tables WHERE database = '\(self.database)' AND (name = '\(self.local)' OR name LIKE '\(Self.moved)%')"
             let created = try server.ifUp { () throws(EventError) in try server.look(sql) }
-            state.identity += "\(created ?? [])"
+            if let created { state.identity += "\(created) \(try self.start(of: server))" }
             if let spent = created?.first(where: { $0[0] != self.local }) {
                 state.warnings[.deletions] =
                     "drop the table \(spent[0]) at \(server.url): its rows have moved, and nobody erases them there"
@@ -66,6 +68,16 @@ final class ClickHouse: EventEngine {
             }
         }
         return state
+    }
+
+    private func start(of server: ClickHouseServer) throws(EventError) -> Int {
+        let start =
+            try server.look("SELECT toUInt32(now()) - uptime()").first.flatMap { Int($0[0]) } ?? 0
+        return self.starts.withLock {
+            // Both clocks count whole seconds.
+            if abs(start - ($0[server.url] ?? 0)) > 2 { $0[server.url] = start }
+            return $0[server.url] ?? 0
+        }
     }
 
     func insert(_ rows: [UInt8]) throws(EventError) {
@@ -133,6 +145,8 @@ final class ClickHouse: EventEngine {
     }
 
     /// A server that answers; the same one for as long as it does.
+    ///
+    /// It asks each time, because the statement itself would wait minutes for a frozen server.
     var door: ClickHouseServer {
         guard !self.listed.isEmpty else { return self.entry }
         let last = self.lastDoor.withLock { $0 } ?? self.entry

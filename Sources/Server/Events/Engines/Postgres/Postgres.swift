@@ -26,7 +26,7 @@ package final class Postgres: EventEngine {
         var state = EngineState()
         state.warnings[.encoding] = try self.survey().encodingProblem
         let sql = """
-            SELECT oid, row_security_active(oid), relowner::regrole, current_user
+            SELECT (oid, extract(epoch FROM pg_postmaster_start_time())), row_security_active(oid), relowner::regrole, current_user
             FROM pg_class WHERE oid = 'feature_usage'::regclass
             """
         try self.select(sql) { row throws(EventError) in

@@ -27,6 +27,12 @@ enum ClusterChange {
                 session.answer(
                     ClusterRendering.document(trialOf: action, what, command, isNew: isNew)
                 )
+                for node in status.nodes
+                where node.id == command.leavingNode && node.health == .unreachable {
+                    StandardStreams.warn(
+                        "node \(node.id) cannot be reached, so any raw events that only it has would be lost"
+                    )
+                }
                 return
             }
             let wait = limit.map {
@@ -44,6 +50,7 @@ enum ClusterChange {
                         try await session.client.administer(command)
                     }
                 session.answer(ClusterRendering.document(response, action, what, command))
+                response.warnings.forEach(StandardStreams.warn)
                 if case .remove(let id) = command, let nodes = before?.nodes,
                     !nodes.contains(where: { $0.id == id })
                 {
@@ -70,6 +77,15 @@ enum ClusterChange {
                     next: Texts.nextNodeNotFound
                 )
             }
+        }
+    }
+}
+
+extension ClusterAction {
+    fileprivate var leavingNode: UInt64? {
+        switch self {
+        case .remove(let id), .replace(let id, _): id
+        case .add, .promote, .transfer: nil
         }
     }
 }

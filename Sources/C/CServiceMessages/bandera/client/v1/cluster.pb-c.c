@@ -2566,7 +2566,7 @@ const ProtobufCMessageDescriptor bandera__v1__transfer_leadership__descriptor =
   (ProtobufCMessageInit) bandera__v1__transfer_leadership__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__administer_response__field_descriptors[2] =
+static const ProtobufCFieldDescriptor bandera__v1__administer_response__field_descriptors[3] =
 {
   {
     "revision",
@@ -2592,15 +2592,28 @@ static const ProtobufCFieldDescriptor bandera__v1__administer_response__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__AdministerResponse, n_warnings),
+    offsetof(Bandera__V1__AdministerResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__administer_response__field_indices_by_name[] = {
   1,   /* field[1] = leader */
   0,   /* field[0] = revision */
+  2,   /* field[2] = warnings */
 };
 static const ProtobufCIntRange bandera__v1__administer_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor bandera__v1__administer_response__descriptor =
 {
@@ -2610,7 +2623,7 @@ const ProtobufCMessageDescriptor bandera__v1__administer_response__descriptor =
   "Bandera__V1__AdministerResponse",
   "bandera.v1",
   sizeof(Bandera__V1__AdministerResponse),
-  2,
+  3,
   bandera__v1__administer_response__field_descriptors,
   bandera__v1__administer_response__field_indices_by_name,
   1,  bandera__v1__administer_response__number_ranges,

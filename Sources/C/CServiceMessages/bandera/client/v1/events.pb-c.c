@@ -2784,7 +2784,7 @@ const ProtobufCMessageDescriptor bandera__v1__event_selection__descriptor =
   (ProtobufCMessageInit) bandera__v1__event_selection__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__local_events_request__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__local_events_request__field_descriptors[9] =
 {
   {
     "selection",
@@ -2882,10 +2882,23 @@ static const ProtobufCFieldDescriptor bandera__v1__local_events_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "audit_engine",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__LocalEventsRequest, audit_engine),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__local_events_request__field_indices_by_name[] = {
   2,   /* field[2] = after */
   6,   /* field[6] = at_least */
+  8,   /* field[8] = audit_engine */
   4,   /* field[4] = by_company */
   5,   /* field[5] = dimension */
   3,   /* field[3] = limit */
@@ -2896,7 +2909,7 @@ static const unsigned bandera__v1__local_events_request__field_indices_by_name[]
 static const ProtobufCIntRange bandera__v1__local_events_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__local_events_request__descriptor =
 {
@@ -2906,14 +2919,14 @@ const ProtobufCMessageDescriptor bandera__v1__local_events_request__descriptor =
   "Bandera__V1__LocalEventsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__LocalEventsRequest),
-  8,
+  9,
   bandera__v1__local_events_request__field_descriptors,
   bandera__v1__local_events_request__field_indices_by_name,
   1,  bandera__v1__local_events_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__local_events_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__local_events_response__field_descriptors[9] =
+static const ProtobufCFieldDescriptor bandera__v1__local_events_response__field_descriptors[10] =
 {
   {
     "events",
@@ -3023,9 +3036,22 @@ static const ProtobufCFieldDescriptor bandera__v1__local_events_response__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "incidents",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__LocalEventsResponse, n_incidents),
+    offsetof(Bandera__V1__LocalEventsResponse, incidents),
+    &bandera__v1__event_incident__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__local_events_response__field_indices_by_name[] = {
   0,   /* field[0] = events */
+  9,   /* field[9] = incidents */
   2,   /* field[2] = labels */
   4,   /* field[4] = lost */
   3,   /* field[3] = next */
@@ -3038,7 +3064,7 @@ static const unsigned bandera__v1__local_events_response__field_indices_by_name[
 static const ProtobufCIntRange bandera__v1__local_events_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor bandera__v1__local_events_response__descriptor =
 {
@@ -3048,7 +3074,7 @@ const ProtobufCMessageDescriptor bandera__v1__local_events_response__descriptor 
   "Bandera__V1__LocalEventsResponse",
   "bandera.v1",
   sizeof(Bandera__V1__LocalEventsResponse),
-  9,
+  10,
   bandera__v1__local_events_response__field_descriptors,
   bandera__v1__local_events_response__field_indices_by_name,
   1,  bandera__v1__local_events_response__number_ranges,
@@ -3106,7 +3132,7 @@ const ProtobufCMessageDescriptor bandera__v1__handover_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__handover_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__event_parcel__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__event_parcel__field_descriptors[5] =
 {
   {
     "origin",
@@ -3156,17 +3182,30 @@ static const ProtobufCFieldDescriptor bandera__v1__event_parcel__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "witnesses",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EventParcel, witnesses),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__event_parcel__field_indices_by_name[] = {
   3,   /* field[3] = losses */
   0,   /* field[0] = origin */
   2,   /* field[2] = rows */
   1,   /* field[1] = through */
+  4,   /* field[4] = witnesses */
 };
 static const ProtobufCIntRange bandera__v1__event_parcel__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__event_parcel__descriptor =
 {
@@ -3176,7 +3215,7 @@ const ProtobufCMessageDescriptor bandera__v1__event_parcel__descriptor =
   "Bandera__V1__EventParcel",
   "bandera.v1",
   sizeof(Bandera__V1__EventParcel),
-  4,
+  5,
   bandera__v1__event_parcel__field_descriptors,
   bandera__v1__event_parcel__field_indices_by_name,
   1,  bandera__v1__event_parcel__number_ranges,

@@ -636,10 +636,15 @@ struct  Bandera__V1__AdministerResponse
    * The ID of the leader. 0 = unknown.
    */
   uint64_t leader;
+  /*
+   * The side effects, such as raw events that a removed node could not hand over.
+   */
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define BANDERA__V1__ADMINISTER_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__administer_response__descriptor) \
-    , 0, 0 }
+    , 0, 0, 0,NULL }
 
 
 /*

@@ -758,10 +758,14 @@ struct  Bandera__V1__LocalEventsRequest
    * They must lie in the period of the members, and include their flags. Version 0.3 ignores it.
    */
   Bandera__V1__EventSelection *outcomes;
+  /*
+   * Fail unless the engine is seen to have the events that the node has delivered. Version 0.3 ignores it.
+   */
+  protobuf_c_boolean audit_engine;
 };
 #define BANDERA__V1__LOCAL_EVENTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__local_events_request__descriptor) \
-    , NULL, BANDERA__V1__EVENT_READING__EVENT_READING_UNSPECIFIED, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__USAGE_DIMENSION__USAGE_DIMENSION_TOTAL, 0, NULL }
+    , NULL, BANDERA__V1__EVENT_READING__EVENT_READING_UNSPECIFIED, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__USAGE_DIMENSION__USAGE_DIMENSION_TOTAL, 0, NULL, 0 }
 
 
 /*
@@ -811,10 +815,15 @@ struct  Bandera__V1__LocalEventsResponse
    * Whether the node has added up the `outcomes` of the request.
    */
   protobuf_c_boolean tallied;
+  /*
+   * As in `EventGaps`, at any time. The node that asks may not have applied them yet.
+   */
+  size_t n_incidents;
+  Bandera__V1__EventIncident **incidents;
 };
 #define BANDERA__V1__LOCAL_EVENTS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__local_events_response__descriptor) \
-    , 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, 0 }
+    , 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, 0, 0,NULL }
 
 
 /*
@@ -859,10 +868,14 @@ struct  Bandera__V1__EventParcel
    * Tab-separated rows with a stream, and its lost events.
    */
   ProtobufCBinaryData losses;
+  /*
+   * Tab-separated rows that an engine must have: stream, time, origin, number, the user's hash, and company.
+   */
+  ProtobufCBinaryData witnesses;
 };
 #define BANDERA__V1__EVENT_PARCEL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__event_parcel__descriptor) \
-    , 0, 0, {0,NULL}, {0,NULL} }
+    , 0, 0, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 /*
