@@ -204,11 +204,11 @@ def test_an_entry_that_stops_all_nodes_is_named_and_set_aside(cluster):
     named = re.search(r"cannot record revision (\d+) \((.*?)\)", (survivor.folder / "log").read_text())
     assert f"{schedule}, organization acme" in named[2]
 
-    page = "Operations/StoppingEntry.md"
-    dry_run, recover = (line.replace("4711", named[1]) for line in commands(survivor, page))
+    page, option = "Operations/StoppingEntry.md", f"--set-aside {named[1]}"
+    dry_run, recover = (line.replace("--set-aside 4711", option) for line in commands(survivor, page))
     assert named[2] in cluster.json(dry_run)["set_aside"]
     for wrong in (1, int(named[1]) + 10_000):
-        assert "check the number" in cluster.run(recover.replace(named[1], str(wrong))).stderr
+        assert "check the number" in cluster.run(recover.replace(option, f"--set-aside {wrong}")).stderr
     assert cluster.json(recover)["recovered"]
 
     start(survivor)
