@@ -110,7 +110,8 @@ def methods(contract: Contract, found: list[Method]) -> str:
         "}",
         "",
         "/// A call of the client port with its request.",
-        "package enum MethodCall: Hashable, Sendable {",
+        # Each switch over a direct enum would copy its request.
+        "package indirect enum MethodCall: Hashable, Sendable {",
         *(line for one, (name, request, _) in zip(found, names) for line in (*comment(one.doc), f"case {name}({request})")),
         "",
         "/// Reads the request of a method.",

@@ -15,8 +15,14 @@ extension EvaluateResponse {
         routed: Bool = false,
         isStale: Bool = false
     ) {
-        guard let evaluation = request.evaluation(in: store, now: now, budget: budget) else {
-            return nil
+        var (evaluation, isFractional) = (Evaluation(error: .flagNotFound), false)
+        if let view = store.view(of: request.environment), let flag = view.compiledFlag(request.key)
+        {
+            let meter = WorkMeter(view, for: request.context, budget: budget)
+            guard let found = meter.evaluate(found: flag, now: request.time ?? now) else {
+                return nil
+            }
+            (evaluation, isFractional) = (found, flag.isFractional(found))
         }
         let explanation =
             request.wantsExplanation
@@ -34,22 +40,7 @@ extension EvaluateResponse {
             routed: routed,
             explanation: explanation,
             isStale: isStale,
-            isFractional: store.flag(request.environment, request.key)?.flag.isFractional(
-                evaluation
-            ) == true
-        )
-    }
-}
-
-extension EvaluateRequest {
-    /// The value of its flag; `nil` if that takes more work than `budget`.
-    package func evaluation(in store: FlagStore, now: Timestamp, budget: Int) -> Evaluation? {
-        guard let view = store.view(of: self.environment) else {
-            return Evaluation(error: .flagNotFound)
-        }
-        return WorkMeter(view, for: self.context, budget: budget).evaluate(
-            self.key,
-            now: self.time ?? now
+            isFractional: isFractional
         )
     }
 }

@@ -28,18 +28,19 @@ package enum Base64Address {
     }
 
     package static func encode(_ bytes: [UInt8]) -> String {
-        var text: [UInt8] = []
-        text.reserveCapacity(bytes.count * 4 / 3 + 2)
-        var (held, count) = (UInt32(0), 0)
-        for byte in bytes {
-            held = held << 8 | UInt32(byte)
-            count += 8
-            while count >= 6 {
-                count -= 6
-                text.append(self.alphabet[Int(held >> UInt32(count) & 63)])
+        let alphabet = self.alphabet
+        let text = [UInt8](capacity: bytes.count * 4 / 3 + 2) { text in
+            var (held, count) = (UInt32(0), 0)
+            for byte in bytes {
+                held = held << 8 | UInt32(byte)
+                count += 8
+                while count >= 6 {
+                    count -= 6
+                    text.append(alphabet[Int(held >> UInt32(count) & 63)])
+                }
             }
+            if count > 0 { text.append(alphabet[Int(held << UInt32(6 - count) & 63)]) }
         }
-        if count > 0 { text.append(self.alphabet[Int(held << UInt32(6 - count) & 63)]) }
         return String(decoding: text, as: UTF8.self)
     }
 

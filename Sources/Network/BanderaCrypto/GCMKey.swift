@@ -8,11 +8,27 @@ package struct GCMKey: Sendable {
     package static let nonceBytes = 12
     package static let tagBytes = 16
 
+    /// Looked up once: each look-up takes longer than a short text.
+    nonisolated(unsafe) private static let method = {
+        OpenSSLLibrary.initialize()
+        return EVP_CIPHER_fetch(nil, "AES-256-GCM", nil)
+    }()
+
     private let key: [UInt8]
 
     package init(_ key: [UInt8]) {
         precondition(key.count == Self.keyBytes)
         self.key = key
+    }
+
+    /// A nonce from OpenSSL's generator; Swift's own makes a system call for each number.
+    static func randomNonce() throws(CipherError) -> [UInt8] {
+        OpenSSLLibrary.initialize()
+        var nonce = [UInt8](repeating: 0, count: Self.nonceBytes)
+        guard RAND_bytes(&nonce, CInt(Self.nonceBytes)) == 1 else {
+            throw CipherError("make a nonce")
+        }
+        return nonce
     }
 
     /// Derives `count` bytes from a passphrase with scrypt: N = 32768, r = 8, p = 3, in 32 MiB.
@@ -52,7 +68,7 @@ package struct GCMKey: Sendable {
         var tag = [UInt8](repeating: 0, count: Self.tagBytes)
         var count: CInt = 0
         var end: UInt8 = 0
-        guard EVP_EncryptInit_ex(cipher, EVP_aes_256_gcm(), nil, self.key, nonce) == 1,
+        guard EVP_EncryptInit_ex(cipher, Self.method, nil, self.key, nonce) == 1,
             EVP_EncryptUpdate(cipher, nil, &count, context, CInt(context.count)) == 1,
             EVP_EncryptUpdate(cipher, &sealed, &count, text, CInt(text.count)) == 1,
             EVP_EncryptFinal_ex(cipher, &end, &count) == 1,
@@ -73,7 +89,7 @@ package struct GCMKey: Sendable {
         var text = [UInt8](repeating: 0, count: sealed.count - Self.tagBytes)
         var count: CInt = 0
         var end: UInt8 = 0
-        guard EVP_DecryptInit_ex(cipher, EVP_aes_256_gcm(), nil, self.key, nonce) == 1,
+        guard EVP_DecryptInit_ex(cipher, Self.method, nil, self.key, nonce) == 1,
             EVP_DecryptUpdate(cipher, nil, &count, context, CInt(context.count)) == 1,
             EVP_DecryptUpdate(cipher, &text, &count, sealed, CInt(text.count)) == 1,
             EVP_CIPHER_CTX_ctrl(cipher, EVP_CTRL_AEAD_SET_TAG, CInt(Self.tagBytes), &tag) == 1,

@@ -1,13 +1,21 @@
 extension Sequence<UInt8> {
     /// Lower-case hexadecimal, two digits for each byte.
     package var hexadecimal: String {
-        var text: [UInt8] = []
-        text.reserveCapacity(self.underestimatedCount * 2)
-        for byte in self {
-            text.append(Self.digit(byte >> 4))
-            text.append(Self.digit(byte & 15))
+        let bytes = Array(self)
+        return bytes.span.hexadecimal
+    }
+}
+
+extension Span<UInt8> {
+    /// Lower-case hexadecimal, two digits for each byte.
+    package var hexadecimal: String {
+        String(unsafeUninitializedCapacity: 2 * self.count) { text in
+            for index in self.indices {
+                text[2 * index] = Self.digit(self[index] >> 4)
+                text[2 * index + 1] = Self.digit(self[index] & 15)
+            }
+            return 2 * self.count
         }
-        return String(decoding: text, as: UTF8.self)
     }
 
     private static func digit(_ value: UInt8) -> UInt8 {

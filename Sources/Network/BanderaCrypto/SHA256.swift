@@ -31,6 +31,6 @@ package enum SHA256 {
     /// The digest of `bytes` as 64 lower-case hexadecimal digits.
     package static func hex(_ bytes: [UInt8]) -> String {
         let digest = self.digest(bytes.span)
-        return digest.indices.map { digest[$0] }.hexadecimal
+        return digest.span.hexadecimal
     }
 }

@@ -1,12 +1,12 @@
 /// Texts that only who has the key can read or make: AES-256-GCM with a random nonce.
 package enum SealedText {
+    private static let label = Array("bandera sealed text\n".utf8)
+
     /// Seals a text for an address: letters, digits, `-` and `_`.
     ///
     /// - Parameter secret: what the key is made from; it needs 128 bits that nobody can guess.
     package static func seal(_ text: [UInt8], with secret: String) throws(CipherError) -> String {
-        var generator = SystemRandomNumberGenerator()
-        let nonce = (0..<GCMKey.nonceBytes).map { _ in UInt8.random(in: 0...255, using: &generator)
-        }
+        let nonce = try GCMKey.randomNonce()
         return Base64Address.encode(nonce + (try self.key(secret).seal(text, nonce: nonce)))
     }
 
@@ -18,7 +18,8 @@ package enum SealedText {
     }
 
     private static func key(_ secret: String) -> GCMKey {
-        let digest = SHA256.digest(Array("bandera sealed text\n\(secret)".utf8).span)
+        let text = self.label + secret.utf8
+        let digest = SHA256.digest(text.span)
         return GCMKey(digest.indices.map { digest[$0] })
     }
 }

@@ -26,7 +26,7 @@ package struct TokenSecret: Equatable, Sendable {
 
     /// Whether a text is such a secret, whole and unchanged.
     package static func isSecret(_ text: String) -> Bool {
-        text.hasPrefix("bandera_") && text.utf8.count > self.letters
+        text.utf8.count > self.letters && text.hasPrefix("bandera_")
             && text.hasSuffix(self.checksum(of: String(text.dropLast(self.checksumLetters))))
     }
 

@@ -154,7 +154,10 @@ package struct DocumentReader {
         let number: Number?
         switch value {
         case .null: return nil
-        case .number(let double): number = Number(exactly: double)
+        case .number(let double):
+            // The generic conversion from a float takes microseconds.
+            number =
+                Int64(exactly: double).flatMap { Number(exactly: $0) } ?? Number(exactly: double)
         case .string(let text): number = Number(text)
         case .bool, .array, .object: throw self.wrong(name, "a whole number", value)
         }

@@ -243,7 +243,9 @@ public struct JSONReader {
         try self.enter(depth)
         if self.skip("}") { return }
         // Growing to a record's size takes five allocations. A member has about 20 bytes.
-        if depth == 1 { fields.reserveCapacity(min(self.bytes.count / 20, 32)) }
+        if depth == 1 || depth == 2 && self.source == .context {
+            fields.reserveCapacity(min(self.bytes.count / 20, 32))
+        }
         while true {
             guard self.next == UInt8(ascii: "\"") else { throw self.failure(.expectedMemberName) }
             let name = try self.string()

@@ -52,18 +52,15 @@ public struct JSONWriter: Sendable {
 
     /// Writes the name of an object's next member.
     public mutating func name(_ name: String) {
-        self.separate()
-        self.quote(name)
-        self.endName()
+        name.withBytes { self.quote($0, ending: "\":") }
+        self.needsComma = false
     }
 
     /// Writes a name that needs no escapes.
     package mutating func plainName(_ name: StaticString) {
-        self.separate()
-        self.bytes.append(UInt8(ascii: "\""))
-        self.append(name)
-        self.bytes.append(UInt8(ascii: "\""))
-        self.endName()
+        let text = unsafe UnsafeBufferPointer(start: name.utf8Start, count: name.utf8CodeUnitCount)
+        self.quote(plain: unsafe text.span, ending: "\":")
+        self.needsComma = false
     }
 
     /// Writes JSON that a value follows; as an element it is set apart from the one before.
@@ -73,15 +70,10 @@ public struct JSONWriter: Sendable {
         self.needsComma = false
     }
 
-    private mutating func endName() {
-        self.bytes.append(UInt8(ascii: ":"))
-        self.needsComma = false
-    }
-
     /// Writes a string.
     public mutating func string(_ text: String) {
-        self.separate()
-        self.quote(text)
+        text.withBytes { self.quote($0, ending: "\"") }
+        self.needsComma = true
     }
 
     /// Writes `true` or `false`.
@@ -97,7 +89,9 @@ public struct JSONWriter: Sendable {
     }
 
     /// Writes an integer.
-    public mutating func integer(_ value: some BinaryInteger) {
+    @_specialize(where Number == UInt64) @_specialize(where Number == UInt32)
+    @_specialize(where Number == Int)
+    public mutating func integer<Number: BinaryInteger>(_ value: Number) {
         self.separate()
         if let small = UInt32(exactly: value) {
             self.append(digitsOf: small)
@@ -157,19 +151,23 @@ public struct JSONWriter: Sendable {
         self.needsComma = true
     }
 
-    private mutating func quote(_ text: String) { text.withBytes { self.quote($0) } }
-
-    private mutating func quote(_ span: Span<UInt8>) {
-        self.bytes.append(UInt8(ascii: "\""))
-        if unsafe Self.isPlain(span.bytes) {
-            self.append(span)
-        } else {
-            for index in 0..<span.count {
-                let byte = span[index]
-                if Self.mustEscape(byte) { self.escape(byte) } else { self.bytes.append(byte) }
-            }
+    /// Writes the comma that is due, a quotation mark, the text with its escapes, and `ending`.
+    @inline(always) private mutating func quote(_ span: Span<UInt8>, ending: StaticString) {
+        if unsafe Self.isPlain(span.bytes) { return self.quote(plain: span, ending: ending) }
+        self.append(self.needsComma ? ",\"" : "\"")
+        for index in 0..<span.count {
+            let byte = span[index]
+            if Self.mustEscape(byte) { self.escape(byte) } else { self.bytes.append(byte) }
         }
-        self.bytes.append(UInt8(ascii: "\""))
+        self.append(ending)
+    }
+
+    @inline(always) private mutating func quote(plain span: Span<UInt8>, ending: StaticString) {
+        if self.needsComma {
+            self.bytes.append(",\"", span, ending)
+        } else {
+            self.bytes.append("\"", span, ending)
+        }
     }
 
     private mutating func append(_ span: Span<UInt8>) {

@@ -20,30 +20,39 @@ package struct WebAddress: Hashable, Sendable {
 
     /// Reads the target of a request; `nil` if it is not one that a server can be asked for.
     package init?(_ target: String) {
-        let bytes = target.utf8
-        guard bytes.first == UInt8(ascii: "/"), bytes.count <= WebAddress.bytesMax else {
+        guard let (path, end) = target.withBytes({ Self.path(in: $0) }),
+            let query = end == target.utf8.count
+                ? [] : Self.parameters(Substring(target.utf8.dropFirst(end + 1)))
+        else { return nil }
+        self.init(path: path, query: query)
+    }
+
+    /// The parts of a target's path, and where it ends.
+    private static func path(in bytes: Span<UInt8>) -> ([String], end: Int)? {
+        guard (1...Self.bytesMax).contains(bytes.count), bytes[0] == UInt8(ascii: "/") else {
             return nil
         }
-        let mark = bytes.firstIndex(of: UInt8(ascii: "?"))
         var path: [String] = []
         path.reserveCapacity(8)
-        var start = bytes.index(after: bytes.startIndex)
-        let end = mark ?? bytes.endIndex
-        while true {
-            let next = bytes[start..<end].firstIndex(of: UInt8(ascii: "/")) ?? end
-            guard let part = Self.decode(target[start..<next], plusIsSpace: false) else {
-                return nil
+        var (start, isPlain) = (1, true)
+        for index in 1...bytes.count {
+            let isLast = index == bytes.count || bytes[index] == UInt8(ascii: "?")
+            guard isLast || bytes[index] == UInt8(ascii: "/") else {
+                if bytes[index] == UInt8(ascii: "%") { isPlain = false }
+                continue
             }
-            path.append(part)
-            guard next < end else { break }
-            start = bytes.index(after: next)
+            let text = unsafe bytes.extracting(start..<index).withUnsafeBufferPointer {
+                unsafe String(decoding: $0, as: UTF8.self)
+            }
+            guard let part = isPlain ? text : Self.decode(text[...], plusIsSpace: false) else {
+                break
+            }
+            // `/flags/` is meant as `/flags`.
+            if !isLast || !part.isEmpty { path.append(part) }
+            if isLast { return (path, index) }
+            (start, isPlain) = (index + 1, true)
         }
-        // `/flags/` is meant as `/flags`.
-        if path.last == "" { path.removeLast() }
-        guard let query = Self.parameters(mark.map { Substring(bytes[$0...].dropFirst()) } ?? "")
-        else { return nil }
-        self.path = path
-        self.query = query
+        return nil
     }
 
     /// Reads a query, or the body of a form; `nil` if it is not encoded correctly.

@@ -34,6 +34,9 @@ extension EvaluationContext: Documented {
             .attributesInContext,
             max: FlagsLimits.contextAttributesMax
         )
-        self.init(targetingKey: "", attributes: fields.filter { $0.value != .null })
+        let isGiven = { (field: Value.Field) in if case .null = field.value { false } else { true }
+        }
+        let given = fields.allSatisfy(isGiven) ? fields : fields.filter(isGiven)
+        self.init(targetingKey: "", attributes: given)
     }
 }

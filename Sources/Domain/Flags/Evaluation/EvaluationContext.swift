@@ -63,7 +63,7 @@ public struct EvaluationContext: Hashable, Sendable {
     public func attribute(_ name: String) -> Value? { self.sorted.value(named: name) }
 
     private mutating func takeFields() {
-        guard self.sorted.contains(where: { self.field(named: $0.name) != nil }) else { return }
+        guard self.sorted.contains(where: { Field($0.name) != nil }) else { return }
         let all = self.sorted
         self.sorted = []
         for attribute in all where !self.setField(attribute.name, attribute.value) {
@@ -139,34 +139,49 @@ extension EvaluationContext {
 
     /// The text of a field; `nil` when `name` is none.
     private func field(named name: String) -> String? {
-        switch name {
-        case Flag.targetingKeyName where name.isSame(as: Flag.targetingKeyName): self.targetingKey
-        case "company": self.company
-        case "plan": self.plan
-        case "role": self.role
-        case "region": self.region
-        default: nil
+        switch Field(name) {
+        case .targetingKey: self.targetingKey
+        case .company: self.company
+        case .plan: self.plan
+        case .role: self.role
+        case .region: self.region
+        case nil: nil
         }
     }
 
     /// Sets a field to a text, or to the text of a number or Boolean; whether `name` is a field's and
     /// `value` can be one.
     private mutating func setField(_ name: String, _ value: Value) -> Bool {
+        guard let field = Field(name) else { return false }
         let text: String
         switch value {
         case .null: text = ""
         case .string, .bool, .number: text = value.scalarText ?? ""
         case .array, .object: return false
         }
-        switch name {
-        case Flag.targetingKeyName where name.isSame(as: Flag.targetingKeyName):
-            self.targetingKey = text
-        case "company": self.company = text
-        case "plan": self.plan = text
-        case "role": self.role = text
-        case "region": self.region = text
-        default: return false
+        switch field {
+        case .targetingKey: self.targetingKey = text
+        case .company: self.company = text
+        case .plan: self.plan = text
+        case .role: self.role = text
+        case .region: self.region = text
         }
         return true
+    }
+}
+
+/// The attributes that a context has properties for.
+private enum Field {
+    case targetingKey, company, plan, role, region
+
+    init?(_ name: String) {
+        switch name.utf8.count {
+        case 4 where name.isSame(as: "plan"): self = .plan
+        case 4 where name.isSame(as: "role"): self = .role
+        case 6 where name.isSame(as: "region"): self = .region
+        case 7 where name.isSame(as: "company"): self = .company
+        case 12 where name.isSame(as: Flag.targetingKeyName): self = .targetingKey
+        default: return nil
+        }
     }
 }

@@ -2,29 +2,39 @@
 ///
 /// It estimates the worst case of each flag and segment before the evaluator gets it, so the budget is never
 /// exceeded, and evaluations without a meter pay nothing for it.
-package final class WorkMeter<Scope: EvaluationScope>: EvaluationScope {
+package final class WorkMeter: EvaluationScope {
     /// The estimated work so far; above the budget once something was withheld.
     package private(set) var work = 0
-    private let scope: Scope
+    /// Not generic, so that the evaluator is specialized for the meter.
+    private let scope: any EvaluationScope
     private let context: EvaluationContext
     private let budget: Int
 
-    package init(_ scope: Scope, for context: EvaluationContext, budget: Int) {
+    package init(_ scope: any EvaluationScope, for context: EvaluationContext, budget: Int) {
         (self.scope, self.context, self.budget) = (scope, context, budget)
     }
 
     /// The value of a flag; `nil` if the budget is used up.
     package func evaluate(_ key: FlagKey, now: Timestamp) -> Evaluation? {
-        let evaluation = self.compiledFlag(key)?.evaluate(self.context, now: now, in: self)
+        self.evaluate(found: self.scope.compiledFlag(key), now: now)
+    }
+
+    /// The same for the result of a lookup in the scope.
+    package func evaluate(found flag: CompiledFlag?, now: Timestamp) -> Evaluation? {
+        let evaluation = self.admit(flag)?.evaluate(self.context, now: now, in: self)
         return self.work > self.budget ? nil : evaluation ?? Evaluation(error: .flagNotFound)
     }
 
     package func compiledFlag(_ key: FlagKey) -> CompiledFlag? {
-        self.admit(self.scope.compiledFlag(key)) { $0.work(for: self.context) }
+        self.admit(self.scope.compiledFlag(key))
     }
 
     package func compiledSegment(_ key: String) -> CompiledSegment? {
         self.admit(self.scope.compiledSegment(key)) { $0.work(for: self.context) }
+    }
+
+    private func admit(_ flag: CompiledFlag?) -> CompiledFlag? {
+        self.admit(flag) { $0.work(for: self.context) }
     }
 
     private func admit<Part>(_ part: Part?, _ work: (Part) -> Int) -> Part? {

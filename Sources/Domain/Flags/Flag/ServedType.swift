@@ -102,3 +102,10 @@ extension Value {
         return values(of: spellings).contains { Value.isFloat($0.description) }
     }
 }
+
+extension CompiledFlag {
+    /// The same as the flag's, which another module could only ask a copy of.
+    package func isFractional(_ evaluation: Evaluation) -> Bool {
+        self.flag.isFractional(evaluation)
+    }
+}

@@ -117,7 +117,7 @@ extension ClientMethod {
 }
 
 /// A call of the client port with its request.
-package enum MethodCall: Hashable, Sendable {
+package indirect enum MethodCall: Hashable, Sendable {
     /// List the organizations, starting with those that need attention most.
     ///
     /// For operators.

@@ -43,24 +43,28 @@ package struct Ticket: Hashable, Sendable {
     /// Seals the ticket; `nil` for a caller without a token of the organization.
     package func sealed(for caller: Caller, in store: FlagStore) -> SealedTicket? {
         let organization = caller.authority.organization
-        let document = Array(self.document.json.utf8)
-        guard let id = caller.token, let token = store.token(id, of: organization),
-            let sealed = try? SealedText.seal(document, with: token.sha256)
-        else { return nil }
+        guard let id = caller.token, let token = store.token(id, of: organization) else {
+            return nil
+        }
+        var json = JSONWriter(reservingBytes: 256)
+        self.write(to: &json)
+        guard let sealed = try? SealedText.seal(json.bytes, with: token.sha256) else { return nil }
+        json.verbatim(id)
+        json.verbatim("~" + token.revision.description)
         return SealedTicket(
-            text: "\(organization)~\(id)~\(sealed)",
-            contents: document + Array("\(id)~\(token.revision)".utf8)
+            text: [organization, id, sealed].joined(separator: "~"),
+            contents: json.bytes
         )
     }
 
-    private var document: Value {
-        .document([
-            "purpose": .string(self.purpose.rawValue),
-            "environment": .string(self.environment.description),
-            "context": self.context?.document ?? .null,
-            "signature": .text(self.signature),
-            "expires_at": .moment(self.expiresAt),
-        ])
+    private func write(to json: inout JSONWriter) {
+        json.beginObject()
+        if let context = self.context { json.member("context", context.document) }
+        json.member("environment", self.environment.description)
+        if let end = self.expiresAt { json.member("expires_at", Value.moment(end)) }
+        json.member("purpose", self.purpose.rawValue)
+        if !self.signature.isEmpty { json.member("signature", self.signature) }
+        json.endObject()
     }
 
     private init(document: Value) throws(FlagsError) {

@@ -47,16 +47,17 @@ extension EvaluateAllRequest: ServedRequest {
         let meter = WorkMeter(view, for: self.context, budget: budget)
         let isClient = caller.authority.role == .clientSDK
         var values: [WatchEvent.Values.FlagValue] = []
+        values.reserveCapacity(view.unarchivedCount)
         for stored in view.flags(after: nil, includeArchived: false) {
-            let flag = stored.flag
+            let compiled = stored.compiled
             // An application on a user's device does not learn that there are such flags.
-            if isClient, flag.isHiddenFromClients { continue }
-            guard let evaluation = meter.evaluate(flag.key, now: now) else { return nil }
+            if isClient, compiled.flag.isHiddenFromClients { continue }
+            guard let evaluation = meter.evaluate(found: compiled, now: now) else { return nil }
             values.append(
                 WatchEvent.Values.FlagValue(
-                    flag: flag.key,
+                    flag: compiled.flag.key,
                     evaluation: evaluation,
-                    isFractional: flag.isFractional(evaluation)
+                    isFractional: compiled.isFractional(evaluation)
                 )
             )
         }

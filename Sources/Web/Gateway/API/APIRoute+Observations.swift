@@ -36,7 +36,7 @@ extension APIRouter {
         let path = address.path.dropFirst(self.root.count)
         let isBatch =
             role == .serverSDK
-            && [APIRoute.reportObservations, .report].contains { $0.match(path) != nil }
+            && [APIRoute.reportObservations, .report].contains { $0.match(Array(path)) != nil }
         return isBatch ? GatewayLimits.batchBytesMax : GatewayLimits.contextBytesMax
     }
 }

@@ -20,6 +20,8 @@ struct APIRoute: Sendable {
         case name(String)
         /// An organization and its environment: two parts that are one parameter.
         case pair(String)
+
+        var partCount: Int { if case .pair = self { 2 } else { 1 } }
     }
 
     /// What a request's body is.
@@ -87,21 +89,27 @@ struct APIRoute: Sendable {
     }
 
     /// What the variables of the path are in an address; `nil` if that is another path.
-    func match(_ parts: ArraySlice<String>) -> [Value.Field]? {
-        var rest = parts
-        var found: [Value.Field] = []
+    func match(_ parts: [String]) -> [Value.Field]? {
+        var index = 0
         for segment in self.path {
-            guard let first = rest.popFirst() else { return nil }
-            switch segment {
-            case .word(let word): guard first == word else { return nil }
-            case .name(let name): found.append(Value.Field(name: name, value: .string(first)))
+            guard index < parts.count else { return nil }
+            if case .word(let word) = segment, !word.isSame(as: parts[index]) { return nil }
+            index += segment.partCount
+        }
+        guard exchange(&index, with: 0) == parts.count else { return nil }
+        return self.path.compactMap { segment in
+            defer { index += segment.partCount }
+            return switch segment {
+            case .word: nil
+            case .name(let name): Value.Field(name: name, value: .string(parts[index]))
             case .pair(let name):
-                guard let second = rest.popFirst() else { return nil }
-                found.append(Value.Field(name: name, value: .string("\(first)/\(second)")))
+                Value.Field(name: name, value: .string("\(parts[index])/\(parts[index + 1])"))
             }
         }
-        return rest.isEmpty ? found : nil
     }
+
+    /// The number of parts in the paths that it matches.
+    var partCount: Int { self.path.reduce(0) { $0 + $1.partCount } }
 }
 
 extension JSONReader.Bounds {

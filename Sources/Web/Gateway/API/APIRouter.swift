@@ -8,9 +8,12 @@ package enum APIRouter {
     /// Where all addresses of the API begin.
     package static let root = ["api", "v1"]
 
-    private static let routes =
-        APIRoute.declared + APIRoute.written + APIRoute.ofChangeSets + APIRoute.ofFiles
-        + APIRoute.ofRevisions
+    /// By the number of parts in their paths.
+    private static let routes = Dictionary(
+        grouping: APIRoute.declared + APIRoute.written + APIRoute.ofChangeSets + APIRoute.ofFiles
+            + APIRoute.ofRevisions,
+        by: \.partCount
+    )
 
     /// What is called, and how it is answered.
     package struct Found {
@@ -131,8 +134,11 @@ package enum APIRouter {
     private static func routes(
         at address: WebAddress
     ) -> [(route: APIRoute, variables: [Value.Field])] {
-        let path = address.path.dropFirst(self.root.count)
-        return self.routes.compactMap { route in route.match(path).map { (route, $0) } }
+        let path = Array(address.path.dropFirst(self.root.count))
+        let routes = self.routes[path.count] ?? []
+        return routes.indices.compactMap { index in
+            routes[index].match(path).map { (routes[index], $0) }
+        }
     }
 
     private static func route(

@@ -35,7 +35,7 @@ struct DocumentPacker<Request: JSONRequest>: AnswerPacker {
             (packed.type, packed.next) = (
                 export.mediaType, part.next.isEmpty ? nil : ("after", part.next)
             )
-            if part.gaps != EventGaps.none { packed.gaps = part.gaps.json.filter(\.isASCII) }
+            packed.gaps = part.gaps.header ?? ""
             return packed
         }
         guard let list, let lists = answer as? any ListedAnswer else {

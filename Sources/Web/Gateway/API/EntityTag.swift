@@ -11,7 +11,8 @@ enum EntityTag {
         if contents.starts(with: self.revision) {
             contents = contents.dropFirst(self.revision.count).drop { 0x30...0x39 ~= $0 }
         }
-        return String(SHA256.hex(Array(contents)).prefix(32))
+        let digest = SHA256.digest(contents.span)
+        return digest.span.extracting(first: 16).hexadecimal
     }
 
     private static let revision = Array("{\"revision\":".utf8)

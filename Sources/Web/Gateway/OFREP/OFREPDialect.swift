@@ -4,6 +4,11 @@ package import Service
 
 /// How OFREP tells what came of a call.
 package struct OFREPDialect: WebDialect {
+    private static let caching: WebResponse.Field = ("cache-control", "private, no-cache")
+    private static let headers: [WebResponse.Field] = [
+        Self.caching, ("content-type", "application/json"),
+    ]
+
     /// The flag that the address names; `nil` for all.
     private let key: String?
 
@@ -13,12 +18,14 @@ package struct OFREPDialect: WebDialect {
     }
 
     package func response(to answer: PackedAnswer, of request: WebRequest) -> WebResponse {
-        var headers: [WebResponse.Field] = [("cache-control", "private, no-cache")]
+        var headers = Self.headers
         if !answer.tag.isEmpty {
-            headers.append(("etag", "\"\(answer.tag)\""))
-            if request.hasTag(answer.tag) { return WebResponse(status: 304, headers: headers) }
+            let tag = ("etag", "\"\(answer.tag)\"")
+            if request.hasTag(answer.tag) {
+                return WebResponse(status: 304, headers: [Self.caching, tag])
+            }
+            headers.append(tag)
         }
-        headers.append(("content-type", "application/json"))
         return WebResponse(
             status: Status(code: answer.code).httpStatus,
             headers: headers,

@@ -27,11 +27,12 @@ package struct OFREPDoor: WebDoor {
         call.countsEvaluation = true
         self.host.dispatch(call, method: "ofrep/v1") { caller throws(Status) in
             let asked = try OFREPRouter.read(call.request, by: caller.authority)
-            let environment = self.host.store.environment(asked.environment)
             // Otherwise it would look as if there were no flag.
-            guard environment != nil || !caller.authority.permits(.evaluate, in: asked.environment)
+            guard
+                self.host.store.hasEnvironment(asked.environment)
+                    || !caller.authority.permits(.evaluate, in: asked.environment)
             else { throw self.host.refusal(ofUnknown: asked.environment) }
-            call.allowPages(of: environment)
+            call.allowPages(of: self.host.store.environment(asked.environment))
             call.packer = asked.packer(prefix: call.request.prefix) { context in
                 let ticket = Ticket(
                     .events,

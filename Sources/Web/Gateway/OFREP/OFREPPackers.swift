@@ -11,7 +11,7 @@ struct SinglePacker: AnswerPacker {
         guard let response = message as? EvaluateResponse else {
             preconditionFailure("an evaluation was answered with \(type(of: message))")
         }
-        var json = JSONWriter()
+        var json = JSONWriter(reservingBytes: 192)
         json.write(
             response.evaluation,
             of: self.key,
@@ -39,9 +39,11 @@ struct BulkPacker: AnswerPacker {
         guard let response = message as? EvaluateAllResponse else {
             preconditionFailure("evaluations were answered with \(type(of: message))")
         }
-        var json = JSONWriter(reservingBytes: response.values.count * 96)
+        var json = JSONWriter(reservingBytes: response.values.count * 96 + 512)
         json.beginObject()
-        json.members("flags", response.values) { one, json in
+        json.plainName("flags")
+        json.beginArray()
+        for one in response.values {
             json.write(
                 one.evaluation,
                 of: one.flag.rawValue,
@@ -49,6 +51,7 @@ struct BulkPacker: AnswerPacker {
                 origin: nil
             )
         }
+        json.endArray()
         // After a 304 a client keeps its stream, so the tag also covers whom that stream is for.
         var tag = EntityTag.text(of: json.bytes + (self.ticket?.contents ?? []))
         // It keeps its metadata, too.
@@ -69,11 +72,11 @@ struct BulkPacker: AnswerPacker {
 extension JSONWriter {
     /// Writes where a client is told of changes: at the address that it has for the protocol.
     fileprivate mutating func eventStream(_ path: String) {
-        self.name("eventStreams")
+        self.plainName("eventStreams")
         self.beginArray()
         self.beginObject()
         self.member("type", "sse")
-        self.name("endpoint")
+        self.plainName("endpoint")
         self.beginObject()
         self.member("requestUri", path)
         self.endObject()
@@ -84,7 +87,7 @@ extension JSONWriter {
 
     /// Writes which state an answer comes from.
     fileprivate mutating func metadata(_ revision: Revision, isStale: Bool) {
-        self.name("metadata")
+        self.plainName("metadata")
         self.beginObject()
         self.member("revision", revision.rawValue)
         if isStale { self.member("stale", true) }
@@ -106,7 +109,7 @@ extension JSONWriter {
             self.member("errorDetails", code.details(of: key))
         } else {
             if let value = evaluation.value {
-                self.name("value")
+                self.plainName("value")
                 self.value(value, isFractional: isFractional)
             }
             self.member("reason", evaluation.reason.inOFREP)

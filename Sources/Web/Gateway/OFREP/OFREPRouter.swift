@@ -11,6 +11,8 @@ package enum OFREPRouter {
     /// Names the environment for tokens that are good for several.
     private static let environmentHeader = "bandera-environment"
 
+    private static let flags = root + ["evaluate", "flags"]
+
     /// Where clients are told of changes.
     package static let events = root + ["events"]
 
@@ -22,7 +24,7 @@ package enum OFREPRouter {
     /// The ticket in the address of an event stream; `nil` for another address.
     package static func ticket(in request: WebRequest) -> String? {
         let path = request.address.path
-        guard path.starts(with: self.events), path.count == self.events.count + 1 else {
+        guard path.count == self.events.count + 1, path.starts(with: self.events) else {
             return nil
         }
         return path.last
@@ -35,8 +37,8 @@ package enum OFREPRouter {
         _ request: WebRequest,
         by authority: Authority
     ) throws(Status) -> OFREPRequest {
-        let path = request.address.path.dropFirst(self.root.count)
-        guard path.starts(with: ["evaluate", "flags"]), path.count <= 3 else {
+        let path = request.address.path
+        guard path.starts(with: self.flags), path.count <= self.flags.count + 1 else {
             throw Status(code: .notFound, message: "there is no such address in OFREP 0.3")
         }
         guard request.verb == "POST" else {
@@ -46,7 +48,7 @@ package enum OFREPRouter {
             environment: try self.environment(of: request, authority),
             context: try self.context(in: request.body),
             signature: request.header("bandera-context-signature") ?? "",
-            key: path.count == 3 ? path.last : nil
+            key: path.count > self.flags.count ? path.last : nil
         )
     }
 

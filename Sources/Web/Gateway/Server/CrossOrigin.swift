@@ -5,13 +5,13 @@ enum CrossOrigin {
     /// The headers of a response, which allow the page's origin if the environment lists it.
     static func headers(
         of request: WebRequest,
-        for environment: Environment?
+        for environment: @autoclosure () -> Environment?
     ) -> [WebResponse.Field] {
-        guard let origin = request.header("origin"), let environment,
+        guard let origin = request.header("origin"), let environment = environment(),
             environment.origins.contains(where: { WebOrigin.matches($0, origin) })
         else {
             // A cache must not give a page what it keeps for a program.
-            return [("vary", "origin")]
+            return self.unshared
         }
         return self.allow(origin) + [self.exposed]
     }
@@ -50,6 +50,7 @@ enum CrossOrigin {
         headers.contains { $0.name == self.allowed }
     }
 
+    private static let unshared: [WebResponse.Field] = [("vary", "origin")]
     private static let allowed = "access-control-allow-origin"
     private static let exposed: WebResponse.Field = (
         "access-control-expose-headers",
@@ -63,7 +64,8 @@ enum CrossOrigin {
 
 extension WebCall {
     /// Lets a browser hand the response to a page, if the environment lists its origin.
-    func allowPages(of environment: Environment?) {
-        self.headers += CrossOrigin.headers(of: self.request, for: environment)
+    func allowPages(of environment: @autoclosure () -> Environment?) {
+        let more = CrossOrigin.headers(of: self.request, for: environment())
+        self.headers = self.headers.isEmpty ? more : self.headers + more
     }
 }

@@ -104,7 +104,7 @@ struct EventsPage: PanelPage {
             type: request.mediaType,
             bytes
         )
-        if gaps != .none { response.headers.append(("bandera-gaps", gaps.json.filter(\.isASCII))) }
+        if let text = gaps.header { response.headers.append(("bandera-gaps", text)) }
         return response
     }
 }
