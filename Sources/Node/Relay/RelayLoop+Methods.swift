@@ -95,13 +95,19 @@ extension RelayLoop {
         // The past needs the history.
         if let time = request.time, time < self.now { throw .notOnRelay }
         let feed = try self.feed(of: request.environment, usedBy: caller, for: call)
-        self.evaluate(request, in: feed, for: call, by: caller) { response, _ in
-            let isUnknown = response.evaluation.errorCode == .flagNotFound
-            guard call.countsEvaluation, !isUnknown || caller.authority.role == .serverSDK else {
-                return
-            }
-            feed.usage.count(request, response.evaluation, of: caller, now: self.now)
+        self.evaluate(request, in: feed, for: call, by: caller)
+    }
+
+    func count(
+        _ evaluation: Evaluation,
+        of request: EvaluateRequest,
+        to caller: Caller,
+        isQuick: Bool
+    ) {
+        guard evaluation.errorCode != .flagNotFound || caller.authority.role == .serverSDK else {
+            return
         }
+        self.feeds[request.environment]?.usage.count(request, evaluation, of: caller, now: self.now)
     }
 
     /// The nodes as the upstream told them, and the relays of this region.

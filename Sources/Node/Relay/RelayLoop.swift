@@ -56,7 +56,9 @@ final class RelayLoop: Dispatcher {
     private let certificates: NodeCertificates?
     private(set) var feeds: [EnvironmentID: RelayFeed] = [:]
     /// The served environments and the tokens that clients have shown; the flags are in the feeds.
-    private(set) var store = FlagStore()
+    private(set) var store = FlagStore() { didSet { self.generation += 1 } }
+    /// Rises when connections must authenticate again.
+    private var generation: UInt64 = 0
     /// The tokens of all served environments, by their digests.
     private var sealed: [String: SealedToken] = [:]
     private var shown: Set<String> = []
@@ -203,9 +205,11 @@ final class RelayLoop: Dispatcher {
     }
 
     func caller(of call: any ServiceCall) throws(Status) -> Caller {
+        let known = call.knownCaller
+        if let caller = known?.caller(in: self.generation, now: self.now) { return caller }
         let credentials = call.credentials
         do throws(Status) {
-            return try self.caller(with: credentials)
+            return try self.caller(with: credentials, known)
         } catch {
             guard error.code == .unauthenticated, let sha256 = credentials.sha256 else {
                 throw error
@@ -215,7 +219,7 @@ final class RelayLoop: Dispatcher {
             {
                 self.shown.insert(sha256)
                 self.store.mirror(token)
-                return try self.caller(with: credentials)
+                return try self.caller(with: credentials, known)
             }
             // The token may be valid, and newer than what this relay knows.
             if let lacking = self.feeds.values.first(where: { !$0.isServing }) {
@@ -228,17 +232,21 @@ final class RelayLoop: Dispatcher {
         }
     }
 
-    private func caller(with credentials: Credentials) throws(Status) -> Caller {
+    private func caller(
+        with credentials: Credentials,
+        _ known: KnownCaller?
+    ) throws(Status) -> Caller {
         let caller = try self.profile.access.caller(
             with: credentials,
             in: self.store,
             now: self.now
-        )
+        ) { if !$0.authority.role.isHuman { known?.keep($0, in: self.generation) } }
         guard !caller.authority.role.isHuman else { throw .tokenNotRelayed }
         return caller
     }
 
     func lacksToken(of call: any ServiceCall) -> Bool {
+        guard call.knownCaller?.isCurrent(in: self.generation) != true else { return false }
         let credentials = call.credentials
         guard self.profile.access.lacksToken(of: credentials, in: self.store),
             let sha256 = credentials.sha256

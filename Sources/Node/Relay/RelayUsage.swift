@@ -91,14 +91,8 @@ final class RelayUsage {
         of caller: Caller,
         now: Timestamp
     ) {
-        let served = ServedEvaluation(
-            context: request.context,
-            flag: request.key.rawValue,
-            variation: evaluation.variation ?? "",
-            time: now,
-            count: 1,
-            error: evaluation.errorCode?.rawValue ?? ""
-        )
+        var served = ServedEvaluation(request, error: evaluation.errorCode)
+        (served.variation, served.time) = (evaluation.variation ?? "", now)
         self.add(served, of: caller)
     }
 

@@ -68,12 +68,15 @@ extension EventRow {
         /// The row that is being made.
         package var row = EventRow()
         private var rows: [EventRow] = []
-        private var texts = Array("{}".utf8)
+        fileprivate var texts: [UInt8] = []
         /// The bytes of `texts` that finished rows need.
         private var used = 2
         private var json = JSONWriter()
 
-        package init() {}
+        package init(reservingBytes count: Int = 0) {
+            self.texts.reserveCapacity(count + self.used)
+            self.texts.append(contentsOf: "{}".utf8)
+        }
 
         /// Sets a text that is printable ASCII.
         package mutating func set(_ text: Text, plain: Span<UInt8>) {
@@ -99,19 +102,24 @@ extension EventRow {
 
         /// Keeps the row or drops it, and begins the next.
         package mutating func endRow(isKept: Bool = true) {
-            var row = exchange(&self.row, with: EventRow())
+            let row = self.takeRow()
             guard isKept else { return self.texts.removeLast(self.texts.count - self.used) }
+            self.rows.append(row)
+            self.used = self.texts.count
+        }
+
+        fileprivate mutating func takeRow() -> EventRow {
+            var row = exchange(&self.row, with: EventRow())
             if row.ranges[Text.metadata.rawValue].isEmpty {
                 row.ranges[Text.metadata.rawValue] = 0..<2
             }
             row.total.count = min(row.total.count, RawEvent.countMax)
             row.size = RawEvent.fixedBytes
             for index in row.ranges.indices { row.size += row.ranges[index].count }
-            self.rows.append(row)
-            self.used = self.texts.count
+            return row
         }
 
-        package mutating func add(_ event: RawEvent) {
+        fileprivate mutating func set(_ event: RawEvent) {
             (self.row.time, self.row.total) = (event.time, event.total)
             (self.row.revision, self.row.phase) = (event.revision, event.phase)
             self.set(.name, to: event.name)
@@ -123,7 +131,6 @@ extension EventRow {
             self.set(.role, to: event.role)
             self.set(.region, to: event.region)
             self.setMetadata(event.metadata ?? .null)
-            self.endRow()
         }
 
         package consuming func finish() -> [EventRow] {
@@ -136,16 +143,24 @@ extension EventRow {
             bytes.withUnsafeBufferPointer { self.texts.append(contentsOf: $0) }
             self.row.ranges[text.rawValue] = Int32(start)..<Int32(self.texts.count)
         }
+    }
 
-        fileprivate mutating func reserve(bytes: Int) { self.texts.reserveCapacity(bytes) }
+    /// A row with texts of its own, in one allocation.
+    package init(_ event: RawEvent) {
+        var builder = Builder(reservingBytes: event.size)
+        builder.set(event)
+        self = builder.takeRow()
+        self.texts = builder.texts
     }
 }
 
 extension [EventRow] {
     package init(events: [RawEvent]) {
-        var builder = EventRow.Builder()
-        builder.reserve(bytes: events.reduce(0) { $0 + $1.size })
-        for event in events { builder.add(event) }
+        var builder = EventRow.Builder(reservingBytes: events.reduce(0) { $0 + $1.size })
+        for event in events {
+            builder.set(event)
+            builder.endRow()
+        }
         self = builder.finish()
     }
 }

@@ -23,6 +23,8 @@ package enum MeasurementLimits {
     /// How much earlier than the node's clock a served evaluation is dated: the outcomes of its
     /// request may carry the request's start, or the time of a slower clock.
     static let servedLeadMilliseconds: Int64 = 2_000
+    /// Served evaluations that are counted together.
+    static let servedBatchMax = 256
     /// Events in one log entry, unless one report has more.
     static let eventsPerEntry = 4_096
     /// Tallies that one log entry writes: 320 KiB.

@@ -116,21 +116,25 @@ package final class FlagReads: Sendable {
 
     /// Notes evaluations that a server has made for an application.
     package func add(
-        _ count: UInt64,
-        of flag: String,
-        error: EvaluationErrorCode?,
+        _ served: [ServedEvaluation],
         in environment: EnvironmentID,
         by caller: Caller,
         now: Timestamp
     ) {
-        let role = caller.authority.role
-        guard !role.isHuman, role != .clientSDK || error != .flagNotFound else { return }
-        let key = Key(
-            flag: flag.bounded,
-            application: (caller.token ?? caller.applicationName).bounded,
-            error: error
-        )
-        self.state.withLock { $0.add(count, to: key, in: environment, now: now) }
+        let application = (caller.token ?? caller.applicationName).bounded
+        var next = 0
+        while next < served.count {
+            let (flag, cause) = (served[next].flag, served[next].error)
+            var count: UInt64 = 0
+            while next < served.count, served[next].flag == flag, served[next].error == cause {
+                count += UInt64(served[next].count)
+                next += 1
+            }
+            let error = cause.isEmpty ? nil : EvaluationErrorCode(rawValue: cause)
+            guard caller.authority.role != .clientSDK || error != .flagNotFound else { continue }
+            let key = Key(flag: flag.bounded, application: application, error: error)
+            self.state.withLock { $0.add(count, to: key, in: environment, now: now) }
+        }
     }
 
     /// The failed evaluations of all environments since the node has started.

@@ -207,6 +207,19 @@ struct EventBatcherTests {
         #expect(self.cluster.usage.evaluations == 4 && self.cluster.uncounted(.overload) == 6)
     }
 
+    @Test(arguments: [1, 3, 20]) mutating func batchesOfAnySizeCountAlike(size: Int) throws {
+        self.cluster.batchers[0] = EventBatcher(EventQueue(capacity: 8), node: 1, isPublic: false)
+        for start in stride(from: 0, to: 20, by: size) {
+            self.cluster.serve(
+                (start..<min(20, start + size)).map {
+                    EvaluationContext(targetingKey: "u\($0 % 10)")
+                }
+            )
+        }
+        self.cluster.settle()
+        #expect(self.cluster.usage.evaluations == 8 && self.cluster.uncounted(.overload) == 12)
+    }
+
     @Test func talliesKeepTheirDifferencesBeyondTheirBits() {
         let now = self.cluster.now
         var tally = EventTally(mark: nil, now: now)

@@ -71,21 +71,23 @@ struct EventCluster {
         at node: Int = 0,
         by caller: Caller = Self.server
     ) {
-        let request = EvaluateRequest(
-            environment: Self.production,
-            key: "menu",
-            context: EvaluationContext(targetingKey: user, company: company)
+        self.serve([EvaluationContext(targetingKey: user, company: company)], at: node, by: caller)
+    }
+
+    func serve(_ contexts: [EvaluationContext], at node: Int = 0, by caller: Caller = Self.server) {
+        var batch = ServedBatch(
+            in: Self.production,
+            to: caller,
+            from: SharedStore(self.store),
+            now: self.now
         )
-        guard
-            let report = EventIntake.read(
-                request,
-                from: caller,
-                SharedStore(self.store),
-                now: self.now
+        batch.evaluations = contexts.map {
+            ServedEvaluation(
+                EvaluateRequest(environment: Self.production, key: "menu", context: $0),
+                error: nil
             )
-        else {
-            return
         }
+        guard let report = EventIntake.read(batch) else { return }
         self.batchers[node + (report.isPublic ? 3 : 0)].queue.add(served: report)
     }
 

@@ -142,6 +142,24 @@ struct AccessPolicyTests {
         }
     }
 
+    @Test func aConnectionKeepsItsCallerUntilTheStateChangesOrTheTokenExpires() throws {
+        var tenant = TokenTenant()
+        let end = Timestamp(milliseconds: Self.now.milliseconds + 1_000)
+        tenant.create("shop", "secret", role: .serverSDK, environment: "production", expires: end)
+        let known = KnownCaller(token: Array("secret".utf8))
+        #expect(known.caller(in: 0, now: Self.now) == nil)
+        let caller = try Self.policy().caller(
+            with: Credentials(tokenHash: known.tokenHash),
+            in: tenant.store,
+            now: Self.now
+        ) {
+            known.keep($0, in: 0)
+        }
+        #expect(known.caller(in: 0, now: Self.now) == caller)
+        #expect(known.caller(in: 1, now: Self.now) == nil)
+        #expect(known.caller(in: 0, now: end) == nil)
+    }
+
     // MARK: Helpers
 
     private static let serverSDK = Authority(

@@ -7,7 +7,6 @@ internal import Raft
 internal import Relaying
 internal import Replica
 internal import Service
-internal import Subscribers
 
 extension ClientLoop {
     func serve(
@@ -17,7 +16,9 @@ extension ClientLoop {
         by caller: Caller,
         watch: (WatchRequest) throws(Status) -> Void
     ) throws(Status) {
-        if !call.isRepeated, let read = caller.read(by: asked, at: self.store.cluster.format) {
+        if caller.authority.role.isHuman, !call.isRepeated,
+            let read = caller.read(by: asked, at: self.store.cluster.format)
+        {
             self.services.usage.read(read)
         }
         if call.idempotencyKey != nil,
@@ -38,20 +39,7 @@ extension ClientLoop {
         case .evaluate(let request)
         where self.isElsewhere(request) && !request.isHidden(from: caller, in: self.store):
             self.route(request, call)
-        case .evaluate(let request):
-            self.evaluate(request, in: self, for: call, by: caller) { response, isQuick in
-                if call.countsEvaluation {
-                    self.services.features.subscribers.reads.add(
-                        1,
-                        of: request.key.rawValue,
-                        error: response.evaluation.errorCode,
-                        in: request.environment,
-                        by: caller,
-                        now: self.now
-                    )
-                    self.count(request, of: call, by: caller, isQuick: isQuick)
-                }
-            }
+        case .evaluate(let request): self.evaluate(request, in: self, for: call, by: caller)
         case .evaluateAll(let request): self.evaluate(request, in: self, for: call, by: caller)
         case .transfer(let piece): try self.transfer(piece, for: call, caller)
         case .administer(let request): self.administer(request.command, for: call)
@@ -71,20 +59,22 @@ extension ClientLoop {
         }
     }
 
-    /// Counts an application's evaluation, which evaluates the flag again.
-    private func count(
-        _ request: EvaluateRequest,
-        of call: any ServiceCall,
-        by caller: Caller,
+    func count(
+        _ evaluation: Evaluation,
+        of request: EvaluateRequest,
+        to caller: Caller,
         isQuick: Bool
     ) {
-        let (usage, store, now) = (self.services.usage, self.shared, self.now)
-        guard !isQuick else { return usage.count(request, from: caller, store, now: now) }
-        let host = self.host(for: call)
-        self.spawn(for: nil) {
-            try await host.compute(.evaluation(of: request.environment.organization)) {
-                usage.count(request, from: caller, store, now: now)
-            }
+        let (served, environment) = (
+            ServedEvaluation(request, error: evaluation.errorCode), request.environment
+        )
+        guard !isQuick else {
+            return self.served.add(served, in: environment, to: caller, from: self.shared)
+        }
+        var batch = ServedBatch(in: environment, to: caller, from: self.shared, now: self.now)
+        batch.evaluations = [served]
+        self.spawn(for: nil) { [batch, usage = self.services.usage, host = NodeHost(self)] in
+            try await host.compute(.evaluation(of: environment.organization)) { usage.count(batch) }
         } then: { _ in
         }
     }
@@ -136,13 +126,15 @@ extension ClientLoop {
     // MARK: Access
 
     func caller(of call: any ServiceCall) throws(Status) -> Caller {
+        let known = call.knownCaller
+        if let caller = known?.caller(in: self.generation, now: self.now) { return caller }
         let shared = self.shared
         do throws(Status) {
             let caller = try self.profile.access.caller(
                 with: call.credentials,
                 in: shared.store,
                 now: self.now
-            )
+            ) { known?.keep($0, in: self.generation) }
             self.usedTokens.add(caller)
             return caller
         } catch {
@@ -157,7 +149,8 @@ extension ClientLoop {
     }
 
     func lacksToken(of call: any ServiceCall) -> Bool {
-        self.profile.access.lacksToken(of: call.credentials, in: self.shared.store)
+        call.knownCaller?.isCurrent(in: self.generation) != true
+            && self.profile.access.lacksToken(of: call.credentials, in: self.shared.store)
     }
 
     func catchUp(for call: any ServiceCall, then proceed: @escaping () -> Void) {

@@ -31,6 +31,9 @@ final class ClientLoop: Dispatcher, ServedState {
     }
     let metrics: ClientMetrics
     var usedTokens = UsedTokens()
+    /// Rises when connections must authenticate again: with each new state, and for each record of used tokens.
+    private(set) var generation: UInt64 = 0
+    let served: ServedEvaluations
     private var tasks: [RepeatedTask] = []
     /// Whether this node is cut off from the cluster or behind it, so that its flags may be old.
     private(set) var isBehind = false
@@ -49,6 +52,7 @@ final class ClientLoop: Dispatcher, ServedState {
         self.eventLoop = eventLoop
         self.syncs = HeldSyncs(on: eventLoop)
         self.services = services
+        self.served = ServedEvaluations(on: eventLoop, services)
         self.staleness = StalenessWatch(hasState: store.applied > .zero, now: eventLoop.now)
         self.metrics = services.metrics.addLoop()
         self.watches = WatchServer(
@@ -106,6 +110,7 @@ final class ClientLoop: Dispatcher, ServedState {
         let jitter = Int64.random(in: 0..<NodeLimits.tokenUseInterval.nanoseconds)
         self.repeats(every: NodeLimits.tokenUseInterval, first: .nanoseconds(jitter)) {
             $0.postTokenUses()
+            $0.generation += 1
         }
         if self.index == 0 {
             self.repeats(every: NodeLimits.certificateInterval) { loop in
@@ -199,6 +204,7 @@ final class ClientLoop: Dispatcher, ServedState {
         guard let delivery = self.port?.collect(), !delivery.isEmpty else { return }
         self.isBehind = delivery.isBehind ?? self.isBehind
         if let publication = delivery.publication {
+            self.generation += 1
             self.watches.adopt(publication, committedAt: delivery.committedAt)
             self.notifySubscribers(of: publication.organizations)
             self.releaseSyncs(after: publication)

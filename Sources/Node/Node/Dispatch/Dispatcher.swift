@@ -2,7 +2,7 @@ package import BanderaClientProtocol
 package import BanderaWire
 package import Doors
 internal import FlagStore
-internal import Flags
+package import Flags
 internal import NIOCore
 package import Service
 
@@ -21,6 +21,15 @@ package protocol Dispatcher: DoorHost {
     func willDispatch(_ call: any ServiceCall)
     /// Counts a call that lacked credentials or permissions, for the audit log.
     func auditDenial(of method: String, by caller: Caller?, in organization: String)
+    /// Counts an evaluation of the current state, for a door whose clients do not report it.
+    ///
+    /// - Parameter isQuick: whether it was cheap enough for the event loop.
+    func count(
+        _ evaluation: Evaluation,
+        of request: EvaluateRequest,
+        to caller: Caller,
+        isQuick: Bool
+    )
 
     /// Chooses how an authorized call is answered.
     func serve(
@@ -106,46 +115,57 @@ extension Dispatcher {
 // MARK: Evaluations
 
 extension Dispatcher {
-    /// Evaluates one flag; `served` sees an evaluation of the current state, and whether it was made on the loop.
+    /// Evaluates one flag.
     package func evaluate(
         _ request: EvaluateRequest,
         in state: some ServedState,
         for call: any ServiceCall,
-        by caller: Caller,
-        served: ((EvaluateResponse, _ isQuick: Bool) -> Void)? = nil
+        by caller: Caller
     ) {
-        func evaluate() {
-            call.isStale = state.isStale && !request.isLinearizable
-            let answer = request.quickAnswer(
-                in: state.shared.store,
-                to: caller,
-                from: self.profile.local,
-                now: self.now,
-                isStale: call.isStale
-            )
-            if let answer {
-                served?(answer, true)
-                return call.answer(answer)
+        guard !state.isReadable(request.freshness) else {
+            return self.evaluateNow(request, in: state, for: call, by: caller)
+        }
+        state.whenReadable(request.freshness, for: call) {
+            self.evaluateNow(request, in: state, for: call, by: caller)
+        }
+    }
+
+    private func evaluateNow(
+        _ request: EvaluateRequest,
+        in state: some ServedState,
+        for call: any ServiceCall,
+        by caller: Caller
+    ) {
+        call.isStale = state.isStale && !request.isLinearizable
+        let answer = request.quickAnswer(
+            in: state.shared.store,
+            to: caller,
+            from: self.profile.local,
+            now: self.now,
+            isStale: call.isStale
+        )
+        if let answer {
+            if call.countsEvaluation {
+                self.count(answer.evaluation, of: request, to: caller, isQuick: true)
             }
-            let context = self.context(of: call, by: caller, in: state)
-            let packer = call.packer
-            self.spawn(for: call) {
-                defer { context.leaveLimit() }
-                let answer = try await request.answer(in: context)
-                return (answer, try await context.encode(answer, with: packer))
-            } then: { result in
-                switch result {
-                case .success(let (answer, packed)):
-                    if !request.readsHistory(of: context.store, for: caller) {
-                        served?(answer, false)
-                    }
-                    call.answer(packed)
-                case .failure(let status): call.fail(status)
+            return call.answer(answer)
+        }
+        let context = self.context(of: call, by: caller, in: state)
+        let packer = call.packer
+        self.spawn(for: call) {
+            defer { context.leaveLimit() }
+            let answer = try await request.answer(in: context)
+            return (answer, try await context.encode(answer, with: packer))
+        } then: { result in
+            switch result {
+            case .success(let (answer, packed)):
+                if call.countsEvaluation, !request.readsHistory(of: context.store, for: caller) {
+                    self.count(answer.evaluation, of: request, to: caller, isQuick: false)
                 }
+                call.answer(packed)
+            case .failure(let status): call.fail(status)
             }
         }
-        guard !state.isReadable(request.freshness) else { return evaluate() }
-        state.whenReadable(request.freshness, for: call) { evaluate() }
     }
 
     /// Evaluates all flags of an environment.

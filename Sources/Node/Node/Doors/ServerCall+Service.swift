@@ -11,9 +11,12 @@ extension ServerCall: ServiceCall {
     package var credentials: Credentials {
         Credentials(
             certificate: self.connection.identity,
-            token: self.connection.settings.sessionToken
+            token: self.connection.settings.sessionToken,
+            tokenHash: self.knownCaller?.tokenHash
         )
     }
+
+    package var knownCaller: KnownCaller? { self.connection.client.caller }
 
     package var certificate: PeerCertificate? { self.connection.certificate }
 
@@ -58,15 +61,9 @@ extension ServerCall: WatchClient {
         )
     }
 
-    package func watchOpened() {
-        let list = self.connection.userState as? WatchList ?? WatchList()
-        list.calls.append(self)
-        self.connection.userState = list
-    }
+    package func watchOpened() { self.connection.client.watches.append(self) }
 
-    package func watchEnded() {
-        (self.connection.userState as? WatchList)?.calls.removeAll { $0 === self }
-    }
+    package func watchEnded() { self.connection.client.watches.removeAll { $0 === self } }
 
     package func prepare() throws(Status) {
         let frameBytesMax = self.connection.settings.frameBytesMax
@@ -86,12 +83,23 @@ extension ServerCall: WatchClient {
     }
 }
 
-/// The watches of one connection, kept in its `userState`.
-private final class WatchList {
-    var calls: [ServerCall] = []
+/// The caller and the watches of one connection, kept in its `userState`.
+private final class ConnectedClient {
+    let caller: KnownCaller
+    var watches: [ServerCall] = []
+
+    init(token: [UInt8]) { self.caller = KnownCaller(token: token) }
 }
 
 extension ServerConnection {
     /// The calls that are open watches.
-    var watches: [ServerCall] { (self.userState as? WatchList)?.calls ?? [] }
+    var watches: [ServerCall] { (self.userState as? ConnectedClient)?.watches ?? [] }
+
+    /// Only for a connection with a call, whose settings have arrived.
+    fileprivate var client: ConnectedClient {
+        if let client = self.userState as? ConnectedClient { return client }
+        let client = ConnectedClient(token: self.settings.sessionToken)
+        self.userState = client
+        return client
+    }
 }

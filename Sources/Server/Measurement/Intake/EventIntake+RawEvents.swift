@@ -66,7 +66,7 @@ extension EventIntake {
         raw.revision = flag?.flag.revision ?? .zero
         if let observation, observation.isExposure { raw.phase = observation.phase.id }
         var rows: [EventRow] = []
-        for row in [EventRow](events: [raw]) { self.add(row, in: flag, to: &rows) }
+        self.add(EventRow(raw), in: flag, to: &rows)
         return rows
     }
 
@@ -78,8 +78,12 @@ extension EventIntake {
         rows.append(row)
         self.report.rowBytes += row.size
         // SDKs report no evaluations of prerequisites.
-        guard let gates = flag?.flag.targeting.prerequisites, !gates.isEmpty,
-            row[.name] == BuiltInEvent.evaluation.rawValue
+        guard let all = flag?.flag.targeting.prerequisites, !all.isEmpty else { return }
+        let gates = all.filter {
+            self.holdouts.contains($0.flag.rawValue)
+                && self.view.compiledFlag($0.flag)?.flag.rollout != .all
+        }
+        guard !gates.isEmpty, row[.name] == BuiltInEvent.evaluation.rawValue
         else { return }
         let context = EvaluationContext(
             targetingKey: row[.user],
@@ -88,16 +92,11 @@ extension EventIntake {
             role: row[.role],
             region: row[.region]
         )
-        var sides: [RawEvent] = []
-        for gate in gates
-        where self.holdouts.contains(gate.flag.rawValue)
-            && self.view.compiledFlag(gate.flag)?.flag.rollout != .all
-        {
+        for gate in gates {
             var side = RawEvent(Self.holdoutEvent, EventTotal(count: 1), at: row.time, of: context)
             side.flag = gate.flag.rawValue
             side.variation = self.view.evaluate(gate.flag, context, now: row.time).variation ?? ""
-            sides.append(side)
+            self.add(EventRow(side), in: nil, to: &rows)
         }
-        for side in [EventRow](events: sides) { self.add(side, in: nil, to: &rows) }
     }
 }

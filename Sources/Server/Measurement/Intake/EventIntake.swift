@@ -60,45 +60,24 @@ package struct EventIntake {
         return intake.report
     }
 
-    /// An evaluation that the node serves to an application; `nil` if the caller cannot see the flag.
-    package static func read(
-        _ request: EvaluateRequest,
-        from caller: Caller,
-        _ store: SharedStore,
-        now: Timestamp
-    ) -> CountedReport? {
-        let event = UnitEvent(exposureTo: request.key.rawValue)
-        return self.read(event, of: request.context, in: request.environment, caller, store, now)
-    }
-
-    /// The same for evaluations that a relay has served.
-    package static func read(
-        _ served: ServedEvaluation,
-        of usage: RelayedUsage,
-        _ store: SharedStore,
-        now: Timestamp
-    ) -> CountedReport? {
-        var event = UnitEvent(exposureTo: served.flag, variant: served.variation)
-        event.time = served.time
-        event.count = .init(max(1, served.count))
-        return self.read(event, of: served.context, in: usage.environment, usage.caller, store, now)
-    }
-
-    private static func read(
-        _ event: UnitEvent,
-        of context: EvaluationContext,
-        in environment: EnvironmentID,
-        _ caller: Caller,
-        _ shared: SharedStore,
-        _ now: Timestamp
-    ) -> CountedReport? {
-        guard let view = shared.store.view(of: environment) else { return nil }
-        var intake = Self(environment, view, caller, shared, now)
-        guard let flag = intake.flag(FlagKey(event.flag)), !flag.flag.isArchived else { return nil }
+    /// The evaluations that a node or a relay has served, of the flags that their caller can see.
+    package static func read(_ batch: ServedBatch) -> CountedReport? {
+        guard let view = batch.shared.store.view(of: batch.environment) else { return nil }
+        var intake = Self(batch.environment, view, batch.caller, batch.shared, batch.now)
         intake.lead = MeasurementLimits.servedLeadMilliseconds
-        let assignment = flag.assign(context, now: now, in: intake.view)
-        let unit = UnitActivity(context: context)
-        intake.add(event, .evaluation, of: unit, to: flag, assignment, by: .served)
+        intake.report.events.reserveCapacity(batch.evaluations.count)
+        let notFound = EvaluationErrorCode.flagNotFound.rawValue
+        for served in batch.evaluations where !served.error.isSame(as: notFound) {
+            guard let flag = intake.flag(FlagKey(served.flag)), !flag.flag.isArchived else {
+                continue
+            }
+            var event = UnitEvent(exposureTo: served.flag, variant: served.variation)
+            event.time = served.time
+            event.count = .init(max(1, served.count))
+            let assignment = flag.assign(served.context, now: batch.now, in: view)
+            let unit = UnitActivity(context: served.context)
+            intake.add(event, .evaluation, of: unit, to: flag, assignment, by: .served)
+        }
         return intake.report
     }
 

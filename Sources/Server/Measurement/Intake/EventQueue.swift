@@ -38,8 +38,9 @@ package final class EventQueue: Sendable {
             self.weight += weight
         }
 
-        func hasRoom(for organization: String, capacity: Int) -> Bool {
-            self.weights[organization, default: 0] < capacity - self.weight
+        /// The weight that an organization may add until it has as much as is free.
+        func room(for organization: String, capacity: Int) -> Int {
+            (capacity - self.weight - self.weights[organization, default: 0] + 1) / 2
         }
 
         mutating func append(_ report: CountedReport) {
@@ -71,7 +72,7 @@ package final class EventQueue: Sendable {
         let isUrgent = report.isUrgent
         let organization = report.environment.organization
         return self.state.withLock { state in
-            guard state.hasRoom(for: organization, capacity: self.capacity) else { return false }
+            guard state.room(for: organization, capacity: self.capacity) > 0 else { return false }
             state.weigh(weight, of: organization)
             state.append(report)
             if isUrgent { state.isUrgent = true }
@@ -79,30 +80,29 @@ package final class EventQueue: Sendable {
         }
     }
 
-    /// Adds a served evaluation; without room, it counts as dropped.
-    package func add(served report: CountedReport) {
-        guard let event = report.events.first else { return }
-        let environment = report.environment
+    /// Adds served evaluations; those without room count as dropped.
+    package func add(served batch: CountedReport) {
+        guard !batch.events.isEmpty else { return }
+        let (environment, isUrgent) = (batch.environment, batch.isUrgent)
         self.state.withLock { state in
-            if report.isUrgent { state.isUrgent = true }
-            let isMerged = state.served[environment]?.merge(event) == true
-            if isMerged, report.uncounted.isEmpty { return }
-            var report = report
-            if isMerged {
-                report.events = []
-            } else if !state.hasRoom(for: environment.organization, capacity: self.capacity) {
-                report.discard()
-            }
+            if isUrgent { state.isUrgent = true }
             var served =
                 state.served.removeValue(forKey: environment)
-                ?? Served(
-                    report: CountedReport(environment: environment, isPublic: report.isPublic)
-                )
-            if !report.events.isEmpty {
-                served.positions[event.tally] = served.report.events.count
-                served.report.events.append(event)
-                state.weigh(1, of: environment.organization)
+                ?? Served(report: CountedReport(environment: environment, isPublic: batch.isPublic))
+            let room = state.room(for: environment.organization, capacity: self.capacity)
+            var (report, added) = (batch, 0)
+            report.events = []
+            for index in batch.events.indices where !served.merge(batch.events[index]) {
+                guard added < room else {
+                    report.events.append(batch.events[index])
+                    continue
+                }
+                served.positions[batch.events[index].tally] = served.report.events.count
+                served.report.events.append(batch.events[index])
+                added += 1
             }
+            if added > 0 { state.weigh(added, of: environment.organization) }
+            if !report.events.isEmpty { report.discard() }
             served.report.uncounted.add(report.uncounted)
             served.report.losses.merge(report.losses, uniquingKeysWith: &+)
             served.report.droppedUsage &+= report.droppedUsage

@@ -1,9 +1,9 @@
-package import BanderaClientProtocol
+internal import BanderaClientProtocol
 package import BanderaWire
 internal import Events
-package import FlagStore
-package import Flags
-package import Service
+internal import FlagStore
+internal import Flags
+internal import Service
 internal import Subscribers
 
 /// Events that applications report, and evaluations that the node counts for them.
@@ -74,39 +74,26 @@ extension UsageCounter {
         }
         defer { context.hasLargeAnswer = false }
         return try await context.compute(for: relayed.environment.organization) {
-            let store = SharedStore(context.store)
-            for served in relayed.evaluations {
-                let error = EvaluationErrorCode(rawValue: served.error)
-                self.reads.add(
-                    UInt64(served.count),
-                    of: served.flag,
-                    error: error,
-                    in: relayed.environment,
-                    by: relayed.caller,
-                    now: context.now
-                )
-                guard error != .flagNotFound else { continue }
-                guard let report = EventIntake.read(served, of: relayed, store, now: context.now)
-                else {
-                    continue
-                }
-                self.queue(for: report).add(served: report)
+            var batch = ServedBatch(
+                in: relayed.environment,
+                to: relayed.caller,
+                from: SharedStore(context.store),
+                now: context.now
+            )
+            let size = MeasurementLimits.servedBatchMax
+            for start in stride(from: 0, to: relayed.evaluations.count, by: size) {
+                batch.evaluations = Array(relayed.evaluations[start...].prefix(size))
+                self.count(batch)
             }
             return UsageReceipt(dropped: 0)
         }
     }
 
-    /// Counts an application's evaluation of one flag.
-    package func count(
-        _ request: EvaluateRequest,
-        from caller: Caller,
-        _ store: SharedStore,
-        now: Timestamp
-    ) {
-        guard !caller.authority.role.isHuman,
-            let report = EventIntake.read(request, from: caller, store, now: now)
-        else { return }
-        self.queue(for: report).add(served: report)
+    /// Counts an application's evaluations, which evaluates their flags again.
+    package func count(_ batch: ServedBatch) {
+        guard !batch.caller.authority.role.isHuman else { return }
+        self.reads.add(batch.evaluations, in: batch.environment, by: batch.caller, now: batch.now)
+        if let report = EventIntake.read(batch) { self.queue(for: report).add(served: report) }
     }
 
     /// Queues a report, and returns its receipt; `completion` receives it after the commit.

@@ -64,15 +64,21 @@ package struct AccessPolicy: Sendable {
     /// - Parameters:
     ///   - store: where tokens and members are looked up.
     ///   - now: the cluster's time, by which tokens expire.
+    ///   - keep: receives a caller that stays the same until `store` changes, or until its `expiresAt`.
     package func caller(
         with credentials: Credentials,
         in store: FlagStore,
-        now: Timestamp
+        now: Timestamp,
+        keep: (Caller) -> Void = { _ in }
     ) throws(Status) -> Caller {
+        func kept(_ caller: Caller) -> Caller {
+            keep(caller)
+            return caller
+        }
         if let certificate = credentials.certificate, certificate.cluster == self.cluster,
             !certificate.isRelay
         {
-            return Caller(certificate)
+            return kept(Caller(certificate))
         }
         if let (text, purpose) = credentials.ticket {
             return try Ticket.open(text, for: purpose, in: store, now: now).caller(
@@ -92,7 +98,7 @@ package struct AccessPolicy: Sendable {
                 message: "this call needs a client certificate or a bearer token"
             )
         }
-        if let caller = self.tokens[sha256] { return caller }
+        if let caller = self.tokens[sha256] { return kept(caller) }
         guard let stored = store.token(sha256: sha256) else {
             if let terminals, let signIn = store.signIn(sha256: SignIn.terminalPrefix + sha256) {
                 guard let caller = terminals(signIn, self, store, now) else {
@@ -105,7 +111,7 @@ package struct AccessPolicy: Sendable {
         guard let authority = store.authority(of: stored, now: now) else {
             throw .refusedToken("was revoked, has expired, or is of a member that has gone")
         }
-        return Caller(stored, authority)
+        return kept(Caller(stored, authority))
     }
 
     /// Whether the caller relies on a bearer token that `store` lacks, which may be newer than it.

@@ -9,6 +9,8 @@ package import BanderaWire
 package protocol ServiceCall: AnyObject {
     /// Who makes the call: one connection may carry the calls of several people.
     var credentials: Credentials { get }
+    /// Keeps the caller with these credentials for the next calls of the connection.
+    var knownCaller: KnownCaller? { get }
     /// The verified client certificate, if the caller showed one.
     var certificate: PeerCertificate? { get }
     /// The most bytes of an answer that the caller takes.
@@ -46,6 +48,7 @@ package protocol ServiceCall: AnyObject {
 }
 
 extension ServiceCall {
+    package var knownCaller: KnownCaller? { nil }
     package var hasStream: Bool { false }
     package var isRepeated: Bool { false }
     package var countsEvaluation: Bool { false }
