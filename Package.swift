@@ -19,6 +19,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         system("CSQLite", "sqlite3", [.apt(["libsqlite3-dev"]), .brew(["sqlite"])]),
         system("CLibYAML", "yaml-0.1", [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
         system("CLibZip", "libzip", [.apt(["libzip-dev"]), .brew(["libzip"])]),
+        system("CNGHTTP2", "libnghttp2", [.apt(["libnghttp2-dev"]), .brew(["libnghttp2"])]),
         system("CExpat", "expat", [.apt(["libexpat1-dev"]), .brew(["expat"])]),
         system("CBanderaZlib", "zlib", [.apt(["zlib1g-dev"]), .brew(["zlib"])]),
         .target(name: "CBanderaMessages", dependencies: ["CBanderaProtobufC"]),
@@ -82,6 +83,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "BanderaTransport",
             "BanderaCrypto BanderaPlatform BanderaTLS BanderaWire NIOCore NIOPosix"
         ),
+        library("HTTP2", "BanderaValues CNGHTTP2 NIOCore", safe: false),
         library("Certificates", "BanderaCrypto BanderaTLS CBanderaOpenSSL", safe: false),
         library("WebClient", "BanderaPlatform CCurl", safe: false),
     ],
@@ -215,7 +217,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             BanderaClientProtocol BanderaCompression BanderaCrypto BanderaPlatform BanderaReleases
             BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire CBanderaZlib Doors FlagStore
-            Flags GRPCProtocol NIOCore NIOHPACK NIOHTTP1 NIOHTTP2 NIOPosix Service
+            Flags GRPCProtocol HTTP2 NIOCore NIOHTTP1 NIOPosix Service
             """
         ),
         library("MCP", "BanderaClientProtocol BanderaWire Doors Flags Gateway NIOCore Service"),
@@ -496,7 +498,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "GatewayTests",
             """
             BanderaClient BanderaClientProtocol BanderaCompression BanderaTransport BanderaValues BanderaWire
-            CBanderaZlib Doors FlagStore Flags Gateway NIOCore NIOEmbedded NIOHTTP1 Node PropertyTestKit
+            CBanderaZlib Doors FlagStore Flags Gateway NIOCore NIOEmbedded Node PropertyTestKit
             RepositoryTestKit Service
             """
         ),
@@ -575,7 +577,6 @@ let package = Package(
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
-        .package(url: "https://github.com/apple/swift-nio-http2", from: "1.46.0"),
         .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
         .package(url: "https://github.com/apple/swift-numerics", from: "1.0.0"),
         .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),
@@ -690,7 +691,6 @@ func dependencies(_ modules: String) -> [Target.Dependency] {
         "swift-log": "Logging",
         "swift-metrics": "Metrics",
         "swift-nio": "NIOCore NIOEmbedded NIOHTTP1 NIOPosix",
-        "swift-nio-http2": "NIOHPACK NIOHTTP2",
         "swift-numerics": "RealModule",
         "swift-service-lifecycle": "ServiceLifecycle UnixSignals",
     ]

@@ -81,6 +81,7 @@ struct ArchitectureTests {
         )
         #expect(importers("CServiceMessages") == ["BanderaClientProtocol", "PeerProtocol"])
         #expect(importers("CLibZip") + importers("CExpat") == ["Workbooks", "Workbooks"])
+        #expect(importers("CNGHTTP2") == ["HTTP2"])
         #expect(importers("CGRPCMessages") == ["GRPCProtocol"])
         #expect(importers("CBanderaProtobufC") == [])
         #expect(importers("CMallocCount") == ["bandera-bench"])

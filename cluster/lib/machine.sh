@@ -17,6 +17,7 @@ missing_packages() {
     has_library expat libexpat1-dev
     has_library jemalloc libjemalloc-dev
     has_library libcurl libcurl4-openssl-dev
+    has_library libnghttp2 libnghttp2-dev
     has_library libpcre2-8 libpcre2-dev
     has_library libpq libpq-dev
     has_library libprotobuf-c libprotobuf-c-dev

@@ -1,17 +1,17 @@
 internal import BanderaPlatform
-internal import NIOCore
+package import NIOCore
 
 /// The socket of a channel, for writes that need not go through the channel.
 ///
 /// A channel's own write costs as much again as encrypting a small frame does. MUST only be used
 /// while the channel is open, because a closed descriptor may be somebody else's by now, and while
 /// nothing waits in the channel, because the order of the bytes would be lost.
-struct DirectSocket {
+package struct DirectSocket {
     let descriptor: CInt
 
     /// The socket below the pipeline; nil when there is none, as in an embedded channel.
-    init?(_ context: ChannelHandlerContext) {
-        let operations = context.pipeline.syncOperations
+    package init?(_ pipeline: ChannelPipeline) {
+        let operations = pipeline.syncOperations
         // A channel that is closed already has no socket either.
         let handle = try? operations.withUnsafeTransportIfAvailable(
             of: NIOBSDSocket.Handle.self
@@ -23,7 +23,7 @@ struct DirectSocket {
     /// Writes what the socket takes now, and says how many bytes that was.
     ///
     /// A failure counts as nothing taken: the channel meets it again and reports it.
-    func write(_ bytes: UnsafeRawBufferPointer) -> Int {
+    package func write(_ bytes: UnsafeRawBufferPointer) -> Int {
         max(0, BanderaPlatform.send(self.descriptor, bytes.baseAddress, bytes.count, Self.flags))
     }
 

@@ -92,7 +92,7 @@ extension TLSHandler {
         self.deadline = nil
         self.stream?.forgetPeerCertificate()
         self.state = .open
-        self.socket = DirectSocket(context)
+        self.socket = DirectSocket(context.pipeline)
         self.drain(context)
         guard self.state == .open else { return }
         context.fireUserInboundEventTriggered(

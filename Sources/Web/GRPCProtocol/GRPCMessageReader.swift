@@ -18,6 +18,10 @@ package struct GRPCMessageReader {
     package var count: Int { self.bytes.count - self.start }
 
     package mutating func append(_ more: [UInt8]) {
+        guard !self.bytes.isEmpty else {
+            self.bytes = more
+            return
+        }
         self.bytes.removeFirst(self.start)
         self.start = 0
         self.bytes += more

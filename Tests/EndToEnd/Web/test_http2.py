@@ -2,6 +2,7 @@
 
 import pytest
 from h2.errors import ErrorCodes
+from h2.settings import SettingCodes
 
 from relayed import cluster_for_relays
 from rpc import Code, RawConnection, api, channel, following, framed, signed, stubs
@@ -51,6 +52,20 @@ def test_a_burst_before_the_settings_loses_only_its_surplus(raw):
     assert raw.call(WHO, framed(b"")) == Code.OK
     assert status(raw, get(raw, "/panel/sign-in")) == 200
     assert raw.h2.remote_settings.max_concurrent_streams == 1000 and raw.goaway is None
+
+
+def test_a_surplus_after_the_settings_is_refused_too(raw):
+    raw.ping()
+    del raw.h2.remote_settings[SettingCodes.MAX_CONCURRENT_STREAMS]
+    streams = [get(raw, "/livez", b"{", end=False) for _ in range(1010)]
+    raw.until(lambda: streams[-1] in raw.resets)
+    raw.h2.end_stream(streams[0])
+    assert status(raw, streams[0]) == 200 and raw.resets == dict.fromkeys(streams[1000:], ErrorCodes.REFUSED_STREAM)
+
+
+def test_too_many_headers_cost_only_their_request(raw):
+    stream = raw.open("/livez", **{f"x-{number}": "a" * 1000 for number in range(70)})
+    assert status(raw, stream) == 431 and status(raw, get(raw, "/livez")) == 200
 
 
 def test_large_bodies_share_a_limit_that_spares_small_ones(raw):

@@ -4,13 +4,13 @@ import BanderaWire
 import Gateway
 import NIOCore
 import NIOEmbedded
-import NIOHTTP1
 
 /// Remembers calls and answers them as the test says.
 final class FakeService: GatewayService {
     var calls: [WebCall] = []
     var cancelled = 0
     var stopped = 0
+    var resumed = 0
     var answer: (WebCall) -> Void = { _ in }
 
     func received(_ call: WebCall) {
@@ -19,7 +19,7 @@ final class FakeService: GatewayService {
     }
 
     func cancelled(_ call: WebCall) { self.cancelled += 1 }
-    func writable(_ call: WebCall) {}
+    func writable(_ call: WebCall) { self.resumed += 1 }
     func responds(status: Int, to call: WebCall?) {}
 
     func stopping(_ call: WebCall) {
@@ -79,7 +79,7 @@ func request(
     return WebRequest(
         verb: verb,
         address: address,
-        headers: HTTPHeaders(headers),
+        headers: HeaderFields(headers),
         body: Array(body.utf8)
     )
 }

@@ -3,6 +3,7 @@ import BanderaWire
 import Gateway
 import NIOCore
 import NIOEmbedded
+import Service
 import Testing
 
 @Suite struct WebExchangeTests {
@@ -155,6 +156,20 @@ import Testing
         _ = try connection.read()
         #expect(!connection.channel.isActive)
         try drained.wait()
+    }
+
+    @Test func eachRequestOfAConnectionHasItsOwnCredentials() throws {
+        let connection = try Connection()
+        let shown = [
+            ("Authorization: Bearer a", "a"), ("AUTHORIZATION: bearer b", "b"), ("x: y", ""),
+            ("X-API-Key: c", "c"), ("x-api-key: d", "d"),
+            ("x-api-key: d\r\nauthorization: Basic d", ""),
+        ]
+        for (header, token) in shown {
+            _ = try connection.send("GET / HTTP/1.1\r\nhost: a\r\n\(header)\r\n\r\n")
+            let expected = KnownCaller(token: Array(token.utf8)).tokenHash
+            #expect(connection.service.calls.last?.knownCaller?.tokenHash == expected)
+        }
     }
 
     @Test func aClientNamesItsRequestUnlessTheNameCouldBeMisread() throws {

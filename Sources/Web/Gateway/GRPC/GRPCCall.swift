@@ -33,7 +33,8 @@ package final class GRPCCall: HoldableCall {
     /// Whether the answer is that of an earlier call with the same idempotency key.
     private(set) var isReplayed = false
     private let sentPath: String
-    private let tokenHash: String?
+    /// `nil` without a bearer token.
+    package let knownCaller: KnownCaller?
 
     init(path: String, _ request: WebRequest, on connection: HTTP2Connection) {
         self.sentPath = path
@@ -42,11 +43,11 @@ package final class GRPCCall: HoldableCall {
         self.connection = connection
         self.startedAt = connection.loop.eventLoop.now
         self.requestID = connection.loop.requestID(for: request)
-        let tokenHash = connection.token.hash(of: request)
-        self.tokenHash = tokenHash
+        let token = connection.token.caller(of: request)
+        self.knownCaller = token
         // A proxy's certificate says nothing about its clients, and a token names its own caller.
         let isDirect = connection.certificate != nil && !ReverseProxy.isForwarded(request)
-        self.certificate = isDirect && tokenHash == nil ? connection.certificate : nil
+        self.certificate = isDirect && token == nil ? connection.certificate : nil
         var request = request
         connection.loop.proxy.translate(&request, from: connection.peerAddress)
         self.request = request
@@ -60,11 +61,14 @@ package final class GRPCCall: HoldableCall {
                 message: "this node has no such method; reflection lists its methods"
             )
         }
-        let type = self.request.header("content-type")?.prefix { $0 != ";" }
-        guard type == "application/grpc" || type == "application/grpc+proto" else {
+        let type = self.request.header("content-type") ?? ""
+        guard
+            !type.hasPrefix("application/grpc+")
+                || type.prefix(while: { $0 != ";" }) == "application/grpc+proto"
+        else {
             throw Status(code: .unimplemented, message: "this node only reads protobuf over gRPC")
         }
-        try SecretCheck.check(self.request)
+        try SecretCheck.check(self.request, hasToken: self.knownCaller != nil)
         self.encoding = self.request.header("grpc-encoding")
         if let timeout = self.request.header("grpc-timeout") {
             self.deadline = self.startedAt + .nanoseconds(try GRPCTimeout.nanoseconds(timeout))
@@ -98,7 +102,7 @@ package final class GRPCCall: HoldableCall {
             certificate: self.certificate?.identity,
             // Only a sign-in link asks for the token itself.
             token: self.method == .client(.signInLink) ? Array(self.request.token.utf8) : [],
-            tokenHash: self.tokenHash
+            tokenHash: self.knownCaller?.tokenHash
         )
     }
     package var idempotencyKey: String? { self.request.header("idempotency-key") }

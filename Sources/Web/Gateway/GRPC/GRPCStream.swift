@@ -1,19 +1,15 @@
 internal import BanderaWire
 internal import Doors
 internal import GRPCProtocol
+internal import HTTP2
 internal import NIOCore
-internal import NIOHPACK
-internal import NIOHTTP2
 internal import Service
 
-/// Reads and writes the HTTP/2 frames of one gRPC call.
-final class GRPCStream: ChannelInboundHandler, Exchange {
-    typealias InboundIn = HTTP2Frame.FramePayload
-    typealias OutboundOut = HTTP2Frame.FramePayload
-
+/// Reads and writes the messages of one gRPC call.
+final class GRPCStream: HTTP2StreamHandler, Exchange {
     private let door: GRPCDoor
     private let connection: HTTP2Connection
-    private var context: ChannelHandlerContext?
+    private let stream: HTTP2Stream
     /// `nil` once the call has ended; the stream stays until both sides have sent everything.
     private var call: GRPCCall?
     /// `nil` until the metadata was accepted.
@@ -34,7 +30,8 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
     private var unsentBytes = 0
     var slot = -1
 
-    init(_ call: GRPCCall, door: GRPCDoor) {
+    init(_ call: GRPCCall, on stream: HTTP2Stream, door: GRPCDoor) {
+        self.stream = stream
         self.door = door
         self.call = call
         self.connection = call.connection
@@ -43,21 +40,8 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
         call.stream = self
     }
 
-    func handlerAdded(context: ChannelHandlerContext) {
-        self.context = context
-        self.connection.loop.add(self)
-    }
-
-    func handlerRemoved(context: ChannelHandlerContext) { self.close() }
-
-    func channelInactive(context: ChannelHandlerContext) { self.close() }
-
-    func errorCaught(context: ChannelHandlerContext, error: any Error) { self.cut() }
-
-    private func close() {
-        self.context = nil
-        self.connection.unsentBytes -= self.unsentBytes
-        self.unsentBytes = 0
+    func closed() {
+        self.countUnsent()
         if let call = self.detach() { self.later { $0.abandon(call) } }
         if self.slot >= 0 { self.connection.loop.remove(self) }
     }
@@ -78,23 +62,10 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
 
     // MARK: Requests
 
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        switch self.unwrapInboundIn(data) {
-        case .headers(let frame): self.hasRequestEnded = frame.endStream
-        case .data(let frame):
-            self.hasRequestEnded = frame.endStream
-            guard self.call != nil, case .byteBuffer(let bytes) = frame.data else { return }
-            self.reader.append(Array(buffer: bytes))
-        case .rstStream: self.close()
-        default: break
-        }
-    }
-
-    /// Acts only now, so that a call that was cancelled in the same read costs no work.
-    func channelReadComplete(context: ChannelHandlerContext) {
-        guard let call = self.call, !self.isDelivered, self.connection.channel.isActive else {
-            return
-        }
+    func received(_ body: consuming [UInt8], isLast: Bool) {
+        self.hasRequestEnded = isLast
+        guard let call = self.call, !self.isDelivered else { return }
+        self.reader.append(body)
         do throws(Status) {
             let method: GRPCMethod
             if let known = self.method { method = known } else { method = try call.prepare() }
@@ -160,23 +131,19 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
         guard message.readableBytes <= GatewayLimits.anonymousMessageBytesMax || self.hasRoom else {
             return self.end(.unread)
         }
-        self.count(unsent: message.readableBytes)
-        self.write(message, promise: nil)
+        self.beginResponse()
+        self.connection.session.send(message, on: self.stream)
+        self.countUnsent()
         self.end(.ok)
     }
 
     /// Sends a message of a stream that cannot wait for its client, and ends it if too much is unread.
     func sendOwn(_ message: ByteBuffer) {
-        guard let context = self.context else { return }
         guard self.connection.unsentBytes <= GatewayLimits.responseBytesDefault || self.isWritable
         else { return self.abort(.unread) }
-        // A queued frame takes memory however short it is.
-        let count = message.readableBytes + GatewayLimits.queuedFrameBytes
-        self.count(unsent: count)
-        let written = context.eventLoop.makePromise(of: Void.self)
-        written.futureResult.assumeIsolated().whenComplete { _ in self.count(unsent: -count) }
-        self.write(message, promise: written)
-        context.flush()
+        self.beginResponse()
+        self.connection.push(message, on: self.stream)
+        self.countUnsent()
     }
 
     /// Sends a frame of a watch; `false` if the client has not read the earlier ones.
@@ -185,85 +152,71 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
             self.isBlocked = true
             return false
         }
-        self.write(message, promise: nil)
-        self.context?.flush()
+        self.beginResponse()
+        self.connection.push(message, on: self.stream)
         return true
     }
 
-    func channelWritabilityChanged(context: ChannelHandlerContext) {
-        guard self.isBlocked, self.isWritable, let call = self.call else { return }
+    func drained(wasFull: Bool) {
+        self.countUnsent()
+        guard self.isBlocked, let call = self.call else { return }
         self.isBlocked = false
         self.later { $0.resumeWatch(of: call) }
     }
 
-    var isWritable: Bool { self.context?.channel.isWritable ?? false }
+    var isWritable: Bool { self.stream.isWritable }
 
     private var hasRoom: Bool {
         self.connection.unsentBytes <= GatewayLimits.connectionUnsentBytesMax
     }
 
-    private func count(unsent count: Int) {
-        guard self.context != nil else { return }
-        self.unsentBytes += count
-        self.connection.unsentBytes += count
+    /// The frames of a watch do not count, because all watches share them.
+    private func countUnsent() {
+        self.connection.unsentBytes += self.stream.unsentBytes - self.unsentBytes
+        self.unsentBytes = self.stream.unsentBytes
     }
 
-    private func write(_ message: ByteBuffer, promise: EventLoopPromise<Void>?) {
-        if !self.hasBegunResponse, let call = self.call {
-            self.write(self.head(of: call, .ok), endsStream: false)
-        }
-        guard let context = self.context else { return promise?.succeed() ?? () }
-        context.write(
-            self.wrapOutboundOut(.data(.init(data: .byteBuffer(message)))),
-            promise: promise
-        )
-    }
-
-    private func write(_ headers: HPACKHeaders, endsStream: Bool) {
-        self.context?.write(
-            self.wrapOutboundOut(.headers(.init(headers: headers, endStream: endsStream))),
-            promise: nil
-        )
+    private func beginResponse() {
+        guard !self.hasBegunResponse, let call = self.call else { return }
+        self.connection.session.respond(to: self.stream, self.head(of: call, .ok), hasBody: true)
     }
 
     /// Ends the call; without a message before, the response is a single frame.
     func end(_ status: Status) {
         guard let call = self.detach() else { return }
-        var headers = self.hasBegunResponse ? HPACKHeaders() : self.head(of: call, status)
-        if status.code == .ok {
-            headers.add(name: "grpc-status", value: "0")
-        } else {
-            for (name, value) in status.trailers(reason: status.word.uppercased()) {
-                headers.add(name: name, value: value, indexing: .nonIndexable)
-            }
-        }
+        let trailers =
+            status.code == .ok ? Self.success : status.trailers(reason: status.word.uppercased())
         // A slow client has the more time, the longer the response is.
-        let seconds = Int64(self.unsentBytes / GatewayLimits.sentBytesPerSecondMin)
-        let isSent = self.unsentBytes == 0 && self.isWritable
+        let unsent = self.stream.unsentBytes
         self.patience =
-            self.connection.loop.eventLoop.now + .seconds(seconds)
-            + (isSent ? GatewayLimits.lingerTimeout : GatewayLimits.keepAliveTimeout)
-        self.write(headers, endsStream: true)
-        self.context?.flush()
+            self.connection.loop.eventLoop.now
+            + .seconds(Int64(unsent / GatewayLimits.sentBytesPerSecondMin))
+            + (unsent == 0 && !self.hasRequestEnded
+                ? GatewayLimits.lingerTimeout : GatewayLimits.keepAliveTimeout)
+        let session = self.connection.session
+        if self.hasBegunResponse {
+            session.end(self.stream, trailers: trailers)
+        } else {
+            session.respond(to: self.stream, self.head(of: call, status) + trailers, hasBody: false)
+        }
+        self.connection.flushSoon()
     }
 
-    private func head(of call: GRPCCall, _ status: Status) -> HPACKHeaders {
+    private static let success: [WebResponse.Field] = [("grpc-status", "0")]
+
+    private func head(of call: GRPCCall, _ status: Status) -> [WebResponse.Field] {
         self.hasBegunResponse = true
         self.door.responds(to: call, status.httpStatus)
-        var headers = HPACKHeaders()
+        var headers: [WebResponse.Field] = []
         headers.reserveCapacity(10)
-        headers.add(name: ":status", value: "200")
-        headers.add(name: "content-type", value: "application/grpc")
-        headers.add(name: "grpc-accept-encoding", value: "gzip")
-        if call.compresses { headers.add(name: "grpc-encoding", value: "gzip") }
-        for (name, value) in self.connection.loop.commonHeaders {
-            headers.add(name: name, value: value)
-        }
-        if call.isStale {
-            headers.add(name: NodeHeaders.stale.name, value: NodeHeaders.stale.value)
-        }
-        if call.isReplayed { headers.add(name: "idempotent-replayed", value: "true") }
-        headers.add(name: "x-request-id", value: call.requestID, indexing: .nonIndexable)
+        headers.append((":status", "200"))
+        headers.append(("content-type", "application/grpc"))
+        headers.append(("grpc-accept-encoding", "gzip"))
+        if call.compresses { headers.append(("grpc-encoding", "gzip")) }
+        headers += self.connection.loop.commonHeaders
+        if call.isStale { headers.append(NodeHeaders.stale) }
+        if call.isReplayed { headers.append(("idempotent-replayed", "true")) }
+        headers.append(("x-request-id", call.requestID))
         return headers
     }
 
@@ -284,11 +237,7 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
     /// Clients end a call at its deadline themselves, so the node's own check need not be exact.
     func tick(_ now: NIODeadline) {
         guard let call = self.call else {
-            guard self.patience < now else { return }
-            self.patience = .distantFuture
-            // A client that has the whole response is only asked to stop sending.
-            let code: HTTP2ErrorCode = self.hasRequestEnded ? .cancel : .noError
-            self.context?.writeAndFlush(self.wrapOutboundOut(.rstStream(code)), promise: nil)
+            if self.patience < now { self.cut() }
             return
         }
         do throws(Status) {
@@ -305,7 +254,7 @@ final class GRPCStream: ChannelInboundHandler, Exchange {
         self.abort(.shuttingDown)
     }
 
-    func cut() { self.context?.close(promise: nil) }
+    func cut() { self.connection.reset(self.stream) }
 }
 
 @available(*, unavailable)

@@ -44,6 +44,9 @@ package enum GatewayLimits {
     static let tickInterval = TimeAmount.seconds(1)
     /// Bytes that wait for a slow reader until it is sent no more.
     static let outboundBytesMax = 256 << 10
+    /// The buffers for responses that an event loop keeps, and the size of each.
+    static let buffersMax = 64
+    static let bufferBytesMax = 64 << 10
     /// A shorter frame is sent without compression, which would only delay it.
     static let compressedBytesMin = 2 << 10
     /// A shorter answer is sent without compression.
@@ -74,15 +77,11 @@ package enum GatewayLimits {
     static let heartbeatInterval = TimeAmount.seconds(10)
     /// Streams of an HTTP/2 connection; further ones are refused.
     static let streamsMax = 1_000
-    /// The same with those whose refusal is not sent yet; a further one ends the connection.
-    static let streamBurstMax = 4_000
     /// The bodies of an HTTP/2 connection, without gRPC: of unanswered requests, and of unread responses.
     static let requestBodies = (smallBytesMax: 32 << 10, totalBytesMax: 32 << 20)
     static let responseBodies = (smallBytesMax: 256 << 10, totalBytesMax: 256 << 20)
     /// Resets of a connection; each cancelled or expired call of gRPC is one.
     static let resets = (count: 5_000, window: TimeAmount.seconds(5))
-    /// Pings and settings of a connection; clients of gRPC ping once per round trip to measure bandwidth.
-    static let controlFrames = (count: 500, window: TimeAmount.milliseconds(10))
     /// How long the client of an HTTP/2 connection is quiet before a ping, and how long the answer may take.
     static let pingInterval = TimeAmount.seconds(45)
     /// A request of gRPC, as in the binary protocol; one that is kept before its caller is known.
@@ -93,8 +92,6 @@ package enum GatewayLimits {
     /// Incomplete requests and unread responses of gRPC on one connection.
     static let connectionReceivedBytesMax = 16 << 20
     static let connectionUnsentBytesMax = 32 << 20
-    /// What a frame in a queue costs besides its content.
-    static let queuedFrameBytes = 256
     /// Requests of one organization that run in tasks, on one event loop.
     static let tasksPerOrganizationMax = 64
     /// How long a task waits for one call.

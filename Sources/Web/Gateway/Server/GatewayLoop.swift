@@ -1,3 +1,4 @@
+internal import BanderaCrypto
 internal import BanderaPlatform
 package import BanderaTLS
 package import BanderaTransport
@@ -21,9 +22,8 @@ package final class GatewayLoop {
     /// New connections replace standbys in a crowded listener, and other idle ones only in a full one: those come back with a handshake.
     private var standbys: [ObjectIdentifier: WebExchange] = [:]
     private var idle: [ObjectIdentifier: WebExchange] = [:]
-    private var unflushed: [WebExchange] = []
-    /// Those of HTTP/2, whose streams come and go.
-    private var connections: [ObjectIdentifier: any Channel] = [:]
+    private var unflushed: [any Flushable] = []
+    private var buffers: [[UInt8]] = []
     /// The time by the last tick: exact enough for timeouts, and cheap to ask for.
     private(set) var now: NIODeadline
     private var isTicking = false
@@ -67,15 +67,14 @@ package final class GatewayLoop {
         try pipeline.addHandler(secured)
         try pipeline.addHandler(
             ProtocolChoice { [self] protocolName in
-                if protocolName == "h2" {
-                    try self.speakHTTP2(channel, tls: secured)
-                } else {
-                    try secured.allowHalfClosure()
-                    let writer = HTTP1Handler()
-                    try pipeline.addHandler(ByteToMessageHandler(HTTP1Decoder(before: writer)))
-                    try pipeline.addHandler(writer)
-                    try pipeline.addHandler(WebExchange(loop: self))
+                let outlet = Outlet(channel, tls: secured, on: self)
+                guard protocolName != "h2" else {
+                    return try pipeline.addHandler(HTTP2Connection(outlet, tls: secured, on: self))
                 }
+                try secured.allowHalfClosure()
+                let connection = HTTP1Connection(outlet, on: self)
+                try pipeline.addHandler(ByteToMessageHandler(HTTP1Decoder(before: connection)))
+                try pipeline.addHandler(connection)
             }
         )
     }
@@ -83,44 +82,20 @@ package final class GatewayLoop {
     /// Treats a connection as one of HTTP/1.1, with its timeouts, until its first bytes say otherwise.
     private func acceptPlain(_ channel: any Channel) throws {
         let pipeline = channel.pipeline.syncOperations
-        let (writer, exchange) = (HTTP1Handler(), WebExchange(loop: self))
+        let outlet = Outlet(channel, tls: nil, on: self)
+        let connection = HTTP1Connection(outlet, on: self)
         try pipeline.addHandler(
             PrefaceChoice { [self] isHTTP2 in
                 guard isHTTP2 else {
                     try channel.syncOptions?.setOption(.allowRemoteHalfClosure, value: true)
-                    let decoder = ByteToMessageHandler(HTTP1Decoder(before: writer))
-                    return try pipeline.addHandler(decoder, position: .before(writer))
+                    let decoder = ByteToMessageHandler(HTTP1Decoder(before: connection))
+                    return try pipeline.addHandler(decoder, position: .before(connection))
                 }
-                try self.speakHTTP2(channel, tls: nil, replacing: [writer, exchange])
+                try pipeline.addHandler(HTTP2Connection(outlet, tls: nil, on: self))
+                pipeline.removeHandler(connection, promise: nil)
             }
         )
-        try pipeline.addHandler(writer)
-        try pipeline.addHandler(exchange)
-    }
-
-    private func speakHTTP2(
-        _ channel: any Channel,
-        tls: TLSHandler?,
-        replacing handlers: [any RemovableChannelHandler] = []
-    ) throws {
-        let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
-        let id = ObjectIdentifier(channel)
-        self.connections[id] = channel
-        channel.closeFuture.whenComplete { _ in
-            let loop = bound.value
-            loop.connections[id] = nil
-            loop.checkDrained()
-        }
-        for handler in handlers {
-            channel.pipeline.syncOperations.removeHandler(handler, promise: nil)
-        }
-        try HTTP2Connection.speak(on: channel, tls: tls, loop: self)
-        if self.isDraining { Self.end(channel) }
-    }
-
-    /// Lets the open streams of an HTTP/2 connection end, and has the client open no more.
-    static func end(_ connection: any Channel) {
-        connection.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
+        try pipeline.addHandler(connection)
     }
 
     func add(_ exchange: any Exchange) {
@@ -149,7 +124,7 @@ package final class GatewayLoop {
     }
 
     private func checkDrained() {
-        guard self.isDraining, self.exchanges.isEmpty, self.connections.isEmpty else { return }
+        guard self.isDraining, self.exchanges.isEmpty else { return }
         self.drained?.succeed()
     }
 
@@ -175,14 +150,30 @@ package final class GatewayLoop {
     }
 
     /// Sends a response after the requests that are ready: a client with many connections then wakes up once.
-    func flushSoon(_ exchange: WebExchange) {
-        self.unflushed.append(exchange)
+    func flushSoon(_ connection: any Flushable) {
+        self.unflushed.append(connection)
         guard self.unflushed.count == 1 else { return }
         self.eventLoop.assumeIsolated().execute {
-            let exchanges = self.unflushed
-            self.unflushed = []
-            for exchange in exchanges { exchange.flush() }
+            var connections = exchange(&self.unflushed, with: [])
+            for connection in connections { connection.flush() }
+            connections.removeAll(keepingCapacity: true)
+            if self.unflushed.isEmpty { self.unflushed = connections }
         }
+    }
+
+    /// An empty buffer for responses.
+    func borrowBuffer() -> [UInt8] {
+        var buffer = self.buffers.popLast() ?? []
+        buffer.reserveCapacity(1 << 10)
+        return buffer
+    }
+
+    func takeBack(_ buffer: consuming [UInt8]) {
+        guard buffer.capacity <= GatewayLimits.bufferBytesMax,
+            self.buffers.count < GatewayLimits.buffersMax
+        else { return }
+        buffer.removeAll(keepingCapacity: true)
+        self.buffers.append(buffer)
     }
 
     // MARK: Stopping
@@ -194,11 +185,9 @@ package final class GatewayLoop {
         self.drained = drained
         self.isDraining = true
         for exchange in self.exchanges { exchange.drain() }
-        for connection in self.connections.values { Self.end(connection) }
         let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
         let cut = self.eventLoop.scheduleTask(in: grace) {
             for exchange in bound.value.exchanges { exchange.cut() }
-            for connection in bound.value.connections.values { connection.close(promise: nil) }
         }
         drained.futureResult.whenComplete { _ in cut.cancel() }
         self.checkDrained()
@@ -216,9 +205,11 @@ package final class GatewayLoop {
             return own
         }
         // A plain count would tell everybody how much all tenants ask for. Its keyed hash does not, and
-        // unlike a random number it needs no system call. The highest bit keeps the length at 16 digits.
+        // unlike a random number it needs no system call.
         self.requestNumber &+= 1
-        return String(UInt(bitPattern: self.requestNumber.hashValue) | 1 << 63, radix: 16)
+        let hash = self.requestNumber.hashValue
+        let bytes = InlineArray<8, UInt8> { UInt8(truncatingIfNeeded: hash >> (8 * $0)) }
+        return bytes.span.hexadecimal
     }
 
     /// Now, as the header `Date` says it.

@@ -8,11 +8,11 @@ internal import NIOHTTP1
 struct HTTP1Decoder: ByteToMessageDecoder {
     typealias InboundOut = HTTPServerRequestPart
 
-    private let handler: HTTP1Handler
+    private let handler: HTTP1Connection
     private var decoder = Self.makeDecoder()
 
     /// - Parameter handler: the next handler of the pipeline.
-    init(before handler: HTTP1Handler) { self.handler = handler }
+    init(before handler: HTTP1Connection) { self.handler = handler }
 
     private static func makeDecoder() -> HTTPRequestDecoder {
         var limits = NIOHTTPDecoderLimitConfiguration()

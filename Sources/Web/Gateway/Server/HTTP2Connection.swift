@@ -2,81 +2,48 @@ internal import BanderaTLS
 internal import BanderaTransport
 internal import BanderaValues
 internal import BanderaWire
+internal import HTTP2
 internal import NIOCore
-internal import NIOHPACK
-internal import NIOHTTP1
-internal import NIOHTTP2
 
-/// What the streams of one HTTP/2 connection share.
-final class HTTP2Connection {
+/// Carries the bytes of an HTTP/2 session, and has what its streams share.
+final class HTTP2Connection: ChannelInboundHandler, Exchange, Flushable {
+    typealias InboundIn = ByteBuffer
+
     let loop: GatewayLoop
-    let channel: any Channel
+    let session = HTTP2Session(
+        streamsMax: GatewayLimits.streamsMax,
+        headBytesMax: GatewayLimits.headBytesMax
+    )
     /// The client's certificate of the cluster, if it showed one.
     let certificate: PeerCertificate?
-    var token = KnownToken()
+    let token = KnownToken()
     /// The bytes of gRPC's incomplete requests and unread responses, and its open watches.
     var receivedBytes = 0
     var unsentBytes = 0
     var watchCount = 0
     let requestBodies = BodyBudget(GatewayLimits.requestBodies)
     let responseBodies = BodyBudget(GatewayLimits.responseBodies)
+    var slot = -1
+    private let outlet: Outlet
     private let tls: TLSHandler?
     private var lapse: Status?
-    fileprivate var streamCount = 0
+    private var isFlushDue = false
+    /// Whether the session is no longer used.
+    private var isOver = false
+    /// The last read or ping, and the last time with a stream.
+    private var quietSince: NIODeadline
+    private var idleSince: NIODeadline
+    /// The start of the window in which resets are counted, and their number before it.
+    private var resets: (since: NIODeadline, before: Int)
 
-    private init(_ channel: any Channel, tls: TLSHandler?, loop: GatewayLoop) {
-        self.loop = loop
-        self.channel = channel
-        self.tls = tls
+    init(_ outlet: Outlet, tls: TLSHandler?, on loop: GatewayLoop) {
+        (self.outlet, self.tls, self.loop) = (outlet, tls, loop)
         self.certificate = tls?.certificate
+        let now = loop.eventLoop.now
+        (self.quietSince, self.idleSince, self.resets) = (now, now, (now, 0))
     }
 
-    /// Puts HTTP/2 on a channel that is open already.
-    static func speak(on channel: any Channel, tls: TLSHandler?, loop: GatewayLoop) throws {
-        let bound = NIOLoopBound(
-            HTTP2Connection(channel, tls: tls, loop: loop),
-            eventLoop: loop.eventLoop
-        )
-        let management = NIOHTTP2ServerConnectionManagementHandler(
-            eventLoop: loop.eventLoop,
-            configuration: .init(
-                maxIdleTime: GatewayLimits.keepAliveTimeout,
-                maxAge: nil,
-                maxGraceTime: nil,
-                keepalive: nil
-            )
-        )
-        var connection = NIOHTTP2Handler.ConnectionConfiguration()
-        connection.initialSettings = HTTP2Opening.hiddenSettings
-        // The body of a refused stream that SwiftNIO has forgotten would end the connection.
-        connection.maximumRecentlyResetStreams = GatewayLimits.streamsMax
-        connection.controlFrameRateLimit.maximumCount = GatewayLimits.controlFrames.count
-        connection.controlFrameRateLimit.windowLength = GatewayLimits.controlFrames.window
-        var streams = NIOHTTP2Handler.StreamConfiguration()
-        streams.streamResetFrameRateLimit.maximumCount = GatewayLimits.resets.count
-        streams.streamResetFrameRateLimit.windowLength = GatewayLimits.resets.window
-        let pipeline = channel.pipeline.syncOperations
-        try pipeline.addHandler(IdleStateHandler(readTimeout: GatewayLimits.pingInterval))
-        let opening = HTTP2Opening()
-        try pipeline.addHandler(opening)
-        _ = try pipeline.configureHTTP2Pipeline(
-            mode: .server,
-            connectionConfiguration: connection,
-            streamConfiguration: streams,
-            streamDelegate: management.http2StreamDelegate
-        ) { stream in
-            stream.eventLoop.makeCompletedFuture {
-                try stream.pipeline.syncOperations.addHandler(StreamChoice(bound.value))
-            }
-        }
-        try opening.announce(on: channel)
-        try pipeline.addHandler(management)
-        try pipeline.addHandler(ConnectionEnd())
-        // The management came after the connection was opened.
-        try pipeline.context(handlerType: NIOHTTP2Handler.self).fireChannelActive()
-    }
-
-    var peerAddress: String { self.channel.remoteAddress?.ipAddress ?? "" }
+    var peerAddress: String { self.outlet.channel.remoteAddress?.ipAddress ?? "" }
 
     /// Throws if the certificate was revoked, has expired or is no longer trusted.
     func checkCertificate() throws(Status) {
@@ -84,103 +51,141 @@ final class HTTP2Connection {
         if self.lapse == nil, let lapse = self.tls?.lapse() {
             self.lapse = Status(lapse, of: certificate.identity)
             // The client connects again, with a renewed certificate if it has one.
-            self.loop.tell { [channel] _ in GatewayLoop.end(channel) }
+            self.loop.tell { _ in self.drain() }
         }
         if let lapse = self.lapse { throw lapse }
+    }
+
+    // MARK: Reading
+
+    func handlerAdded(context: ChannelHandlerContext) {
+        self.loop.add(self)
+        self.flushSoon()
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        guard !self.isOver else { return }
+        self.quietSince = self.loop.now
+        guard self.session.receive(self.unwrapInboundIn(data)) else { return self.cut() }
+        guard self.session.resetCount - self.resets.before > GatewayLimits.resets.count else {
+            return
+        }
+        self.session.refuseFlood()
+        self.flush()
+        self.cut()
+    }
+
+    func channelReadComplete(context: ChannelHandlerContext) {
+        self.session.deliver { self.open($0) }
+        self.flushSoon()
+    }
+
+    /// Gives a stream to gRPC or to HTTP, by its headers.
+    private func open(_ stream: HTTP2Stream) -> any HTTP2StreamHandler {
+        self.idleSince = self.loop.now
+        let headers = HeaderFields(stream.headers)
+        if let door = self.loop.service.grpc, !stream.isHeadTooLarge, stream.method == "POST",
+            Self.isGRPC(headers["content-type"] ?? "")
+        {
+            let request = WebRequest(verb: "POST", address: .root, headers: headers)
+            let handler = GRPCStream(
+                GRPCCall(path: stream.path, request, on: self),
+                on: stream,
+                door: door
+            )
+            self.loop.add(handler)
+            return handler
+        }
+        let exchange = WebExchange(HTTP2Writer(stream, of: self), loop: self.loop, on: self)
+        self.loop.add(exchange)
+        if stream.isHeadTooLarge {
+            exchange.refuseMalformed(.headersTooLarge)
+        } else {
+            exchange.begin(stream.method, stream.path, headers, keepsAlive: true, needsHost: false)
+        }
+        return exchange
+    }
+
+    private static func isGRPC(_ type: String) -> Bool {
+        type.isSame(as: "application/grpc") || type.hasPrefix("application/grpc+")
+            || type.hasPrefix("application/grpc;")
+    }
+
+    // MARK: Writing
+
+    /// Sends the session's frames after the other requests that are ready.
+    func flushSoon() {
+        if !exchange(&self.isFlushDue, with: true) { self.loop.flushSoon(self) }
+    }
+
+    /// Sends as many of the session's frames as the client takes; the others stay with their streams.
+    func flush() {
+        self.isFlushDue = false
+        var hasMore = true
+        while hasMore, !self.isOver, self.outlet.channel.isWritable {
+            hasMore = self.outlet.write {
+                self.session.produce(into: &$0, limit: GatewayLimits.bufferBytesMax / 4)
+            }
+            self.outlet.flush()
+        }
+        guard !self.isOver, self.session.isOver else { return }
+        self.endSession()
+        self.outlet.closeWhenSent()
+    }
+
+    /// Sends a part of a response now, so that the pushes to all connections leave in one batch.
+    func push(_ bytes: ByteBuffer, on stream: HTTP2Stream) {
+        self.session.send(bytes, on: stream)
+        self.flush()
+    }
+
+    func reset(_ stream: HTTP2Stream) {
+        self.session.reset(stream)
+        self.flushSoon()
+    }
+
+    func channelWritabilityChanged(context: ChannelHandlerContext) { self.flushSoon() }
+
+    // MARK: Time and trouble
+
+    /// Ends an idle connection, pings a quiet one, and closes one that does not answer.
+    func tick(_ now: NIODeadline) {
+        if now - self.resets.since >= GatewayLimits.resets.window {
+            self.resets = (now, self.session.resetCount)
+        }
+        if self.session.isBusy { self.idleSince = now }
+        if now - self.idleSince > GatewayLimits.keepAliveTimeout { self.drain() }
+        guard now - self.quietSince > GatewayLimits.pingInterval else { return }
+        guard !self.session.awaitsPing, !self.isOver else { return self.cut() }
+        self.quietSince = now
+        self.session.ping()
+        self.flushSoon()
+    }
+
+    func drain() {
+        guard !self.isOver else { return }
+        self.session.shutDown()
+        self.flushSoon()
+    }
+
+    func cut() {
+        self.endSession()
+        self.outlet.channel.close(promise: nil)
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) { self.cut() }
+
+    func channelInactive(context: ChannelHandlerContext) { self.endSession() }
+
+    func handlerRemoved(context: ChannelHandlerContext) {
+        self.endSession()
+        self.loop.remove(self)
+    }
+
+    private func endSession() {
+        if !exchange(&self.isOver, with: true) { self.session.close() }
     }
 }
 
 @available(*, unavailable)
 extension HTTP2Connection: Sendable {}
-
-/// Gives a stream the handlers of gRPC or those of HTTP, by its headers.
-private final class StreamChoice: ChannelInboundHandler {
-    typealias InboundIn = HTTP2Frame.FramePayload
-    typealias InboundOut = HTTP2Frame.FramePayload
-    typealias OutboundOut = HTTP2Frame.FramePayload
-
-    private let connection: HTTP2Connection
-    private var hasChosen = false
-    private var isCounted = false
-
-    init(_ connection: HTTP2Connection) { self.connection = connection }
-
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        guard !self.hasChosen, case .headers(var frame) = self.unwrapInboundIn(data) else {
-            return context.fireChannelRead(data)
-        }
-        self.hasChosen = true
-        // SwiftNIO requires it, but HAProxy sends only `Host` for a client of HTTP/1.1.
-        if !frame.headers.contains(name: ":authority") {
-            frame.headers.add(name: ":authority", value: frame.headers.first(name: "host") ?? "")
-        }
-        do {
-            try self.choose(by: frame.headers, context)
-            context.fireChannelRead(self.wrapInboundOut(.headers(frame)))
-        } catch {
-            context.close(promise: nil)
-        }
-    }
-
-    func channelInactive(context: ChannelHandlerContext) {
-        if self.isCounted { self.connection.streamCount -= 1 }
-        self.isCounted = false
-        context.fireChannelInactive()
-    }
-
-    private func choose(by headers: HPACKHeaders, _ context: ChannelHandlerContext) throws {
-        guard self.connection.streamCount < GatewayLimits.streamsMax else {
-            let refusal = self.wrapOutboundOut(.rstStream(.refusedStream))
-            return context.writeAndFlush(refusal, promise: nil)
-        }
-        self.connection.streamCount += 1
-        self.isCounted = true
-        let (pipeline, loop) = (context.pipeline.syncOperations, self.connection.loop)
-        if let door = loop.service.grpc, Self.isGRPC(headers) {
-            var metadata = HTTPHeaders()
-            metadata.reserveCapacity(headers.count)
-            for (name, value, _) in headers where name.utf8.first != UInt8(ascii: ":") {
-                metadata.add(name: name, value: value)
-            }
-            let call = GRPCCall(
-                path: headers.first(name: ":path") ?? "",
-                WebRequest(verb: "POST", address: .root, headers: metadata),
-                on: self.connection
-            )
-            return try pipeline.addHandler(GRPCStream(call, door: door))
-        }
-        try pipeline.addHandler(HTTP2FramePayloadToHTTP1ServerCodec())
-        try pipeline.addHandler(HTTP2Handler())
-        try pipeline.addHandler(WebExchange(loop: loop, on: self.connection))
-    }
-
-    private static func isGRPC(_ headers: HPACKHeaders) -> Bool {
-        guard let type = headers.first(name: "content-type") else { return false }
-        return type.utf8.prefix { $0 != UInt8(ascii: "+") && $0 != UInt8(ascii: ";") }
-            .elementsEqual("application/grpc".utf8) && headers.first(name: ":method") == "POST"
-    }
-}
-
-/// Pings a quiet HTTP/2 connection, and closes one that does not answer or on which something went wrong.
-private final class ConnectionEnd: ChannelInboundHandler {
-    typealias InboundIn = HTTP2Frame
-    typealias OutboundOut = HTTP2Frame
-
-    private var awaitsPing = false
-
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        if case .ping(_, ack: true) = self.unwrapInboundIn(data).payload { self.awaitsPing = false }
-    }
-
-    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        guard event is IdleStateHandler.IdleStateEvent else { return }
-        guard !self.awaitsPing else { return context.close(promise: nil) }
-        self.awaitsPing = true
-        let ping = HTTP2Frame(streamID: .rootStream, payload: .ping(HTTP2PingData(), ack: false))
-        context.writeAndFlush(self.wrapOutboundOut(ping), promise: nil)
-    }
-
-    func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        context.close(promise: nil)
-    }
-}

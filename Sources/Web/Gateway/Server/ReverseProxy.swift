@@ -1,5 +1,4 @@
 internal import BanderaValues
-internal import NIOHTTP1
 
 /// What a node knows of the proxies in front of it: the path that they give it, and whom to believe.
 package struct ReverseProxy: Sendable {
@@ -29,7 +28,7 @@ package struct ReverseProxy: Sendable {
 
     /// Whether a request says that it has passed a proxy, trusted or not.
     static func isForwarded(_ request: WebRequest) -> Bool {
-        self.headers.contains(where: request.headers.contains(name:))
+        self.headers.contains { request.header($0) != nil }
     }
 
     /// Removes the prefix from the path, and applies or removes the headers of a proxy.
@@ -46,15 +45,15 @@ package struct ReverseProxy: Sendable {
         guard Self.isForwarded(request) else { return }
         let peer = peer()
         guard self.trusts(peer) else {
-            for name in Self.headers { request.headers.remove(name: name) }
+            for name in Self.headers { request.headers[name] = nil }
             return self.ignored(peer)
         }
-        if let host = request.headers[canonicalForm: "x-forwarded-host"].first {
-            request.headers.replaceOrAdd(name: "host", value: String(host))
+        if let host = request.headers.list("x-forwarded-host").first {
+            request.headers["host"] = host
         }
         // Each proxy appends its peer, so only the entries up to the first stranger are true.
-        for entry in request.headers[canonicalForm: "x-forwarded-for"].reversed() {
-            guard let address = Self.address(in: entry) else { return }
+        for entry in request.headers.list("x-forwarded-for").reversed() {
+            guard let address = Self.address(in: entry[...]) else { return }
             request.forwardedFor = address
             guard self.trusts(address) else { return }
         }

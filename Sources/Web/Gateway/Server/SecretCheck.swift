@@ -6,8 +6,8 @@ internal import BanderaWire
 enum SecretCheck {
     private static let names = ["token", "access_token", "api_key", "apikey", "authorization"]
 
-    static func check(_ request: WebRequest) throws(Status) {
-        guard request.header("authorization") == nil || !request.token.isEmpty else {
+    static func check(_ request: WebRequest, hasToken: Bool) throws(Status) {
+        guard hasToken || request.header("authorization") == nil else {
             throw Status(
                 code: .unauthenticated,
                 message: "the header Authorization must be the word Bearer, a blank and the token",

@@ -28,20 +28,20 @@ package final class WebCall: HoldableCall {
     package var isStandbyRequest = false
     package let deadline: NIODeadline
 
-    /// That of the token in hexadecimal; `nil` without one.
-    private let tokenHash: String?
+    /// `nil` without a bearer token.
+    let token: KnownCaller?
     /// `nil` once the call is over.
     private var exchange: WebExchange?
 
     init(
         _ request: WebRequest,
         id: String,
-        tokenHash: String?,
+        token: KnownCaller?,
         deadline: NIODeadline,
         exchange: WebExchange
     ) {
         self.request = request
-        self.tokenHash = tokenHash
+        self.token = token
         self.requestID = id
         self.deadline = deadline
         self.dialect = ProblemDialect()
@@ -50,8 +50,9 @@ package final class WebCall: HoldableCall {
 
     package var credentials: Credentials {
         if let ticket { return Credentials(ticket: ticket) }
-        return Credentials(tokenHash: self.tokenHash)
+        return Credentials(tokenHash: self.token?.tokenHash)
     }
+    package var knownCaller: KnownCaller? { self.ticket == nil ? self.token : nil }
     /// The standard writes the header in quotation marks, and most clients do not.
     package var idempotencyKey: String? {
         guard let key = self.request.header("idempotency-key") else { return nil }
@@ -126,9 +127,7 @@ package final class WebCall: HoldableCall {
         guard exchange.reserve(response) else { return self.respondThatOthersAreUnread() }
         self.willRespond?(self, Int(response.status))
         self.exchange = nil
-        var response = response
-        response.headers += self.headers
-        if self.isStale { response.headers.append(NodeHeaders.stale) }
+        if self.isStale { self.headers.append(NodeHeaders.stale) }
         exchange.respond(response, to: self)
     }
 
@@ -159,7 +158,7 @@ package final class WebCall: HoldableCall {
     package func beginStream(_ headers: [WebResponse.Field]) {
         guard let exchange = self.exchange else { return }
         self.isWatching = true
-        exchange.beginStream(headers + self.headers, of: self)
+        exchange.beginStream(headers, of: self)
     }
 
     /// Whether a stream's client keeps up.

@@ -55,7 +55,7 @@ package final class WebRouter: GatewayService {
         self.host.collect()
         call.isStale = (try? self.host.checkCurrent()) == nil
         do throws(Status) {
-            try SecretCheck.check(call.request)
+            try SecretCheck.check(call.request, hasToken: call.token != nil)
         } catch {
             return call.refuse(error)
         }

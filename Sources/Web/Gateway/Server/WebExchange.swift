@@ -1,15 +1,12 @@
 internal import BanderaValues
 internal import BanderaWire
+internal import HTTP2
 internal import NIOCore
-internal import NIOHTTP1
 
-/// Reads the requests of one connection, or the one request of an HTTP/2 stream, and writes the responses.
+/// Takes the requests of one connection, or the one request of an HTTP/2 stream, to the service and back.
 ///
-/// Never more than one request at a time: `HTTP1Handler` keeps the next ones.
-final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchange {
-    typealias InboundIn = HTTPServerRequestPart
-    typealias OutboundOut = WebOutput
-
+/// Never more than one request at a time: `HTTP1Connection` keeps the next ones.
+final class WebExchange: Exchange, HTTP2StreamHandler {
     private enum State {
         /// Between two requests. Can become `receiving`, `refused` or `closed`.
         case idle
@@ -23,20 +20,17 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     }
 
     private let loop: GatewayLoop
+    private let writer: any ResponseWriter
     private var state = State.idle
     /// What has arrived of a request while there is one.
     private var request: WebRequest?
     /// What the service works on.
     private var call: WebCall?
-    private var context: ChannelHandlerContext?
     /// When the connection is given up, unless it goes on.
     private var deadline: NIODeadline
     private var keepsAlive = true
     private var hasPartOfHead = false
-    private var hasReadPart = false
     private var isHead = false
-    private var hasBegunResponse = false
-    private var hasAnswered = false
     private var isInputClosed = false
     /// Whether a new connection may replace this one.
     private var spare: GatewayLoop.Spare? {
@@ -46,14 +40,16 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     private var spareAt = NIODeadline.distantFuture
     /// Whether streams end with their connection.
     private let isHTTP1: Bool
-    private var knownToken = KnownToken()
+    private let knownToken: KnownToken
     /// The memory of an HTTP/2 stream; `nil` for HTTP/1.1, which has one request at a time.
     private var requestShare: BodyBudget.Share?
     private var responseShare: BodyBudget.Share?
     var slot = -1
 
     /// - Parameter connection: `nil` for HTTP/1.1.
-    init(loop: GatewayLoop, on connection: HTTP2Connection? = nil) {
+    init(_ writer: any ResponseWriter, loop: GatewayLoop, on connection: HTTP2Connection? = nil) {
+        self.writer = writer
+        self.knownToken = connection?.token ?? KnownToken()
         self.loop = loop
         self.isHTTP1 = connection == nil
         self.requestShare = connection.map { BodyBudget.Share(of: $0.requestBodies) }
@@ -62,24 +58,9 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         self.deadline = loop.eventLoop.now + GatewayLimits.headTimeout
     }
 
-    var peerAddress: String? { self.context?.channel.remoteAddress?.ipAddress }
+    var peerAddress: String? { self.writer.peerAddress }
 
-    func handlerAdded(context: ChannelHandlerContext) {
-        self.context = context
-        self.loop.add(self)
-    }
-
-    func handlerRemoved(context: ChannelHandlerContext) {
-        self.end()
-        self.context = nil
-    }
-
-    func channelInactive(context: ChannelHandlerContext) {
-        self.end()
-        context.fireChannelInactive()
-    }
-
-    private func end() {
+    func closed() {
         self.state = .closed
         self.request = nil
         self.requestShare?.release()
@@ -93,56 +74,37 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
     }
 
     /// A client that has closed its side still gets its response, but no stream of events.
-    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        guard event as? ChannelEvent == .inputClosed else {
-            return context.fireUserInboundEventTriggered(event)
-        }
+    ///
+    /// - Returns: whether that response has yet to begin.
+    func inputClosed() -> Bool {
         self.isInputClosed = true
         self.keepsAlive = false
         switch self.state {
-        case .answering where !self.hasBegunResponse: self.write(.probe)
-        case .idle, .refused: self.close(after: .end)
-        case .answering, .receiving, .closed: context.close(promise: nil)
+        case .answering where self.call?.isWatching != true: return true
+        case .idle, .refused: self.closeWhenSent()
+        case .answering, .receiving, .closed: self.cut()
         }
+        return false
     }
 
     // MARK: Requests
 
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        self.hasReadPart = true
-        switch self.unwrapInboundIn(data) {
-        case .head(let head):
-            if self.state == .idle { self.begin(head) }
-        case .body(let bytes):
-            guard self.state == .receiving else { return }
-            let count = (self.request?.body.count ?? 0) + bytes.readableBytes
-            guard count <= GatewayLimits.bodyBytesMax else { return self.refuse(.bodyTooLarge) }
-            guard self.requestShare?.reserve(count) ?? true else {
-                return self.refuse(.tooManyLargeRequests)
-            }
-            self.request?.body.append(contentsOf: bytes.readableBytesView)
-        case .end:
-            switch self.state {
-            case .receiving: self.received()
-            case .refused: context.close(promise: nil)
-            case .idle, .answering, .closed: break
-            }
-        }
-    }
+    /// Bytes have come, but no request is whole enough to be one.
+    func receivedPartOfHead() { if self.state == .idle { self.hasPartOfHead = true } }
 
-    func channelReadComplete(context: ChannelHandlerContext) {
-        // Bytes came, but no request is whole enough to be one.
-        if self.state == .idle, !self.hasReadPart { self.hasPartOfHead = true }
-        self.hasReadPart = false
-        context.fireChannelReadComplete()
-    }
-
-    private func begin(_ head: HTTPRequestHead) {
+    func begin(
+        _ method: String,
+        _ target: String,
+        _ headers: consuming HeaderFields,
+        keepsAlive: Bool,
+        needsHost: Bool
+    ) {
+        guard self.state == .idle else { return }
         self.spare = nil
-        self.keepsAlive = head.isKeepAlive
-        self.isHead = head.method == .HEAD
+        self.keepsAlive = keepsAlive
+        self.isHead = method.isSame(as: "HEAD")
         self.deadline = self.loop.now + GatewayLimits.receiveTimeout
-        guard let address = WebAddress(head.uri) else {
+        guard let address = WebAddress(target) else {
             self.refuse(
                 Status(
                     code: .invalidArgument,
@@ -153,14 +115,13 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
             )
             return
         }
-        if let length = head.headers.first(name: "content-length").flatMap({ Int($0) }),
+        if let length = headers["content-length"].flatMap({ Int($0) }),
             length > GatewayLimits.bodyBytesMax
         {
             self.refuse(.bodyTooLarge)
             return
         }
-        guard !self.isHTTP1 || head.version != .http1_1 || head.headers.contains(name: "host")
-        else {
+        guard !needsHost || headers["host"] != nil else {
             self.refuse(
                 Status(
                     code: .invalidArgument,
@@ -169,26 +130,48 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
             )
             return
         }
+        let isAsking = headers["expect"]?.lowercased() == "100-continue"
         self.request = WebRequest(
-            verb: self.isHead ? "GET" : head.method.rawValue,
+            verb: self.isHead ? "GET" : method,
             address: address,
-            headers: head.headers
+            headers: headers
         )
         self.state = .receiving
-        if head.headers.first(name: "expect")?.lowercased() == "100-continue" {
-            self.write(.proceed)
+        if isAsking { self.writer.proceed() }
+    }
+
+    func received(_ body: consuming [UInt8], isLast: Bool) {
+        if self.state == .receiving, !body.isEmpty { self.append(body) }
+        guard isLast else { return }
+        if self.state == .refused { self.closeWhenSent() } else { self.dispatch() }
+    }
+
+    private func append(_ body: consuming [UInt8]) {
+        let count = (self.request?.body.count ?? 0) + body.count
+        guard count <= GatewayLimits.bodyBytesMax else { return self.refuse(.bodyTooLarge) }
+        guard self.requestShare?.reserve(count) ?? true else {
+            return self.refuse(.tooManyLargeRequests)
+        }
+        if count == body.count { self.request?.body = body } else { self.request?.body += body }
+    }
+
+    /// Answers bytes that are no request, unless a response is under way: a request has only one.
+    func refuseMalformed(_ status: Status) {
+        switch self.state {
+        case .idle, .receiving: self.refuse(status)
+        case .answering: self.cut()
+        case .refused, .closed: break
         }
     }
 
-    private func received() {
-        guard var request = self.request else { return }
-        self.request = nil
+    private func dispatch() {
+        guard var request = self.request.take() else { return }
         self.loop.proxy.translate(&request, from: self.peerAddress ?? "")
         let deadline = self.loop.now + GatewayLimits.answerTimeout
         let call = WebCall(
             request,
             id: self.loop.requestID(for: request),
-            tokenHash: self.knownToken.hash(of: request),
+            token: self.knownToken.caller(of: request),
             deadline: deadline,
             exchange: self
         )
@@ -233,102 +216,64 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         let seconds = Int64(response.body.count / GatewayLimits.sentBytesPerSecondMin)
         self.deadline = self.loop.now + GatewayLimits.keepAliveTimeout + .seconds(seconds)
         self.spareAt = self.loop.now + GatewayLimits.spareTimeout + .seconds(seconds)
-        var response = response
         if call.isStandbyRequest, self.isHTTP1, self.keepsAlive, response.status / 100 == 2,
             !self.loop.isCrowded
         {
             self.spare = .standby
             self.deadline = self.loop.now + .seconds(GatewayLimits.standbySeconds + seconds)
-            response.headers.append((NodeHeaders.standby, String(GatewayLimits.standbySeconds)))
+            call.headers.append((NodeHeaders.standby, String(GatewayLimits.standbySeconds)))
         }
         self.write(response, to: call)
     }
 
     private func write(_ response: WebResponse, to call: WebCall?) {
         self.loop.service.responds(status: Int(response.status), to: call)
-        var fields = self.fields(response.headers, id: call?.requestID)
         let isBodyless = response.status == 304 || response.status == 204
-        if !isBodyless { fields.append(("content-length", String(response.body.count))) }
-        self.finish(
-            .response(
-                status: response.status,
-                fields,
-                body: response.body,
-                hasBody: !isBodyless && !self.isHead
-            )
+        let head = ResponseHead(
+            status: response.status,
+            headers: response.headers,
+            call: call,
+            length: isBodyless ? nil : response.body.count,
+            isLast: !self.keepsAlive
         )
+        self.writer.respond(head, body: isBodyless || self.isHead ? [] : response.body)
+        if self.state == .idle, !self.keepsAlive { self.closeWhenSent() }
     }
 
-    private func fields(_ headers: [WebResponse.Field], id: String?) -> [WebResponse.Field] {
-        var fields: [WebResponse.Field] = []
-        // One allocation, also for the fields below and the content length.
-        fields.reserveCapacity(headers.count + self.loop.commonHeaders.count + 4)
-        fields += headers
-        fields += self.loop.commonHeaders
-        fields.append(("date", self.loop.date))
-        if let id { fields.append(("x-request-id", id)) }
-        if !self.keepsAlive { fields.append(("connection", "close")) }
-        return fields
-    }
-
-    /// Writes the last of a response.
-    private func finish(_ output: WebOutput) {
-        guard let context = self.context else { return }
-        self.hasBegunResponse = false
-        defer { self.hasAnswered = true }
-        guard case .idle = self.state else { return self.write(output) }
-        guard self.keepsAlive else { return self.close(after: output) }
-        // Only a client that reuses its connections gains from a common flush.
-        guard self.isHTTP1, self.hasAnswered else { return self.write(output) }
-        context.write(self.wrapOutboundOut(output), promise: nil)
-        self.loop.flushSoon(self)
-    }
-
-    /// Closes once everything is sent.
-    private func close(after output: WebOutput) {
-        guard let context = self.context else { return }
+    private func closeWhenSent() {
         self.state = .refused
-        let bound = NIOLoopBound(context, eventLoop: context.eventLoop)
-        context.writeAndFlush(self.wrapOutboundOut(output)).whenComplete { _ in
-            bound.value.close(promise: nil)
-        }
+        self.writer.closeWhenSent()
     }
-
-    private func write(_ output: WebOutput) {
-        self.context?.writeAndFlush(self.wrapOutboundOut(output), promise: nil)
-    }
-
-    func flush() { self.context?.flush() }
 
     // MARK: Streams
 
-    var isWritable: Bool { self.context?.channel.isWritable ?? false }
+    var isWritable: Bool { self.writer.isWritable }
 
     func beginStream(_ headers: [WebResponse.Field], of call: WebCall) {
         self.deadline = .distantFuture
         if self.isHTTP1 { self.keepsAlive = false }
-        self.hasBegunResponse = true
         self.loop.service.responds(status: 200, to: call)
-        self.write(.begin(self.fields(headers, id: call.requestID)))
+        self.writer.begin(
+            ResponseHead(status: 200, headers: headers, call: call, length: nil, isLast: true)
+        )
         guard self.isHead || self.isInputClosed else { return }
         call.endStream()
         self.loop.tell { $0.cancelled(call) }
     }
 
-    func send(_ bytes: ByteBuffer) { self.write(.bytes(bytes)) }
+    func send(_ bytes: ByteBuffer) { self.writer.send(bytes) }
 
     func endStream() {
         self.state = .idle
         self.call = nil
         self.deadline = self.loop.now + GatewayLimits.keepAliveTimeout
-        self.finish(.end)
+        self.writer.end()
+        if !self.keepsAlive { self.closeWhenSent() }
     }
 
-    func channelWritabilityChanged(context: ChannelHandlerContext) {
-        if let call = self.call, call.isWatching, context.channel.isWritable {
-            self.loop.tell { $0.writable(call) }
-        }
-        context.fireChannelWritabilityChanged()
+    func drained(wasFull: Bool) {
+        guard wasFull, let call = self.call, call.isWatching else { return }
+        self.loop.tell { $0.writable(call) }
     }
 
     // MARK: Time and trouble
@@ -343,12 +288,12 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         if self.state == .idle, self.isHTTP1, self.spareAt < now {
             self.spare = self.spare ?? .idle
         }
-        guard self.deadline < now, let context = self.context else { return }
+        guard self.deadline < now else { return }
         switch self.state {
         case .idle where self.hasPartOfHead:
             self.hasPartOfHead = false
             self.refuse(.receivedTooSlowly)
-        case .idle, .refused, .closed: context.close(promise: nil)
+        case .idle, .refused, .closed: self.cut()
         case .receiving: self.refuse(.receivedTooSlowly)
         case .answering:
             guard let call = self.call else { return }
@@ -367,9 +312,7 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         // A stream of HTTP/2 ends with its request anyway, which may still be on its way.
         if self.isHTTP1 { self.keepsAlive = false }
         switch self.state {
-        case .idle where self.isHTTP1:
-            self.flush()
-            self.context?.close(promise: nil)
+        case .idle where self.isHTTP1: self.cut()
         case .answering:
             guard let call = self.call, call.isWatching || call.isHeld else { return }
             self.loop.service.stopping(call)
@@ -377,28 +320,7 @@ final class WebExchange: ChannelInboundHandler, RemovableChannelHandler, Exchang
         }
     }
 
-    func cut() { self.context?.close(promise: nil) }
-
-    func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        guard let cause = error as? HTTPParserError, !self.hasBegunResponse,
-            self.state != .answering
-        else {
-            context.close(promise: nil)
-            return
-        }
-        // A request has one response.
-        guard self.state != .refused else { return }
-        self.refuse(
-            cause == .headerOverflow
-                ? Status(
-                    code: .invalidArgument,
-                    message: "the headers have more than \(GatewayLimits.headBytesMax) bytes or "
-                        + "\(GatewayLimits.headerFieldsMax) fields",
-                    detail: ErrorDetail(reason: .headersTooLarge)
-                )
-                : Status(code: .invalidArgument, message: "this is not a request of HTTP: \(cause)")
-        )
-    }
+    func cut() { self.writer.cut() }
 }
 
 @available(*, unavailable)
@@ -414,6 +336,13 @@ extension Status {
         code: .resourceExhausted,
         message: "the body has more than \(GatewayLimits.bodyBytesMax) bytes",
         detail: ErrorDetail(reason: .bodyTooLarge)
+    )
+
+    static let headersTooLarge = Status(
+        code: .invalidArgument,
+        message: "the headers have more than \(GatewayLimits.headBytesMax) bytes or "
+            + "\(GatewayLimits.headerFieldsMax) fields",
+        detail: ErrorDetail(reason: .headersTooLarge)
     )
 
     static let tooManyLargeRequests = Status.overloaded(

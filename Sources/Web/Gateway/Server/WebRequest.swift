@@ -1,5 +1,4 @@
 package import BanderaValues
-package import NIOHTTP1
 
 /// One HTTP request with its whole body.
 package struct WebRequest: Sendable {
@@ -7,7 +6,7 @@ package struct WebRequest: Sendable {
     package let verb: String
     /// Without the prefix.
     package internal(set) var address: WebAddress
-    package internal(set) var headers: HTTPHeaders
+    package internal(set) var headers: HeaderFields
     package var body: [UInt8]
     /// What links to this node start with, such as `/flags`; mostly empty.
     package internal(set) var prefix = ""
@@ -17,7 +16,7 @@ package struct WebRequest: Sendable {
     package init(
         verb: String,
         address: WebAddress,
-        headers: HTTPHeaders = HTTPHeaders(),
+        headers: HeaderFields = HeaderFields(),
         body: [UInt8] = []
     ) {
         self.verb = verb
@@ -27,15 +26,15 @@ package struct WebRequest: Sendable {
     }
 
     /// The first value of a header; `nil` when there is none.
-    package func header(_ name: String) -> String? { self.headers.first(name: name) }
+    @inline(__always) package func header(_ name: String) -> String? { self.headers[name] }
 
     /// All values of a header.
-    package func headers(_ name: String) -> [String] { self.headers[name] }
+    package func headers(_ name: String) -> [String] { self.headers.values(of: name) }
 
     /// The same request for another host.
     package func sent(to host: String) -> WebRequest {
         var request = self
-        request.headers.replaceOrAdd(name: "host", value: host)
+        request.headers["host"] = host
         return request
     }
 

@@ -1,0 +1,182 @@
+internal import BanderaValues
+internal import BanderaWire
+internal import NIOCore
+internal import NIOHTTP1
+
+/// Lets the requests of an HTTP/1.1 connection in one at a time, and writes each response in one piece.
+///
+/// Streams end with their connection, so that what is sent to thousands needs no frame for each.
+final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flushable {
+    typealias InboundIn = HTTPServerRequestPart
+    typealias OutboundIn = ByteBuffer
+
+    private static var version: StaticString { "HTTP/1.1 " }
+
+    private let loop: GatewayLoop
+    private let outlet: Outlet
+    /// `nil` once the connection has closed.
+    private var exchange: WebExchange?
+    /// Whether a request was handed on that is not answered yet.
+    private var isBusy = false
+    /// The requests that came after it.
+    private var held: ArraySlice<HTTPServerRequestPart> = []
+    private var owesRead = false
+    /// Whether the client has closed its side after the held requests.
+    private var owesEndOfInput = false
+    private var hasProbed = false
+    private var hasAnswered = false
+    private var hasReadPart = false
+    /// Whether the newest request offers another protocol, and whether all of it has arrived.
+    private var newest = (offersUpgrade: false, isWhole: false)
+
+    init(_ outlet: Outlet, on loop: GatewayLoop) { (self.outlet, self.loop) = (outlet, loop) }
+
+    func handlerAdded(context: ChannelHandlerContext) {
+        let exchange = WebExchange(self, loop: self.loop)
+        self.exchange = exchange
+        self.loop.add(exchange)
+    }
+
+    func handlerRemoved(context: ChannelHandlerContext) { self.exchange.take()?.closed() }
+
+    func channelInactive(context: ChannelHandlerContext) { self.exchange.take()?.closed() }
+
+    /// Whether a request that offers another protocol has just ended; `true` only once for each.
+    func takeUpgradeOffer() -> Bool {
+        guard self.newest == (true, true) else { return false }
+        self.newest.offersUpgrade = false
+        return true
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        self.hasReadPart = true
+        let part = self.unwrapInboundIn(data)
+        switch part {
+        case .head(let head):
+            self.newest = (head.headers.contains(name: "upgrade") || head.method == .CONNECT, false)
+        case .body: break
+        case .end: self.newest.isWhole = true
+        }
+        if !self.held.isEmpty || !self.admit(part) { self.held.append(part) }
+    }
+
+    /// Hands a part to the exchange; `false` if it has to wait for a response.
+    private func admit(_ part: HTTPServerRequestPart) -> Bool {
+        switch part {
+        case .head(let head):
+            guard !self.isBusy else { return false }
+            self.isBusy = true
+            self.exchange?.begin(
+                head.method.rawValue,
+                head.uri,
+                HeaderFields(Array(head.headers)),
+                keepsAlive: head.isKeepAlive,
+                needsHost: head.version == .http1_1
+            )
+        case .body(let bytes): self.exchange?.received(Array(buffer: bytes), isLast: false)
+        case .end: self.exchange?.received([], isLast: true)
+        }
+        return true
+    }
+
+    func channelReadComplete(context: ChannelHandlerContext) {
+        if !self.hasReadPart { self.exchange?.receivedPartOfHead() }
+        self.hasReadPart = false
+    }
+
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        guard event as? ChannelEvent == .inputClosed else { return }
+        if self.held.isEmpty { self.endInput() } else { self.owesEndOfInput = true }
+    }
+
+    /// Sends the bytes that every response starts with: if the client has gone, its system resets the connection.
+    private func endInput() {
+        guard self.exchange?.inputClosed() == true, !self.hasProbed else { return }
+        self.hasProbed = true
+        self.outlet.send(ByteBuffer(staticString: Self.version))
+    }
+
+    /// A client that sends requests faster than it takes answers is not read from.
+    func read(context: ChannelHandlerContext) {
+        if self.held.isEmpty { context.read() } else { self.owesRead = true }
+    }
+
+    func channelWritabilityChanged(context: ChannelHandlerContext) {
+        if self.isWritable { self.exchange?.drained(wasFull: true) }
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+        guard let cause = error as? HTTPParserError else { return self.cut() }
+        self.exchange?.refuseMalformed(
+            cause == .headerOverflow
+                ? .headersTooLarge
+                : Status(code: .invalidArgument, message: "this is not a request of HTTP: \(cause)")
+        )
+    }
+
+    func flush() { self.outlet.flush() }
+
+    private func releaseHeld() {
+        while let part = self.held.first {
+            guard self.admit(part) else { return }
+            self.held.removeFirst()
+        }
+        self.held = []
+        if Swift.exchange(&self.owesEndOfInput, with: false) { return self.endInput() }
+        if Swift.exchange(&self.owesRead, with: false) { self.outlet.channel.read() }
+    }
+}
+
+extension HTTP1Connection: ResponseWriter {
+    var peerAddress: String? { self.outlet.channel.remoteAddress?.ipAddress }
+    var isWritable: Bool { self.outlet.channel.isWritable }
+
+    func proceed() { self.outlet.send(ByteBuffer(string: "HTTP/1.1 100 Continue\r\n\r\n")) }
+
+    func respond(_ head: borrowing ResponseHead, body: [UInt8]) {
+        self.write(head, body: body)
+        // Only a client that reuses its connections gains from a common flush.
+        if self.hasAnswered, !head.isLast { self.loop.flushSoon(self) } else { self.flush() }
+        self.end()
+    }
+
+    func begin(_ head: borrowing ResponseHead) {
+        self.write(head, body: [])
+        self.flush()
+    }
+
+    func send(_ bytes: ByteBuffer) { self.outlet.send(bytes) }
+
+    /// Lets in the next request, in a later turn: the service may be in the middle of the answer.
+    func end() {
+        (self.isBusy, self.hasAnswered) = (false, true)
+        guard !self.held.isEmpty else { return }
+        self.loop.eventLoop.assumeIsolated().execute { self.releaseHeld() }
+    }
+
+    func closeWhenSent() { self.outlet.closeWhenSent() }
+
+    func cut() {
+        self.flush()
+        self.outlet.channel.close(promise: nil)
+    }
+
+    private func write(_ head: borrowing ResponseHead, body: [UInt8]) {
+        self.outlet.write { bytes in
+            String(head.status).withBytes {
+                bytes.append(self.hasProbed ? "" : Self.version, $0, " ")
+            }
+            HTTPResponseStatus(statusCode: head.status).reasonPhrase.withBytes {
+                bytes.append("", $0, "\r\n")
+            }
+            head.forEachField(on: self.loop) { name, value in
+                name.withBytes { bytes.append("", $0, ": ") }
+                value.withBytes { bytes.append("", $0, "\r\n") }
+            }
+            bytes.append(head.isLast ? "connection: close\r\n\r\n" : "\r\n", body.span, "")
+        }
+    }
+}
+
+@available(*, unavailable)
+extension HTTP1Connection: Sendable {}
