@@ -2,7 +2,7 @@ package import FlagStore
 package import Flags
 internal import Statistics
 
-/// Units that have the same segment and variation.
+/// Units that have the same segment and variation, byte for byte: no store equates the forms of Unicode.
 package struct UnitGroup: Hashable, Sendable {
     /// The variation of units that had several.
     package static let mixed = "(mixed)"
@@ -13,6 +13,20 @@ package struct UnitGroup: Hashable, Sendable {
     package init(segment: String, variation: String) {
         (self.segment, self.variation) = (segment, variation)
     }
+
+    package static func == (a: Self, b: Self) -> Bool {
+        a.segment.isSame(as: b.segment) && a.variation.isSame(as: b.variation)
+    }
+}
+
+/// A segment or a variation as a key that compares bytes.
+private struct Label: Hashable, Comparable {
+    let text: String
+
+    init(_ text: String) { self.text = text }
+
+    static func == (a: Self, b: Self) -> Bool { a.text.isSame(as: b.text) }
+    static func < (a: Self, b: Self) -> Bool { a.text.utf8.lexicographicallyPrecedes(b.text.utf8) }
 }
 
 /// The values that a metric has for the units of a group.
@@ -48,7 +62,7 @@ extension CohortValues {
     package var units: Int { self.values.reduce(0) { $0 + $1.sums.units } }
 
     /// The number of units for each segment or variation.
-    package func units(by label: (UnitGroup) -> String) -> [String: Int] {
+    package func units<Name: Hashable>(by label: (UnitGroup) -> Name) -> [Name: Int] {
         self.reduce(into: [:]) { $0[label($1.key), default: 0] += $1.value.sums.units }
     }
 }
@@ -81,35 +95,36 @@ package struct Breakdown {
 
     /// Adds a metric.
     package mutating func add(_ metric: FlagMetric, _ groups: CohortValues) {
-        let sizes = groups.units(by: \.segment)
+        let sizes = groups.units { Label($0.segment) }
         let named = sizes.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(
             Self.segmentsMax
         ).map(\.key)
-        let known = Set(named)
+        let (known, others) = (Set(named), Label(Self.others))
         let segments = Dictionary(grouping: groups) {
-            known.contains($0.key.segment) ? $0.key.segment : Self.others
+            known.contains(Label($0.key.segment)) ? Label($0.key.segment) : others
         }
-        for segment in named + (known.contains(Self.others) ? [] : [Self.others]) {
+        for segment in named + (known.contains(others) ? [] : [others]) {
             guard let groups = segments[segment] else { continue }
             self.uncorrected.append(
-                MetricResult(metric: metric, segment: segment, arms: self.arms(metric, groups))
+                MetricResult(metric: metric, segment: segment.text, arms: self.arms(metric, groups))
             )
         }
     }
 
     private func arms(_ metric: FlagMetric, _ groups: Groups) -> [ArmResult] {
-        let byVariation = groups.reduce(into: [String: GroupValues]()) {
-            $0[$1.key.variation, default: GroupValues()].add($1.value)
+        let byVariation = groups.reduce(into: [Label: GroupValues]()) {
+            $0[Label($1.key.variation), default: GroupValues()].add($1.value)
         }
         var plan = self.plan ?? ExperimentPlan()
         // No variation is left out, also if the plan does not know it.
         let planned = Set(
-            self.plan == nil ? [] : plan.variations.map(\.variation) + [UnitGroup.mixed]
+            self.plan == nil
+                ? [] : plan.variations.map { Label($0.variation) } + [Label(UnitGroup.mixed)]
         )
         plan.variations += byVariation.keys.filter { !planned.contains($0) }.sorted().map {
-            WeightedVariation(variation: $0, weight: 0)
+            WeightedVariation(variation: $0.text, weight: 0)
         }
-        let values = plan.variations.map { byVariation[$0.variation] ?? GroupValues() }
+        let values = plan.variations.map { byVariation[Label($0.variation)] ?? GroupValues() }
         let arms = GoalAnalysis(plan: plan, goal: metric, sums: values.map(\.sums)) {
             values.map(\.unitValues)
         }.uncorrected()

@@ -55,6 +55,24 @@ struct BreakdownTests {
         )
     }
 
+    @Test func theFormsOfUnicodeStayApart() {
+        let names = ["Pen\u{303}a", "Pe\u{F1}a"]
+        var groups = CohortValues()
+        for segment in names {
+            for variation in names {
+                groups[UnitGroup(segment: segment, variation: variation), default: GroupValues()]
+                    .add((0, 0), keepsValue: false)
+            }
+        }
+        var breakdown = Breakdown(comparing: nil)
+        breakdown.add(.conversion, groups)
+        #expect(breakdown.results.map(\.segment).isSame(as: names))
+        for result in breakdown.results {
+            #expect(result.arms.map(\.variation).isSame(as: names))
+            #expect(result.arms.map(\.units) == [1, 1])
+        }
+    }
+
     @Test func withoutRandomizationNothingIsCompared() {
         var breakdown = Breakdown(comparing: nil)
         breakdown.add(.conversion, self.groups("", [100, 900], of: 1_000))

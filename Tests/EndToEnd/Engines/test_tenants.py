@@ -10,6 +10,8 @@ from cluster import wait_until
 from deployment import Tenant
 
 TEXTS = [
+    "Pe\u00f1a",
+    "Pen\u0303a",
     "'",
     '"; DROP TABLE feature_usage; --',
     "') OR 1 = 1 OR ('' = '",
