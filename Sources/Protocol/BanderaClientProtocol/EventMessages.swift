@@ -16,6 +16,7 @@ package enum EventKind {
 package enum EngineWarning: String, Hashable, Sendable, CaseIterable {
     case replicas, deletions, encoding
     case unknownEvents = "unknown_events"
+    case lostEvents = "lost_events"
 
     var problem: Phrase {
         switch self {
@@ -23,6 +24,7 @@ package enum EngineWarning: String, Hashable, Sendable, CaseIterable {
         case .deletions: .engineDeletionsWait
         case .encoding: .engineLacksUnicode
         case .unknownEvents: .engineHasUnknownEvents
+        case .lostEvents: .engineHasLostEvents
         }
     }
 }
@@ -99,8 +101,8 @@ extension RemoveMetricRequest: ResourceWrite {
 
 extension Phrase {
     fileprivate static let silentNode = Phrase(
-        en: "node {0} did not answer, so the events on its disk are missing: {1}",
-        es: "el nodo {0} no respondió, así que faltan los eventos de su disco: {1}"
+        en: "the events of node {0} may be missing: {1}",
+        es: "pueden faltar los eventos del nodo {0}: {1}"
     )
     fileprivate static let lostEvents = Phrase(
         en:

@@ -62,7 +62,7 @@ def test_events_are_filtered_downloaded_and_erased(shop, reader):
     ana.page.get_by_label("User IDs, one per line").fill(f"{AWKWARD}\nu1\nnobody\n")
     ana.check("events-erase")
     ana.press("Erase their events")
-    expect(ana.page.get_by_text("at these places among the 3: 3;")).to_be_visible()
+    expect(ana.page.get_by_text("at these positions in your list: 3;")).to_be_visible()
     expect(rows).to_have_count(1)
     assert len(shop.users()) == 55
 

@@ -42,6 +42,28 @@ struct EngineFaultTests {
         )
     }
 
+    @Test func everyNodeNamesARestoreAndTheHealthReportsItForAnHour() throws {
+        let engine = try SimulatedEngine(seed: 0)
+        let shop = try Shop(nodes: 3, engine: engine)
+        let cluster = shop.admin.cluster
+        func warns() throws -> Bool {
+            try shop.admin.call(StatusRequest()).findings.contains { $0.check == .events }
+        }
+        try engine.backUp()
+        try shop.send([["name": "click", "user": "ana"]], to: 3)
+        cluster.advance(by: .seconds(3))
+        #expect(try engine.users == ["ana"] && !warns())
+        engine.restore(after: 0, isFlaky: false)
+        #expect(
+            try shop.list().gaps["silent_nodes"][0]["problem"].string.contains("cannot confirm")
+        )
+        cluster.advance(by: .seconds(30))
+        #expect(try engine.users == ["ana"] && warns())
+        cluster.skip(.seconds(3_600))
+        cluster.advance(by: .seconds(20))
+        #expect(try !warns())
+    }
+
     /// The restore falls between any two statements of deliveries, deletions and lists.
     @Test(arguments: 0..<4 as Range<UInt64>)
     func noListHidesARestore(seed: UInt64) throws {

@@ -105,6 +105,11 @@ extension Phrase {
         es:
             "El motor de eventos tiene eventos que el clúster restaurado no puede leer ni hacer vencer."
     )
+    static let engineHasLostEvents = Phrase(
+        en: "The event engine was recently restored or replaced, so events may be missing.",
+        es:
+            "El motor de eventos se restauró o se reemplazó hace poco, así que pueden faltar eventos."
+    )
     static let readEngineWarningLog = Phrase(
         en: "The event 'the event engine needs attention' in the log of {0} has the details.",
         es: "El evento 'the event engine needs attention' del log de {0} tiene los detalles."

@@ -95,8 +95,12 @@ extension EraseEventsRequest {
             TextRules.quoted(self.companies[$0 - self.users.count])
         }
         let incidents = source.custody.incidents(since: streams.map(\.since).min() ?? now)
-        var warnings: [Phrase] =
-            places.isEmpty ? [] : [.erasedUsersWithoutEvents(places, self.users.count)]
+        var warnings: [Phrase] = []
+        if !places.isEmpty {
+            warnings.append(
+                self.users.count == 1 ? .erasedUserWithoutEvents : .erasedUsersWithoutEvents(places)
+            )
+        }
         if !companies.isEmpty {
             warnings.append(.erasedCompaniesWithoutEvents(companies.joined(separator: ", ")))
         }

@@ -54,6 +54,9 @@ struct EventSource: Sendable {
             return page
         }
         if end.status.cause == .damagedEvents { throw .damagedEvents }
+        if answering == id, let obstacle = ReadObstacle(rawValue: end.status.message) {
+            throw Status(code: .unavailable, message: obstacle.rawValue)
+        }
         // Tenants read the cause, so it names no address.
         self.host.node.logger.warning(
             "cannot read the raw events of a node",

@@ -15,6 +15,8 @@ struct EngineDelivery {
     private static let checkInterval = Duration.seconds(10)
     /// The rejected rows of one delivery that the log names.
     private static let namedRowsMax = 20
+    /// How long the health reports a loss; nothing shows when an operator has dealt with it.
+    private static let lossWarningMilliseconds: Int64 = 3_600_000
 
     private let events: EventService
     private let engine: any EventEngine
@@ -108,10 +110,23 @@ struct EngineDelivery {
             if !isPrepared { try engine.prepare() }
             return try engine.inspect()
         }
-        self.events.warn(state.warnings, of: .delivery, on: self.host)
+        var warnings = state.warnings
+        warnings[.lostEvents] = self.recentLoss(in: store)
+        self.events.warn(warnings, of: .delivery, on: self.host)
         if state.identity != self.identity { try await self.distrust(store) }
         (self.identity, self.isPrepared) = (state.identity, true)
         self.nextCheck = self.host.runtime.uptime + Self.checkInterval
+    }
+
+    /// The details of a loss that any node has recently noticed.
+    private func recentLoss(in store: FlagStore) -> String? {
+        let start = self.host.now.advanced(by: -Self.lossWarningMilliseconds)
+        let loss = EventCustody(in: store).incidents(since: start).first {
+            $0.cause == EventIncident.Cause.engineLost.rawValue
+        }
+        return loss.map {
+            "events before \($0.time.rfc3339) may be missing: restore them from a backup of the engine"
+        }
     }
 
     /// Forgets which deletions and copies the engine has done.

@@ -112,11 +112,7 @@ package final class EventService: Sendable {
                     now: host.now,
                     on: self.queries
                 )
-                guard lost?.isEmpty == true else {
-                    throw EventError(
-                        "it cannot confirm that the engine has the events that it has delivered"
-                    )
-                }
+                guard lost?.isEmpty == true else { throw ReadObstacle.unconfirmed.error }
             }
             // A repair records its incident first, so a state from after the audit has it.
             let custody = EventCustody(in: (try? await host.state()) ?? store)
@@ -127,10 +123,10 @@ package final class EventService: Sendable {
                     storage: self.storage.rawValue
                 )
                 guard custody.losses(shownBy: holding, of: host.node.id).isEmpty else {
-                    throw EventError("it has lost events")
+                    throw ReadObstacle.lostFile.error
                 }
                 guard file.heir == nil, self.storage != .sqlite || !self.keeper.isLeaving else {
-                    throw EventError("it hands its events over to another node")
+                    throw ReadObstacle.handover.error
                 }
                 page = try await self.readers.attempt {
                     try EventReader.read(request, in: self.keeper.folder, tallies: self.tallies)
@@ -151,6 +147,15 @@ package final class EventService: Sendable {
             throw .damagedEvents
         }
     }
+}
+
+/// The reasons why a working node returns no events; they name no address, so other nodes pass them on to tenants.
+enum ReadObstacle: String {
+    case unconfirmed = "it cannot confirm that the engine still has them"
+    case lostFile = "it has lost events"
+    case handover = "it is handing them over to another node"
+
+    fileprivate var error: EventError { EventError(self.rawValue) }
 }
 
 extension ThreadPool {

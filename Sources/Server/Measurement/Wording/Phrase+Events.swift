@@ -56,9 +56,9 @@ extension Phrase {
     )
     static let incompleteExport = Phrase(
         en:
-            "node {0} did not answer ({1}), so the export would be incomplete: try again when it answers, or accept that with --partial (partial=true)",
+            "the export may lack the events of node {0} ({1}): try again later, or accept that with --partial (partial=true)",
         es:
-            "el nodo {0} no respondió ({1}), así que la exportación quedaría incompleta: reintenta cuando responda o acéptalo con --partial (partial=true)"
+            "a la exportación pueden faltarle los eventos del nodo {0} ({1}): reintenta más tarde o acéptalo con --partial (partial=true)"
     )
     static let tooManyJoinedUnits = Phrase(
         en:
@@ -151,11 +151,17 @@ extension Phrase {
         en: "name 1 to {0} users or companies, none of them empty",
         es: "indica de 1 a {0} usuarios o empresas, ninguno vacío"
     )
+    static let erasedUserWithoutEvents = Phrase(
+        en:
+            "no events were found for this user; the ID must match exactly, and several IDs need separate arguments or elements",
+        es:
+            "no se encontraron eventos de este usuario; el ID debe coincidir exactamente, y varios ID requieren argumentos o elementos separados"
+    )
     static let erasedUsersWithoutEvents = Phrase(
         en:
-            "no events were found for the users at these places among the {1}: {0}; an ID must match exactly, and each is an argument or element of its own",
+            "no events were found for the users at these positions in your list: {0}; an ID must match exactly",
         es:
-            "no se encontraron eventos de los usuarios en estas posiciones entre los {1}: {0}; el ID debe coincidir exactamente, y cada uno es un argumento o elemento aparte"
+            "no se encontraron eventos de los usuarios en estas posiciones de tu lista: {0}; el ID debe coincidir exactamente"
     )
     static let erasedCompaniesWithoutEvents = Phrase(
         en: "no events were found for these companies: {0}; a name must match exactly",
@@ -251,7 +257,7 @@ extension Phrase {
             .breakdownHasClients, .openWindows, .holdoutEnded, .noHoldoutEvents,
             .erasedUsersWithoutEvents, .erasurePending, .erasedCompaniesWithoutEvents,
             .formerEngineKeepsEvents, .lostNodeKeepsEvents, .erasesForgottenEvents,
-            .stepWithoutControl,
+            .stepWithoutControl, .erasedUserWithoutEvents,
         ]
         return Phrase(stored: english, among: entries)
     }
