@@ -26,7 +26,7 @@ package struct EventCustody: Equatable, Sendable {
 
     package init(in store: FlagStore) {
         let resource = store.resource(Self.kind, Self.name, of: "")
-        self.revision = resource?.revision ?? .zero
+        self.revision = Self.revision(in: store)
         func rows(_ name: String) -> [DocumentReader] {
             let values = try? DocumentReader(
                 opening: resource?.unrecorded ?? .object([]),
@@ -47,6 +47,11 @@ package struct EventCustody: Equatable, Sendable {
             else { continue }
             self.incidents[cause] = time
         }
+    }
+
+    /// The revision of the list, which is cheaper than reading it.
+    package static func revision(in store: FlagStore) -> Revision {
+        store.resource(Self.kind, Self.name, of: "")?.revision ?? .zero
     }
 
     /// Stores it, unless another node has changed it meanwhile.

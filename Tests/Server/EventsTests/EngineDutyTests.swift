@@ -11,6 +11,7 @@ private final class PickyEngine: EventEngine {
     let table = "feature_usage"
     let users = Mutex(Set<String>())
     let statements = Mutex([String]())
+    let inserts = Mutex([[String]]())
     private let failure: @Sendable (String) -> EventError?
 
     init(_ failure: @escaping @Sendable (String) -> EventError? = { _ in nil }) {
@@ -21,6 +22,7 @@ private final class PickyEngine: EventEngine {
         let users = String(decoding: rows, as: UTF8.self).split(separator: "\n").map {
             String($0.split(separator: "\t", omittingEmptySubsequences: false)[12])
         }
+        self.inserts.withLock { $0.append(users) }
         if let error = users.lazy.compactMap(self.failure).first { throw error }
         self.users.withLock { $0.formUnion(users.filter { $0 != "probe" }) }
     }
@@ -53,6 +55,15 @@ struct EngineDutyTests {
             node.file.losses == [.rejected: UInt64(users.count { $0 == "bad" })]
                 && node.file.backlog == 0
         )
+    }
+
+    @Test func aRejectedBatchIsInsertedWholeOnlyOnce() throws {
+        let node = try EventNode(hasEngine: true)
+        try node.add([node.click(by: "ana"), node.click(by: "bad")], to: try node.keep())
+        let engine = PickyEngine { $0 == "bad" ? EventError("no", rejection: "22P05") : nil }
+        let delivery = try #require(try node.file.nextDelivery(node.policies))
+        #expect(try engine.deliver(delivery, now: node.now).rows.map(\.code) == ["22P05"])
+        #expect(engine.inserts.withLock { $0 } == [["ana", "bad"], ["ana"], ["bad"]])
     }
 
     @Test func manyBadRowsDoNotHoldAnotherTenantsEvents() throws {

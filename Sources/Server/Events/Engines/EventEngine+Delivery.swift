@@ -22,13 +22,20 @@ extension EventEngine {
     /// - Throws: at any other failure, and if the engine rejects even a plain row.
     package func deliver(_ delivery: Delivery, now: Timestamp) throws(EventError) -> Rejections {
         var found = Rejections()
-        guard !delivery.rows.isEmpty, try self.rejection(of: delivery.text) != nil else {
+        guard !delivery.rows.isEmpty, let code = try self.rejection(of: delivery.text) else {
             return found
         }
         let streams = Array(Dictionary(grouping: delivery.rows, by: \.key.stream).values)
-        let odd = try self.bisect(streams, inserts: .max) { $0.flatMap { delivery.text[$0.bytes] } }
+        let odd = try self.bisect(streams, rejectedWith: code, inserts: .max) {
+            $0.flatMap { delivery.text[$0.bytes] }
+        }
+        guard let first = odd.bad.first else { return found }
         let rows = odd.bad.flatMap(\.item)
-        let search = try self.bisect(rows, inserts: EventLimits.searchInsertsMax) {
+        let search = try self.bisect(
+            rows,
+            rejectedWith: first.code,
+            inserts: EventLimits.searchInsertsMax
+        ) {
             Array(delivery.text[$0.bytes])
         }
         found.suspects = search.untried.map(\.key.position.sequence)
@@ -44,21 +51,25 @@ extension EventEngine {
         return found
     }
 
-    /// Inserts items in ever smaller parts, and returns those that are rejected alone.
+    /// Inserts rejected items in ever smaller parts, and returns those that are rejected alone.
     private func bisect<Item>(
         _ items: [Item],
+        rejectedWith code: String,
         inserts: Int,
         text: (Item) -> [UInt8]
     ) throws(EventError) -> (bad: [(item: Item, code: String)], untried: [Item]) {
-        var (parts, bad) = (items.isEmpty ? [] : [items[...]], [(item: Item, code: String)]())
-        for _ in 0..<inserts {
-            guard let part = parts.popLast() else { break }
-            guard let code = try self.rejection(of: part.flatMap(text)) else { continue }
+        var (parts, bad) = ([ArraySlice<Item>](), [(item: Item, code: String)]())
+        func divide(_ part: ArraySlice<Item>, _ code: String) {
             if part.count > 1 {
                 parts += [part.dropFirst(part.count / 2), part.prefix(part.count / 2)]
             } else {
                 bad += part.map { ($0, code) }
             }
+        }
+        divide(items[...], code)
+        for _ in 0..<inserts {
+            guard let part = parts.popLast() else { break }
+            if let code = try self.rejection(of: part.flatMap(text)) { divide(part, code) }
         }
         return (bad, Array(parts.joined()))
     }

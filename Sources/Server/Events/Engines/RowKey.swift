@@ -10,10 +10,15 @@ package struct RowKey: Sendable {
 }
 
 extension EventEngine {
-    /// The rows that it lacks; without any, it only shows that the table can be read.
+    /// Fails unless the table can be read.
+    package func checkTable() throws(EventError) {
+        _ = try self.glance(at: "seq", where: "stream = 0")
+    }
+
+    /// The rows that it lacks.
     package func lacking<Row>(_ rows: [Row], key: (Row) -> RowKey) throws(EventError) -> [Row] {
-        let condition =
-            rows.isEmpty ? "stream = 0" : rows.map { key($0).condition }.joined(separator: " OR ")
+        guard !rows.isEmpty else { return [] }
+        let condition = rows.map { key($0).condition }.joined(separator: " OR ")
         var found = Set(try self.glance(at: "origin, seq", where: condition))
         func isLacking(_ row: Row) -> Bool {
             !found.contains(["\(key(row).position.origin)", "\(key(row).position.sequence)"])

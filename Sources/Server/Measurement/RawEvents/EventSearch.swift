@@ -179,6 +179,7 @@ struct EventSearch {
         var request = LocalEventsRequest(selection: selection, reading: .gaps)
         if self.counts.isEmpty { _ = try await self.readAll { [request] _ in request } }
         let found = try await self.source.ask(about: self.stream.id, query)
+        // They count again: for the next metric, and because a repair makes delivered events wait anew.
         request.auditsEngine = true
         _ = try await self.readAll { [request] _ in request }
         return found

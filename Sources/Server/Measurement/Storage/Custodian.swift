@@ -7,6 +7,7 @@ internal import PeerProtocol
 internal import Raft
 internal import Replica
 internal import Service
+internal import Synchronization
 
 /// Keeps the cluster's list of event files true, and hands this node's events over when it is being removed.
 struct Custodian {
@@ -50,7 +51,7 @@ struct Custodian {
             }
             next.register(holding, of: id, now: now)
         }
-        if next != custody { _ = try await self.host.commit(WriteRequest(command: next.command)) }
+        if next != custody { _ = try await self.host.save(next) }
     }
 
     /// Sends parcels while the node is leaving, at least one, and tells whether it can go.
@@ -108,34 +109,29 @@ extension FlagStore {
 extension EventKeeper {
     /// Enters a new file into the list at once: the loss of an unlisted one would not be noticed.
     func enterCustody(following store: FlagStore, on host: any FeatureHost) async throws(Status) {
-        let id = host.node.id
-        guard store.hasEventCustody, EventCustody(in: store).holdings[id] == nil,
-            let origin = try? await self.withFile(following: store, { file, _ in file.origin })
+        let (id, revision) = (host.node.id, EventCustody.revision(in: store))
+        guard store.hasEventCustody, self.listedAt.withLock({ $0 != revision }) else { return }
+        guard EventCustody(in: store).holdings[id] == nil else {
+            return self.listedAt.withLock { $0 = revision }
+        }
+        guard let origin = try? await self.withFile(following: store, { file, _ in file.origin })
         else { return }
         let holding = EventCustody.Holding(origin: origin, storage: self.settings.storage.rawValue)
-        try await host.changeCustody { custody in
-            guard custody.holdings[id] == nil else { return false }
+        while case var custody = EventCustody(in: try await host.state()),
+            custody.holdings[id] == nil
+        {
             custody.register(holding, of: id, now: host.now)
-            return true
+            if try await host.save(custody) { return }
         }
     }
 }
 
 extension FeatureHost {
-    /// Writes the list of event files unless `change` returns false; the result of a write has every earlier one.
-    @discardableResult
-    func changeCustody(
-        _ change: @Sendable (inout EventCustody) -> Bool
-    ) async throws(Status) -> FlagStore {
-        while case let store = try await self.state(), store.hasEventCustody {
-            var custody = EventCustody(in: store)
-            guard change(&custody),
-                case .refused(let refusal) = try await self.commit(
-                    WriteRequest(command: custody.command)
-                )
-            else { break }
-            guard refusal.code == .stale else { throw Status(refusal) }
-        }
-        return try await self.state()
+    /// Writes the list of event files; false if another write has changed it since it was read.
+    func save(_ custody: EventCustody) async throws(Status) -> Bool {
+        let outcome = try await self.commit(WriteRequest(command: custody.command))
+        guard case .refused(let refusal) = outcome else { return true }
+        guard refusal.code == .stale else { throw Status(refusal) }
+        return false
     }
 }

@@ -162,15 +162,18 @@ struct EngineDelivery {
         return true
     }
 
+    /// Writes the list of event files, and returns a state that has every earlier write.
     @discardableResult
     private func commit(
         _ change: @Sendable (inout EventCustody) -> Void
     ) async throws(EventError) -> FlagStore {
         do {
-            return try await self.host.changeCustody {
-                change(&$0)
-                return true
+            while case let store = try await self.host.state(), store.hasEventCustody {
+                var custody = EventCustody(in: store)
+                change(&custody)
+                if try await self.host.save(custody) { break }
             }
+            return try await self.host.state()
         } catch {
             throw EventError("cannot record that the engine has lost events: \(error.message)")
         }

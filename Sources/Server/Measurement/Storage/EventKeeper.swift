@@ -34,6 +34,8 @@ package final class EventKeeper: Sendable {
     let settings: EventSettings
     let folder: String
     let metrics: Mutex<EventMetrics>
+    /// A revision of the list of event files that has this node.
+    let listedAt = Mutex<Revision?>(nil)
     private let runtime: any Runtime
     private let now: @Sendable () -> Timestamp
     private let freeBytes: @Sendable () -> UInt64

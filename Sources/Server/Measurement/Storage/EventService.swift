@@ -91,7 +91,12 @@ package final class EventService: Sendable {
         let rows = try await self.keeper.withFile(following: store) {
             try $0.witnesses($1, now: now)
         }
-        return try await pool.attempt { try engine.lacking(rows ?? [], key: \.key) }
+        guard let rows, !rows.isEmpty else {
+            // A node without witnesses must notice a missing table too.
+            try await pool.attempt { try engine.checkTable() }
+            return []
+        }
+        return try await pool.attempt { try engine.lacking(rows, key: \.key) }
     }
 
     /// Reads this node's file, with all earlier writes, and without the users that `store` erases.

@@ -53,9 +53,12 @@ final class ClickHouse: EventEngine {
         let layout = try self.layout
         for server in layout.servers {
             let sql =
-                "SELECT name, metadata_modification_time FROM system.tables WHERE database = '\(self.database)' AND (name = '\(self.local)' OR name LIKE '\(Self.moved)%')"
+                "SELECT name, metadata_modification_time, toUInt32(now()) - uptime() FROM system.tables WHERE database = '\(self.database)' AND (name = '\(self.local)' OR name LIKE '\(Self.moved)%')"
             let created = try server.ifUp { () throws(EventError) in try server.look(sql) }
-            if let created { state.identity += "\(created) \(try self.start(of: server))" }
+            for table in created ?? [] {
+                let start = self.steadyStart(Int(table.last ?? "") ?? 0, of: server)
+                state.identity += "\(table.dropLast()) \(start)"
+            }
             if let spent = created?.first(where: { $0[0] != self.local }) {
                 state.warnings[.deletions] =
                     "drop the table \(spent[0]) at \(server.url): its rows have moved, and nobody erases them there"
@@ -70,10 +73,9 @@ final class ClickHouse: EventEngine {
         return state
     }
 
-    private func start(of server: ClickHouseServer) throws(EventError) -> Int {
-        let start =
-            try server.look("SELECT toUInt32(now()) - uptime()").first.flatMap { Int($0[0]) } ?? 0
-        return self.starts.withLock {
+    /// The start of a server, the same for all readings until it restarts.
+    private func steadyStart(_ start: Int, of server: ClickHouseServer) -> Int {
+        self.starts.withLock {
             // Both clocks count whole seconds.
             if abs(start - ($0[server.url] ?? 0)) > 2 { $0[server.url] = start }
             return $0[server.url] ?? 0
