@@ -2,6 +2,7 @@ import BanderaClientProtocol
 import Events
 import Flags
 import PropertyTestKit
+import SQLite
 import Synchronization
 import Testing
 
@@ -117,6 +118,45 @@ struct EngineDutyTests {
         #expect(node.file.losses[.quota] != nil && node.file.bytes <= quotas.bytes)
         try node.restart()
         #expect(try node.file.witnesses(node.policies, now: node.now).count == 16)
+    }
+
+    @Test func aSuspectThatIsDeliveredLateBecomesAWitness() throws {
+        let node = try EventNode(hasEngine: true)
+        let (odd, plain) = (try node.keep(), try node.keep("zeta"))
+        try node.add(
+            Array(repeating: node.click(by: "bad"), count: 200) + [node.click(by: "late")],
+            to: odd
+        )
+        try node.add((0..<20).map { node.click(by: "u\($0)") }, to: plain)
+        let engine = PickyEngine { $0 == "bad" ? EventError("no", rejection: "22P05") : nil }
+        while let delivery = try node.file.nextDelivery(node.policies) {
+            try node.file.finish(delivery, without: try engine.deliver(delivery, now: node.now))
+            let expected = engine.users.withLock { $0.contains("late") } ? 17 : 16
+            #expect(try node.file.witnesses(node.policies, now: node.now).count == expected)
+        }
+        #expect(engine.users.withLock { $0.contains("late") })
+    }
+
+    @Test func anErasureDeletesInheritedWitnessesAtOnce() throws {
+        let (leaving, heir) = (try EventNode(hasEngine: true), try EventNode(hasEngine: true))
+        let stream = try leaving.keep()
+        try leaving.add([leaving.click(by: "ana"), leaving.click(by: "bo")], to: stream)
+        try leaving.file.finish(try #require(try leaving.file.nextDelivery(leaving.policies)))
+        let parcel = try leaving.file.nextParcel(for: 2, leaving.policies, now: leaving.now)
+        func inherited() throws -> Int64? {
+            try Database(path: EventFile.path(in: heir.folder)).value(
+                Int64.self,
+                sql: "SELECT count(*) FROM inherited"
+            )
+        }
+        try heir.file.maintain(leaving.policies, leaving.store, now: heir.now)
+        try heir.file.adopt(parcel, leaving.policies, now: heir.now)
+        #expect(try inherited() == 2)
+        leaving.put(stream.erasure(of: ["ana"], now: leaving.now), of: "acme")
+        try heir.file.erase(in: stream.id, leaving.policies)
+        #expect(try inherited() == 1)
+        try heir.file.adopt(parcel, leaving.policies, now: heir.now)
+        #expect(try inherited() == 1)
     }
 
     @Test func anErasureStaysDueWhileAnOlderDeliveryIsUnderWay() throws {

@@ -35,7 +35,7 @@ extension EventFile {
         "feature_usage WHERE seq <= \(min(last, self.delivered)) AND seq NOT IN suspects"
     }
 
-    /// The newest delivered rows that the engine must still have, and those of removed nodes.
+    /// The newest delivered rows that the engine must still have, those that it got late, and those of removed nodes.
     ///
     /// Their users differ, so that they lie in all shards.
     package func witnesses(_ policies: EventPolicies, now: Timestamp) throws -> [DeliveredRow] {
@@ -77,6 +77,20 @@ extension EventFile {
         try self.database.execute(
             sql:
                 "DELETE FROM inherited WHERE rowid NOT IN (SELECT rowid FROM inherited ORDER BY rowid DESC LIMIT \(EventLimits.inheritedWitnessesMax))"
+        )
+    }
+
+    /// Makes witnesses of rows that were delivered after newer ones, which cannot show their loss.
+    func watchLateRows(where condition: String) throws {
+        let (own, limit) = (
+            "FROM inherited WHERE origin = \(self.origin)", EventLimits.witnessesMax
+        )
+        try self.database.execute(
+            sql: """
+                REPLACE INTO inherited SELECT \(DeliveredRow.names) FROM feature_usage
+                    WHERE \(condition) GROUP BY user_hash LIMIT \(limit);
+                DELETE \(own) AND rowid NOT IN (SELECT rowid \(own) ORDER BY rowid DESC LIMIT \(limit))
+                """
         )
     }
 

@@ -79,10 +79,16 @@ extension EventFile {
             for row in rejected.rows {
                 try self.delete("seq = \(row.key.position.sequence)", loss: .rejected)
             }
+            let untried = "SELECT value FROM json_each('\(rejected.suspects)')"
+            if self.suspects > 0 {
+                try self.watchLateRows(
+                    where: "seq IN \(Self.firstSuspects) AND seq NOT IN (\(untried))"
+                )
+            }
             try self.database.execute(
                 sql: """
                     DELETE FROM suspects WHERE seq IN \(Self.firstSuspects);
-                    INSERT INTO suspects SELECT value FROM json_each('\(rejected.suspects)')
+                    INSERT INTO suspects \(untried)
                     """
             )
             self.delivered = delivery.through

@@ -72,6 +72,8 @@ extension EventFile {
         }
         try self.transaction {
             try self.inherit(witnesses)
+            // The sender may not have known the latest erasure.
+            try self.pruneInherited(policies, now: now)
             for stream in Set(rows.keys).union(losses.keys).compactMap({ policies.streams[$0] }) {
                 self.open(stream, day: now.milliseconds / EventLimits.day)
                 try self.append(

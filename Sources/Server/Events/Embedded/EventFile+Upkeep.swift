@@ -92,7 +92,9 @@ extension EventFile {
             let (events, revision) = policies.erasures(of: stream, after: done)
         {
             try self.transaction {
-                try self.delete("stream = \(stream) AND \(events.condition(in: .sqlite))")
+                let rows = "stream = \(stream) AND \(events.condition(in: .sqlite))"
+                try self.delete(rows)
+                try self.database.execute(sql: "DELETE FROM inherited WHERE \(rows)")
                 self.accounts[stream]?.erased = revision
                 self.changed.insert(stream)
             }
