@@ -12,6 +12,14 @@ package enum ClusterAction: Hashable, Sendable {
     case replace(UInt64, with: UInt64)
     /// Hands leadership over; `nil` lets the leader choose.
     case transfer(to: UInt64?)
+
+    /// The node that the change removes.
+    package var leavingNode: UInt64? {
+        switch self {
+        case .remove(let id), .replace(let id, _): id
+        case .add, .promote, .transfer: nil
+        }
+    }
 }
 
 /// Asks for the digest of what one node has recorded.

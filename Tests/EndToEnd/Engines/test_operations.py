@@ -42,6 +42,18 @@ def test_a_removal_waits_for_the_delivery(site):
     tenant.check(rows)
 
 
+def test_a_dry_run_warns_only_while_embedded_events_are_kept(site):
+    cluster = site("embedded")
+    cluster.start()
+    tenant = Tenant(cluster)
+    cluster.nodes[2].stop()
+    eventually(lambda: "would be lost" in cluster.run("cluster remove 3 --dry-run").stderr)
+    tenant.keep(days=0, discard=True)
+    tenant.catch_up()
+    trial = cluster.run("cluster remove 3 --dry-run")
+    assert trial.returncode == 0 and "would be lost" not in trial.stderr
+
+
 @pytest.mark.parametrize("loss", ["removed", "file deleted"])
 def test_the_embedded_events_of_a_stopped_node_are_declared_lost(site, loss):
     cluster = site("embedded")

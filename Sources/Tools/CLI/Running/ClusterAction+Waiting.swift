@@ -42,13 +42,6 @@ extension ClusterAction {
         case .remove: nil
         }
     }
-
-    private var leavingNode: UInt64? {
-        switch self {
-        case .remove(let id), .replace(let id, _): id
-        case .add, .promote, .transfer: nil
-        }
-    }
 }
 
 extension NodeStatus {

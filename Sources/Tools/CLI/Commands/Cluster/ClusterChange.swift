@@ -27,8 +27,9 @@ enum ClusterChange {
                 session.answer(
                     ClusterRendering.document(trialOf: action, what, command, isNew: isNew)
                 )
-                for node in status.nodes
-                where node.id == command.leavingNode && node.health == .unreachable {
+                if let node = status.nodes.first(where: { $0.id == command.leavingNode }),
+                    node.health == .unreachable, await session.client.mayKeepEvents(status)
+                {
                     StandardStreams.warn(
                         "node \(node.id) cannot be reached, so any raw events that only it has would be lost"
                     )
@@ -81,11 +82,20 @@ enum ClusterChange {
     }
 }
 
-extension ClusterAction {
-    fileprivate var leavingNode: UInt64? {
-        switch self {
-        case .remove(let id), .replace(let id, _): id
-        case .add, .promote, .transfer: nil
+extension AdministrationClient {
+    /// Each environment costs a request.
+    private static let askedEnvironmentsMax = 20
+
+    /// False only if the cluster quickly confirms that no environment keeps raw events.
+    fileprivate func mayKeepEvents(_ status: StatusResponse) async -> Bool {
+        guard status.leader != nil,
+            let all = try? await self.call(TenancyRequest(wantsCompanies: false)).environments,
+            all.count <= Self.askedEnvironmentsMax
+        else { return true }
+        for environment in all {
+            let settings = try? await self.call(EventSettingsRequest(environment: environment.id))
+            guard settings?.days == 0 else { return true }
         }
+        return false
     }
 }
