@@ -45,7 +45,7 @@ package struct XXH64: Sendable {
         // Most inputs are names and keys, which need no lanes.
         guard count >= Self.stripeBytes else {
             return unsafe Self.finish(
-                seed &+ Self.prime5 &+ UInt64(count),
+                Self.withoutStripes(seed: seed, count: UInt64(count)),
                 rest: start,
                 count: count
             )
@@ -117,7 +117,7 @@ package struct XXH64: Sendable {
     /// The whole stripes and the length, without the rest.
     private var gathered: UInt64 {
         guard self.count >= UInt64(Self.stripeBytes) else {
-            return self.seed &+ Self.prime5 &+ self.count
+            return Self.withoutStripes(seed: self.seed, count: self.count)
         }
         var hash = Self.rotate(self.lane1, 1) &+ Self.rotate(self.lane2, 7)
         hash = hash &+ Self.rotate(self.lane3, 12) &+ Self.rotate(self.lane4, 18)
@@ -126,6 +126,11 @@ package struct XXH64: Sendable {
         hash = Self.merge(hash, self.lane3)
         hash = Self.merge(hash, self.lane4)
         return hash &+ self.count
+    }
+
+    /// The same for an input that is shorter than a stripe.
+    private static func withoutStripes(seed: UInt64, count: UInt64) -> UInt64 {
+        seed &+ Self.prime5 &+ count
     }
 
     private static func finish(

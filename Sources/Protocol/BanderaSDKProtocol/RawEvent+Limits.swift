@@ -59,13 +59,13 @@ extension String {
 }
 
 extension Value {
-    /// The JSON text, if it is an object within the limits of metadata.
-    package var metadataText: String? {
+    /// Whether it is an object within the limits of metadata.
+    package var isValidMetadata: Bool {
         var json = JSONWriter()
-        return self.writeMetadata(to: &json) ? json.text : nil
+        return self.writeMetadata(to: &json)
     }
 
-    /// Replaces the text of a writer by the same; false if there is none.
+    /// Replaces the text of a writer by its JSON; false if it is not valid metadata.
     package func writeMetadata(to json: inout JSONWriter) -> Bool {
         guard case .object = self, self.fits(depth: RawEvent.metadataDepthMax) else { return false }
         json.removeAll()

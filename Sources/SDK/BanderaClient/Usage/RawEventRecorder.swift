@@ -56,7 +56,7 @@ package final class RawEventRecorder: Sendable {
             let metadata = Value.object(
                 data.sorted { $0.key < $1.key }.map { Value.Field(name: $0, value: $1) }
             )
-            if metadata.metadataText != nil { event.metadata = metadata }
+            if metadata.isValidMetadata { event.metadata = metadata }
         }
         self.add(event)
     }

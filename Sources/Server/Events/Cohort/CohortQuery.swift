@@ -62,10 +62,19 @@ package struct CohortQuery: Sendable {
             metric.covariate.isEmpty ? nil : (second, "thousandths"),
         ]
     }
+}
 
-    /// The column that identifies a unit, and its value in events without one, in SQL.
-    static func unitColumn(isByCompany: Bool, in stream: UInt64) -> (name: String, nobody: String) {
-        isByCompany
-            ? ("company", "''") : ("user_hash", "\(KeptStream.hash(ofStored: "", in: stream))")
+/// The column that identifies a unit.
+struct UnitColumn {
+    let name: String
+    /// The hash of the unit in events without one.
+    let nobody: Int64
+    /// The events with a unit, in SQL.
+    let isPresent: String
+
+    init(isByCompany: Bool, in stream: UInt64) {
+        self.name = isByCompany ? "company" : "user_hash"
+        self.nobody = isByCompany ? UnitTally.none : KeptStream.hash(ofStored: "", in: stream)
+        self.isPresent = "\(self.name) <> \(isByCompany ? "''" : String(self.nobody))"
     }
 }

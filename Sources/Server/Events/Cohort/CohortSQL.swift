@@ -64,13 +64,13 @@ struct CohortSQL {
     /// It is no subquery, because ClickHouse would then send the rows of all shards to one server, instead of their sums.
     private var events: String {
         """
-        \(self.table) WHERE \(self.query.members.period) AND \(self.unit.name) <> \(self.unit.nobody)
+        \(self.table) WHERE \(self.query.members.period) AND \(self.unit.isPresent)
             AND (\(self.isMember) OR \(self.dialect.filters(self.query.outcomes))) AND NOT \(self.erased.condition(in: self.dialect))
         """
     }
 
-    private var unit: (name: String, nobody: String) {
-        CohortQuery.unitColumn(isByCompany: self.query.isByCompany, in: self.query.members.stream)
+    private var unit: UnitColumn {
+        UnitColumn(isByCompany: self.query.isByCompany, in: self.query.members.stream)
     }
     private var isMember: String { self.dialect.filters(self.query.members) }
     /// The time of a member event.

@@ -108,7 +108,7 @@ package struct EventReader {
     }
 
     private mutating func readUnits() throws {
-        let unit = CohortQuery.unitColumn(
+        let unit = UnitColumn(
             isByCompany: self.request.isByCompany,
             in: self.request.selection.stream
         )
@@ -117,7 +117,7 @@ package struct EventReader {
             ? "\(self.request.dimension.column), variation" : "name, ''"
         let columns = "\(unit.name), time_ms, \(labels), occurrences, thousandths, origin, seq"
         let rows = try self.database.prepare(
-            sql: try self.page(columns, and: "\(unit.name) <> \(unit.nobody)", limit: -1)
+            sql: try self.page(columns, and: unit.isPresent, limit: -1)
         )
         var (known, numbers, room) = ([UInt64: Int64](), [Int64](), EventLimits.pageBytesMax)
         func hash(_ column: Int32) -> UInt64 { XXH64.hash(rows.bytes(column).span, seed: 0) }

@@ -73,11 +73,10 @@ package final class OpenTallies: Sendable {
         let names = (exchange(&candidates.names, with: []) + ["", ""]).map { UnitTally.hash($0) }
         let earliest = exchange(&candidates.from, with: start).milliseconds
         let (isByCompany, members) = (request.isByCompany, sql.filters(request.selection))
-        let nobody =
-            isByCompany ? UnitTally.none : KeptStream.hash(ofStored: "", in: candidates.stream)
+        let units = UnitColumn(isByCompany: isByCompany, in: candidates.stream)
         // The last column first, so that SQLite reads the header of a row once.
         let columns = """
-            thousandths, occurrences, time_ms, name, \(members), \(CohortQuery.unitColumn(isByCompany: isByCompany, in: candidates.stream).name),
+            thousandths, occurrences, time_ms, name, \(members), \(units.name),
             \(request.dimension.column), \(request.selection.needsVariation ? "variation" : "''")
             """
         var (room, time) = (self.rowsMax, Int64.min)
@@ -98,7 +97,7 @@ package final class OpenTallies: Sendable {
             let (name, isMember, unit) = (
                 hash(3), row.integer(4) != 0, isByCompany ? hash(5) : row.integer(5)
             )
-            guard unit != nobody, isMember || name == names[0] || name == names[1] else {
+            guard unit != units.nobody, isMember || name == names[0] || name == names[1] else {
                 return true
             }
             var cell = UnitTally.Cell(
