@@ -328,8 +328,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "bandera-fuzz",
             """
             Accounts Advice Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire
-            Declarative Experiments FlagStore Flags GRPCProtocol Gateway Importing Ledger
-            Linearizability MCP Panel PeerProtocol Raft RaftStorage Replica Simulation
+            Declarative Events Experiments FlagStore Flags GRPCProtocol Gateway Importing Ledger
+            Linearizability MCP Measurement Panel PeerProtocol Raft RaftStorage Replica Simulation
             Spreadsheets
             """
         ),

@@ -47,6 +47,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("web-request") { WebFuzz.run($0) },
         FuzzTarget("grpc") { GRPCFuzz.run($0) },
         FuzzTarget("traces") { TraceFuzz.run($0) },
+        FuzzTarget("report", bytesMax: 8 << 10) { ReportFuzz.run($0) },
         FuzzTarget("mcp") { MCPFuzz.run($0) },
         FuzzTarget("guardrail") { GuardrailFuzz.run($0) },
         FuzzTarget("rule") { RuleFuzz.run($0) },
