@@ -12,6 +12,13 @@ package struct FlagStore: Sendable {
         package let compiled: CompiledFlag
         /// Only in this node's memory, and absent after a restart: no command may depend on it.
         package var replaced: ReplacedFlag?
+        let weight: Int
+
+        init(compiled: CompiledFlag, replaced: ReplacedFlag? = nil) {
+            self.compiled = compiled
+            self.replaced = replaced
+            self.weight = compiled.flag.packedWeight + compiled.flag.targeting.patternWeight
+        }
 
         /// The flag as it is stored, listed and pushed.
         package var flag: Flag { self.compiled.flag }
@@ -163,6 +170,9 @@ package struct FlagStore: Sendable {
         self.guardedCount = 0
         self.sessions = SessionTable()
     }
+
+    /// The cluster's format level; through `cluster`, other modules would copy all of that.
+    package var format: UInt32 { self.cluster.format }
 
     /// Notes that the log entries up to `revision` were not commands.
     package mutating func skip(to revision: Revision) {

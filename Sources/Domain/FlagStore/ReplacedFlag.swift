@@ -9,16 +9,20 @@ package struct ReplacedFlag: Sendable {
     package let until: Timestamp
 }
 
+extension Targeting {
+    fileprivate func divides(like other: Targeting) -> Bool {
+        self.rules == other.rules && self.weights == other.weights && self.hasHashings(of: other)
+    }
+}
+
 extension FlagStore.StoredFlag {
     /// The stored flag after a change.
     func changed(to flag: Flag) -> Self {
         let old = self.flag
-        let (targeting, oldTargeting) = (flag.targeting, old.targeting)
         let isSame =
             flag.enabled == old.enabled && flag.status == old.status && flag.rollout == old.rollout
             && flag.phase == old.phase && flag.audience == old.audience
-            && flag.onVariation == old.onVariation && targeting.rules == oldTargeting.rules
-            && targeting.weights == oldTargeting.weights && targeting.hasHashings(of: oldTargeting)
+            && flag.onVariation == old.onVariation && flag.targeting.divides(like: old.targeting)
         return Self(
             compiled: CompiledFlag(flag, previous: self.compiled),
             replaced: isSame

@@ -3,6 +3,23 @@ import PropertyTestKit
 import Testing
 
 @Suite struct PersistentDictionaryTests {
+    private final class Item: Sendable {}
+
+    @Test func aValueLivesAsLongAsADictionaryHasIt() {
+        var subject: PersistentDictionary<Int, [Item]> = [1: [Item()], 2: [Item()]]
+        weak let first = subject[1]?[0]
+        weak let second = subject[2]?[0]
+        var copy = subject
+        subject[1]?.append(Item())
+        subject[2, default: []].removeAll()
+        _ = exchange(&subject[1], with: nil)
+        #expect(first != nil && second != nil)
+        _ = exchange(&copy[1], with: nil)
+        copy[2] = nil
+        #expect(first == nil && second == nil)
+        #expect(subject.count == 1 && copy[1] == nil)
+    }
+
     @Test func itAndAllItsEarlierCopiesBehaveLikeDictionaries() throws {
         var generator = SeededGenerator(seed: PropertyCases.seed("persistent dictionary"))
         var subject: PersistentDictionary<Int, [Int]> = [:]

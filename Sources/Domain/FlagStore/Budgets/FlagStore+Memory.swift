@@ -65,7 +65,8 @@ extension FlagStore {
             guard self.flag(environment, definition.key) == nil else { return 0 }
             return Weights.record + definition.packedWeight + definition.targeting.patternWeight
         case .updateFlag(let environment, let key, let patch):
-            guard var definition = self.flag(environment, key)?.flag.definition else { return 0 }
+            guard command.isEdit, var definition = self.flag(environment, key)?.flag.definition
+            else { return 0 }
             let before = definition.listWeight
             patch.fill(&definition)
             return definition.listWeight - before

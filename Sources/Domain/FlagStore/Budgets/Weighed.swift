@@ -61,9 +61,7 @@ extension SegmentDefinition: Weighed {
     }
 }
 
-extension FlagStore.StoredFlag: Weighed {
-    var weight: Int { self.compiled.flag.packedWeight + self.compiled.flag.targeting.patternWeight }
-}
+extension FlagStore.StoredFlag: Weighed {}
 
 extension FlagStore.StoredSegment: Weighed {
     var weight: Int { self.segment.definition.weight }

@@ -16,7 +16,7 @@ struct WeighedDictionary<Key: Hashable & Sendable, Value: Weighed & Sendable>: S
     var values: some Sequence<Value> { self.base.values }
 
     subscript(key: Key) -> Value? {
-        _read { yield self.base[key] }
+        @inline(__always) get { self.base[key] }
         _modify {
             var value = self.base[key]
             let before = value?.weight ?? 0

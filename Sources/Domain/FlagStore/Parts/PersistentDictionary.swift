@@ -19,29 +19,32 @@ package struct PersistentDictionary<Key: Hashable & Sendable, Value: Sendable>: 
     package var values: some Sequence<Value> { self.lazy.map { $0.value } }
 
     package subscript(key: Key) -> Value? {
-        _read {
-            if let box = self.tree.box(for: key) { yield Self.typed(box).value } else { yield nil }
+        // Inlined, `table[key]?.field` loads that field alone.
+        @inline(__always) get {
+            guard let box = self.tree.box(for: key) else { return nil }
+            return Self.typed(box).value
         }
-        set { self.tree.set(newValue.map { Box($0) }, for: key) }
+        set { self.tree.set(newValue.map { Box.holding($0) }, for: key) }
         _modify {
-            let known = self.tree.uniqueBox(for: key)
-            let box = known.map(Self.typed) ?? Box(nil)
+            let box = self.uniqueBox(for: key)
+            var value = box?.take()
             defer {
-                let isThere = box.value != nil
-                if isThere != (known != nil) { self.tree.set(isThere ? box : nil, for: key) }
+                if let box, let changed = value.take() {
+                    box.put(changed)
+                } else if box != nil || value != nil {
+                    self[key] = value
+                }
             }
-            yield &box.value
+            yield &value
         }
     }
 
     package subscript(key: Key, default initial: @autoclosure () -> Value) -> Value {
         get { self[key] ?? initial() }
         _modify {
-            let known = self.tree.uniqueBox(for: key)
-            let box = known.map(Self.typed) ?? Box(nil)
-            if known == nil { self.tree.set(box, for: key) }
-            var value = box.value.take() ?? initial()
-            defer { box.value = value }
+            let box = self.uniqueBox(for: key)
+            var value = box?.take() ?? initial()
+            defer { if let box { box.put(value) } else { self[key] = value } }
             yield &value
         }
     }
@@ -52,7 +55,11 @@ package struct PersistentDictionary<Key: Hashable & Sendable, Value: Sendable>: 
         return self[key]
     }
 
-    private static func typed(_ box: AnyBox) -> Box<Value> {
+    private mutating func uniqueBox(for key: Key) -> Box<Value>? {
+        self.tree.uniqueBox(for: key) { Box.holding(Self.typed($0).value) }.map(Self.typed)
+    }
+
+    private static func typed(_ box: AnyObject) -> Box<Value> {
         unsafe unsafeDowncast(box, to: Box<Value>.self)
     }
 }
@@ -65,11 +72,11 @@ extension PersistentDictionary: ExpressibleByDictionaryLiteral {
 
 extension PersistentDictionary: Sequence {
     package struct Iterator: IteratorProtocol {
-        fileprivate var boxes: TreeDictionary<Key, AnyBox>.Iterator
+        fileprivate var boxes: TreeDictionary<Key, AnyObject>.Iterator
 
         package mutating func next() -> (key: Key, value: Value)? {
             guard let (key, box) = BoxTree.next(&self.boxes) else { return nil }
-            return PersistentDictionary.typed(box).value.map { (key, $0) }
+            return (key, PersistentDictionary.typed(box).value)
         }
     }
 
@@ -79,40 +86,71 @@ extension PersistentDictionary: Sequence {
 }
 
 /// The operations that do not depend on the type of the values; inlining would repeat them for each.
-private struct BoxTree<Key: Hashable & Sendable>: Sendable {
-    var boxes: TreeDictionary<Key, AnyBox> = [:]
+///
+/// Boxes are copied on write, so threads can share them.
+private struct BoxTree<Key: Hashable & Sendable>: @unchecked Sendable {
+    var boxes: TreeDictionary<Key, AnyObject> = [:]
 
-    @inline(never) func box(for key: Key) -> AnyBox? { self.boxes[key] }
+    @inline(never) func box(for key: Key) -> AnyObject? {
+        // The tree would hash the key first.
+        self.boxes.isEmpty ? nil : self.boxes[key]
+    }
 
-    @inline(never) mutating func set(_ box: AnyBox?, for key: Key) {
+    @inline(never) mutating func set(_ box: AnyObject?, for key: Key) {
         self.boxes.updateValue(forKey: key) { $0 = box }
     }
 
     /// A box that no copy of the dictionary has, so that it may be changed.
-    @inline(never) mutating func uniqueBox(for key: Key) -> AnyBox? {
+    @inline(never) mutating func uniqueBox(
+        for key: Key,
+        copy: (AnyObject) -> AnyObject
+    ) -> AnyObject? {
         self.boxes.updateValue(forKey: key) { box in
-            if !isKnownUniquelyReferenced(&box) { box = box?.copy() }
+            if !isKnownUniquelyReferenced(&box) { box = box.map(copy) }
             return box
         }
     }
 
     @inline(never) static func next(
-        _ iterator: inout TreeDictionary<Key, AnyBox>.Iterator
-    ) -> (key: Key, value: AnyBox)? { iterator.next() }
+        _ iterator: inout TreeDictionary<Key, AnyObject>.Iterator
+    ) -> (key: Key, value: AnyObject)? { iterator.next() }
 }
 
-/// Copied on write, so threads can share it.
-private class AnyBox: @unchecked Sendable {
-    func copy() -> AnyBox { AnyBox() }
-}
+/// One value, which is taken out during a change; the header says whether it is there.
+///
+/// An optional property would do, but the compiler copies all of an optional to read a part of it.
+private final class Box<Value>: ManagedBuffer<Bool, Value> {
+    static func holding(_ value: Value) -> Box {
+        let box = unsafe unsafeDowncast(
+            Self.create(minimumCapacity: 1) { _ in false },
+            to: Box.self
+        )
+        box.put(value)
+        return box
+    }
 
-private final class Box<Value>: AnyBox, @unchecked Sendable {
-    /// `nil` only during a change.
-    ///
-    /// Only its sole owner changes it, whose accesses the compiler checks.
-    @safe @exclusivity(unchecked) var value: Value?
+    deinit {
+        unsafe self.withUnsafeMutablePointers { isFull, place in
+            if unsafe isFull.pointee { unsafe place.deinitialize(count: 1) }
+        }
+    }
 
-    init(_ value: Value?) { self.value = value }
+    @inline(__always) var value: Value {
+        unsafe self.withUnsafeMutablePointerToElements { unsafe $0.pointee }
+    }
 
-    override func copy() -> AnyBox { Box(self.value) }
+    /// Only for the sole owner, which must `put` a value back or drop the box.
+    func take() -> Value {
+        unsafe self.withUnsafeMutablePointers { isFull, place in
+            unsafe isFull.pointee = false
+            return unsafe place.move()
+        }
+    }
+
+    @inline(__always) func put(_ value: Value) {
+        unsafe self.withUnsafeMutablePointers { isFull, place in
+            unsafe place.initialize(to: value)
+            unsafe isFull.pointee = true
+        }
+    }
 }

@@ -35,7 +35,9 @@ public final class CompiledFlag: Sendable {
         self.start = flag.start ?? Timestamp(milliseconds: .min)
         self.end = flag.end ?? Timestamp(milliseconds: .max)
         self.off = Served(flag.offVariation, of: flag)
-        if let previous, CompiledTargeting.isSame(for: flag, as: previous.flag) {
+        if let previous, previous.targeting != nil,
+            CompiledTargeting.isSame(for: flag, as: previous.flag)
+        {
             self.targeting = previous.targeting
         } else {
             self.targeting = CompiledTargeting(flag, previous: previous?.targeting)

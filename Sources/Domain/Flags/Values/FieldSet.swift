@@ -18,21 +18,21 @@ public protocol ObjectField: RawRepresentable<String>, CaseIterable, Hashable, S
 
 /// A set of an object's fields.
 public struct FieldSet<Field: ObjectField>: Hashable, Sendable, ExpressibleByArrayLiteral {
-    private var bits: UInt64 = 0
+    @usableFromInline var bits: UInt64 = 0
 
     /// Creates an empty set.
-    public init() {}
+    @inlinable public init() {}
 
     /// Creates a set of the given fields.
-    public init(arrayLiteral fields: Field...) { self.init(fields) }
+    @inlinable public init(arrayLiteral fields: Field...) { self.init(fields) }
 
     /// Creates a set of the given fields.
-    public init(_ fields: [Field]) {
+    @inlinable public init(_ fields: [Field]) {
         for field in fields { self.set(field, true) }
     }
 
     /// Whether the set is empty.
-    public var isEmpty: Bool { self.bits == 0 }
+    @inlinable public var isEmpty: Bool { self.bits == 0 }
 
     /// The fields in the set, in document order.
     public var inOrder: [Field] {
@@ -53,29 +53,33 @@ public struct FieldSet<Field: ObjectField>: Hashable, Sendable, ExpressibleByArr
     }
 
     /// Returns whether the set contains `field`.
-    public func contains(_ field: Field) -> Bool { self.bits & 1 << UInt64(field.position) != 0 }
+    @inlinable public func contains(_ field: Field) -> Bool {
+        self.bits & 1 << UInt64(field.position) != 0
+    }
 
     /// Returns whether `other` contains every field of this set.
-    public func isSubset(of other: Self) -> Bool { self.bits & ~other.bits == 0 }
+    @inlinable public func isSubset(of other: Self) -> Bool { self.bits & ~other.bits == 0 }
 
     /// Returns the fields that are in either set.
-    public func union(_ other: Self) -> Self {
+    @inlinable public func union(_ other: Self) -> Self {
         var all = self
         all.bits |= other.bits
         return all
     }
 
     /// Whether no field is in both.
-    public func isDisjoint(with other: Self) -> Bool { self.bits & other.bits == 0 }
+    @inlinable public func isDisjoint(with other: Self) -> Bool { self.bits & other.bits == 0 }
 
     /// Inserts a field.
-    public mutating func insert(_ field: Field) { self.bits |= 1 << UInt64(field.position) }
+    @inlinable public mutating func insert(_ field: Field) {
+        self.bits |= 1 << UInt64(field.position)
+    }
 
     /// Removes the fields that are in `other`.
-    public mutating func subtract(_ other: Self) { self.bits &= ~other.bits }
+    @inlinable public mutating func subtract(_ other: Self) { self.bits &= ~other.bits }
 
     /// Inserts or removes a field.
-    public mutating func set(_ field: Field, _ isIn: Bool) {
+    @inlinable public mutating func set(_ field: Field, _ isIn: Bool) {
         let bit: UInt64 = 1 << UInt64(field.position)
         if isIn { self.bits |= bit } else { self.bits &= ~bit }
     }

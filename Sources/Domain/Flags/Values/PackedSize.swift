@@ -15,7 +15,10 @@ extension String: Packed {
 extension Array: Packed where Element: Packed {
     /// At least as many bytes as they take on the wire.
     package var packedBytesMax: Int {
-        self.reduce(0) { $0 + $1.packedBytesMax + fieldBytesMax }
+        // Other modules call this unspecialized, where `reduce` looks up types even for an empty list.
+        var bytes = self.count * fieldBytesMax
+        for index in 0..<self.count { bytes += self[index].packedBytesMax }
+        return bytes
     }
 }
 
