@@ -55,8 +55,8 @@ package struct ChangeImpact: Hashable, Sendable {
         limit: Int = Self.flagsMax
     ) {
         let flags = flags.filter { key in
-            guard after.flag(key) != nil else { return false }
-            guard let old = before.flag(key), let new = after.flag(key), before.now == after.now,
+            guard let new = after.flag(key) else { return false }
+            guard let old = before.flag(key), before.now == after.now,
                 old.definition != new.definition
             else { return true }
             return !new.changes(since: old).isDisjoint(with: Flag.evaluatedFields)
@@ -133,7 +133,10 @@ package struct ChangeImpact: Hashable, Sendable {
 
     /// The most important sentences.
     package var notes: [Note] {
-        var notes = Note.Kind.allCases.flatMap { kind in self.allNotes.filter { $0.kind == kind } }
+        var notes = self.allNotes
+        if notes.count > 1 {
+            notes = Note.Kind.allCases.flatMap { kind in self.allNotes.filter { $0.kind == kind } }
+        }
         if notes.count > Self.notesMax {
             let text = Phrase.moreEffects(notes.count - Self.notesMax)
             notes[Self.notesMax...] = [Note(kind: notes[Self.notesMax].kind, flag: "", text: text)]
@@ -185,6 +188,7 @@ extension ChangeImpact {
 
     /// Lists the targeting that goes live, which no difference shows; once for each flag.
     mutating func addTargeting(openedBy impacts: [FlagImpact], in source: FlagSource) {
+        guard impacts.contains(where: \.opensTargeting) else { return }
         var seen = Set(self.allNotes.filter { $0.kind == .targeting }.map(\.flag))
         for impact in impacts
         where impact.opensTargeting && seen.insert(impact.flag.rawValue).inserted {

@@ -34,11 +34,18 @@ struct DecisionDiagram {
     /// Variables along one path, which bounds the recursion.
     private static let depthMax = 200
 
+    /// The first branches are searched one by one: most diagrams have no more, and hashing costs more than that.
+    private static let searchedMax = 16
+
     private var branches: [Branch] = []
+    /// Of the branches after those that are searched.
     private var positions: [Branch: Int] = [:]
     private var steps: Int
 
-    init(steps: Int) { self.steps = steps }
+    init(steps: Int) {
+        self.steps = steps
+        self.branches.reserveCapacity(Self.searchedMax)
+    }
 
     var isExhausted: Bool { self.steps < 0 }
 
@@ -49,19 +56,21 @@ struct DecisionDiagram {
     }
 
     /// Branches on a variable, which must be lower than those of the edges; the last edge ends at `.max`.
-    mutating func branch(on variable: Int, _ edges: [Edge]) -> Node {
-        var merged: [Edge] = []
-        for edge in edges where edge.end > merged.last?.end ?? 0 {
-            if merged.last?.node == edge.node {
-                merged[merged.count - 1].end = edge.end
-            } else {
-                merged.append(edge)
-            }
+    mutating func branch(on variable: Int, _ given: consuming [Edge]) -> Node {
+        var edges = consume given
+        var count = 0
+        for index in edges.indices {
+            let (edge, last) = (edges[index], count > 0 ? edges[count - 1] : nil)
+            guard edge.end > last?.end ?? 0 else { continue }
+            if last?.node != edge.node { count += 1 }
+            edges[count - 1] = edge
         }
-        guard merged.count > 1 else { return merged[0].node }
-        let branch = Branch(variable: variable, edges: merged)
-        if let position = self.positions[branch] { return .branch(position) }
-        self.positions[branch] = self.branches.count
+        guard count > 1 else { return edges[0].node }
+        edges.removeLast(edges.count - count)
+        let branch = Branch(variable: variable, edges: edges)
+        let searched = self.branches.prefix(Self.searchedMax).firstIndex(of: branch)
+        if let position = searched ?? self.positions[branch] { return .branch(position) }
+        if self.branches.count >= Self.searchedMax { self.positions[branch] = self.branches.count }
         self.branches.append(branch)
         return .branch(self.branches.count - 1)
     }
@@ -113,7 +122,7 @@ struct DecisionDiagram {
 
     /// Summarizes a function from its leaves upward, and visits each node once.
     func fold<Summary>(
-        _ node: Node,
+        _ root: Node,
         leaf: (Int) -> Summary,
         branch: (_ variable: Int, [(end: Int, summary: Summary)]) -> Summary
     ) -> Summary {
@@ -123,13 +132,15 @@ struct DecisionDiagram {
             case .leaf(let result): return leaf(result)
             case .branch(let position):
                 if let summary = known[position] { return summary }
-                let edges = self.branches[position].edges.map { ($0.end, visit($0.node)) }
+                let edges = self.branches[position].edges.map {
+                    (end: $0.end, summary: visit($0.node))
+                }
                 let summary = branch(self.branches[position].variable, edges)
-                known[position] = summary
+                if node != root { known[position] = summary }
                 return summary
             }
         }
-        return visit(node)
+        return visit(root)
     }
 
     /// Descends into both functions until `result` returns a node, as it must for two leaves.
@@ -147,6 +158,7 @@ struct DecisionDiagram {
             if depth == Self.depthMax { self.steps = -1 }
             guard self.spend(lefts.count + rights.count) else { return .no }
             var edges: [Edge] = []
+            edges.reserveCapacity(lefts.count + rights.count)
             while let left = lefts.first, let right = rights.first {
                 let end = min(left.end, right.end)
                 let node = visit(Pair(left: left.node, right: right.node), depth: depth + 1)
@@ -155,7 +167,7 @@ struct DecisionDiagram {
                 if right.end == end { rights.removeFirst() }
             }
             let node = self.branch(on: variable, edges)
-            known[pair] = node
+            if depth > 0 { known[pair] = node }
             return node
         }
         return visit(Pair(left: left, right: right), depth: 0)

@@ -118,8 +118,9 @@ extension FlagImpact {
         self.flag = key
         var old = before.evaluator.outcomes(of: before.flag)
         var new = after.evaluator.outcomes(of: after.flag)
-        let closed = [FlagOutcomes.Outcome.missing, FlagOutcomes.Outcome.blocked]
-            .map(DecisionDiagram.Node.leaf)
+        let closed: [DecisionDiagram.Node] = [
+            .leaf(FlagOutcomes.Outcome.missing), .leaf(FlagOutcomes.Outcome.blocked),
+        ]
         self.opensTargeting = before.flag != nil && closed.contains(old) && !closed.contains(new)
         if let was = before.flag?.clientSide, let isVisible = after.flag?.clientSide,
             was != isVisible

@@ -82,20 +82,26 @@ final class FlagOutcomes {
             self.nextDate = min(self.nextDate ?? date, date)
         }
         guard !flag.isEarly(at: now), !flag.hasEnded(at: now) else { return .leaf(Outcome.blocked) }
+        let targeting = flag.targeting
         let released = self.space.diagram.all(
-            of: flag.targeting.prerequisites.map { self.users(meeting: $0, depth: depth) }
+            of: targeting.prerequisites.map { self.users(meeting: $0, depth: depth) }
         )
         guard released != .no else { return .leaf(Outcome.blocked) }
-        let isEdited = self.other.map { $0.flag(flag.key)?.targeting != flag.targeting } ?? false
-        var steps = [(self.space.diagram.not(released), Node.leaf(Outcome.blocked))]
-        steps += self.overrides(of: flag, isEdited)
-        steps += flag.targeting.targets.map { target in
+        let isEdited =
+            !targeting.isEmpty
+            && self.other.map { $0.flag(flag.key)?.targeting != targeting } == true
+        var steps: [(Node, Node)] = []
+        steps.reserveCapacity(3 + targeting.targets.count + targeting.rules.count)
+        steps.append((self.space.diagram.not(released), .leaf(Outcome.blocked)))
+        if !targeting.overrides.isEmpty { steps += self.overrides(of: flag, isEdited) }
+        for target in targeting.targets {
             let users = self.space.users(target.attribute, in: target.values, isEdited: isEdited)
-            return (users, flag.leaf(target.variation))
+            steps.append((users, flag.leaf(target.variation)))
         }
         steps.append((self.users(outside: flag.audience), flag.leaf(flag.offVariation)))
-        steps += flag.targeting.rules.map {
-            (self.users(meeting: $0.clauses, isEdited, depth: 0), self.result(of: $0.serve, flag))
+        for rule in targeting.rules {
+            let users = self.users(meeting: rule.clauses, isEdited, depth: 0)
+            steps.append((users, self.result(of: rule.serve, flag)))
         }
         steps.append((.yes, self.rollout(of: flag)))
         return self.space.diagram.first(of: steps.map { self.space.diagram.when($0, $1) })
@@ -140,6 +146,7 @@ final class FlagOutcomes {
     }
 
     private func users(outside audience: Audience) -> Node {
+        guard audience != Audience() else { return .no }
         let lists = Audience.fields.map { ($0.attribute, audience[keyPath: $0.list]) }
         let admitted = lists.filter { !$1.isEmpty }.map {
             self.space.users($0, in: $1, isEdited: true)

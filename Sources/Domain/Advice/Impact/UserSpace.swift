@@ -142,9 +142,13 @@ final class UserSpace {
             $0 * total
         } branch: { variable, edges in
             guard variable >= Self.firstBucket else { return nil }
-            let ends = edges.map { min($0.end, total) }
-            let parts = zip(edges, zip([0] + ends, ends)).map { ($0.summary ?? 0) * ($1.1 - $1.0) }
-            return parts.reduce(0, +) / total
+            var (sum, start) = (0, 0)
+            for edge in edges {
+                let end = min(edge.end, total)
+                sum += (edge.summary ?? 0) * (end - start)
+                start = end
+            }
+            return sum / total
         }
         guard let size else { return self.isInhabited(users) ? .some : .possibly }
         return RolloutPercentage(thousandths: UInt32(max(size, 1))).map { .percentage($0) } ?? .some

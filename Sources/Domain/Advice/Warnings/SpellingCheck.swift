@@ -16,7 +16,7 @@ package struct SpellingCheck {
     /// `nil` if all names are ASCII, which has only one spelling.
     ///
     /// - Parameter isBrief: whether to stop after a few hundred objects.
-    package init?(_ commands: some Sequence<Command>, isBrief: Bool = false) {
+    package init?(_ commands: [Command], isBrief: Bool = false) {
         self.room = isBrief ? 4_000 : 400_000
         for command in commands {
             for name in command.comparedNames where !name.utf8.allSatisfy({ $0 < 0x80 }) {
@@ -88,9 +88,10 @@ extension Command {
 
 extension FlagDefinition {
     fileprivate var comparedNames: [String] {
-        var names = self.audience.names + self.targeting.overrides.map(\.subject)
-        names += self.targeting.targets.flatMap { [$0.attribute] + $0.values }
-        return names + self.targeting.rules.flatMap(\.clauses).flatMap(\.names)
+        let targeting = self.targeting
+        var names = self.audience.names + targeting.overrides.map(\.subject)
+        names += targeting.targets.flatMap { [$0.attribute] + $0.values }
+        return names + targeting.rules.flatMap(\.clauses).flatMap(\.names)
     }
 }
 

@@ -30,6 +30,7 @@ extension ClientLoop {
         }
         call.isStale = false
         let packed = prepared.completed?.encode() ?? packed
+        self.unplanned.append(prepared)
         call.userState = self.submit(
             write,
             packed: packed,

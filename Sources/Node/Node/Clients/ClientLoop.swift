@@ -1,4 +1,5 @@
 internal import BanderaWire
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Logging
@@ -20,6 +21,8 @@ final class ClientLoop: Dispatcher, ServedState {
     private(set) var leader: NodeID?
     private var nextCall: UInt64 = 0
     private var gathered: [ConsensusRequest] = []
+    /// The gathered writes, whose answers are planned once they are handed over.
+    var unplanned: [PreparedWrite] = []
     private var isFlushScheduled = false
     /// Calls that the consensus loop is to answer.
     private var pendingCalls: [CallID: PendingCall] = [:]
@@ -193,9 +196,8 @@ final class ClientLoop: Dispatcher, ServedState {
         self.eventLoop.execute {
             let loop = bound.value
             loop.isFlushScheduled = false
-            let requests = loop.gathered
-            loop.gathered.removeAll(keepingCapacity: true)
-            loop.services.ask(requests)
+            loop.services.ask(exchange(&loop.gathered, with: []))
+            for write in exchange(&loop.unplanned, with: []) { write.plan() }
         }
     }
 

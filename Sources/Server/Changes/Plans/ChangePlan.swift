@@ -194,6 +194,7 @@ extension ChangePlan {
         in context: PlanningContext
     ) {
         let organization = self.organization
+        guard context.store.hasWaitingChanges(in: organization) else { return }
         // A set that an approval applies does not conflict with itself.
         let others =
             self.effects.appliedChangeSet.map { context.store.without($0.id, of: organization) }
@@ -276,7 +277,7 @@ extension ChangePlan {
 
     private mutating func checkSpelling(of parts: [ChangePart], in context: PlanningContext) {
         // Single writes are planned on an event loop.
-        guard var check = SpellingCheck(parts.lazy.map(\.command), isBrief: !self.isAtomic) else {
+        guard var check = SpellingCheck(parts.map(\.command), isBrief: !self.isAtomic) else {
             return
         }
         let own = self.places

@@ -2,36 +2,9 @@ internal import Advice
 package import BanderaClientProtocol
 package import BanderaWire
 internal import FlagStore
-package import Flags
+internal import Flags
 internal import Measurement
 internal import Service
-
-/// A write that has passed the checks of a node, and is ready for the log.
-package struct PreparedWrite: Sendable {
-    /// The write as it is logged; `nil` if that is the request.
-    package let completed: WriteRequest?
-    /// The answer as planned.
-    package let answer: WriteResponse
-    /// See `FlagStore.work(applying:)`.
-    package let work: Int
-    /// A result up to this revision is that of an earlier write with the same sequence number.
-    fileprivate let replayedThrough: Revision
-    fileprivate let growth: Growth
-    /// Its room in the organization's budget, until the write has its result.
-    fileprivate var reservation: GrowthAdmission.Reservation?
-
-    /// The answer after the commit.
-    package func answer(at revision: Revision) -> WriteResponse {
-        var answer = self.answer
-        answer.revision = revision
-        if revision <= self.replayedThrough {
-            // The effects were planned for a change that has not been made now.
-            answer.effects = []
-            answer.isReplayed = true
-        }
-        return answer
-    }
-}
 
 /// Single writes.
 extension ChangesFeature {
@@ -52,9 +25,17 @@ extension ChangesFeature {
         guard work <= FlagsLimits.loopWorkMax else { return nil }
         try self.validate(write, in: context.store)
         let completed = try write.completed(on: context.store, node: context.node)
-        var prepared = try self.plan(write, completed: completed, work: work, in: context)
-        prepared.reservation = try context.node.admission.admit(prepared.growth, in: context.store)
-        return prepared
+        let logged = completed ?? write
+        try logged.checkGuards(in: context.store, by: context.caller, at: context.now)
+        try logged.checkQuota(in: context.store, now: context.now)
+        let growth = logged.growth(of: context.store)
+        let reservation = try context.node.admission.admit(growth, in: context.store)
+        var context = context
+        context.signals = self.measurement.signals
+        return PreparedWrite(completed: completed, work: work, reservation: reservation) {
+            [context] in
+            PlannedAnswer(to: logged, growth: growth, in: context)
+        }
     }
 
     func answer(
@@ -73,30 +54,24 @@ extension ChangesFeature {
         )
         let work = store.work(applying: write.command)
         let plan = { @Sendable () throws(Status) in
-            try self.plan(
-                request,
-                completed: write,
-                work: work,
-                queryWarnings: warnings,
-                in: planning
-            )
+            try self.plan(write, queryWarnings: warnings, in: planning)
         }
-        let prepared: PreparedWrite
+        let planned: PlannedAnswer
         // Trying a change set can take long.
         if let set = store.changeSet(approvedBy: write.command) {
-            prepared = try await context.compute(for: set.organization, plan)
+            planned = try await context.compute(for: set.organization, plan)
         } else if write.needsForecast(in: store) || work > FlagsLimits.loopWorkMax
             || write.command.hasCostlyWarnings
         {
-            prepared = try await context.host.compute(write.workload, plan)
+            planned = try await context.host.compute(write.workload, plan)
         } else {
-            prepared = try plan()
+            planned = try plan()
         }
-        let reservation = try await context.admit(prepared.growth)
+        let reservation = try await context.admit(planned.growth)
         defer { extendLifetime(reservation) }
-        guard !write.isDryRun else { return prepared.answer }
-        let revision = try await context.commit(write, work: work, answer: prepared.answer)
-        return prepared.answer(at: revision)
+        guard !write.isDryRun else { return planned.response }
+        let revision = try await context.commit(write, work: work, answer: planned.response)
+        return planned.response(at: revision)
     }
 
     private func validate(_ write: WriteRequest, in store: FlagStore) throws(Status) {
@@ -130,63 +105,25 @@ extension ChangesFeature {
         return try await context.host.compute(write.workload, complete)
     }
 
-    /// Plans a write, as far as this node's state tells.
+    /// Checks and plans a completed write.
     private func plan(
-        _ request: WriteRequest,
-        completed: WriteRequest?,
-        work: Int,
-        queryWarnings: [Phrase] = [],
+        _ write: WriteRequest,
+        queryWarnings: [Phrase],
         in context: PlanningContext
-    ) throws(Status) -> PreparedWrite {
-        let write = completed ?? request
+    ) throws(Status) -> PlannedAnswer {
         try write.checkGuards(in: context.store, by: context.caller, at: context.now)
-        var answer = WriteResponse(revision: context.store.applied)
+        var previews: [WritePreview] = []
         if write.isDryRun {
-            answer.previews = try write.previews(
-                on: context.store,
-                by: context.caller,
-                at: context.now
-            )
+            previews = try write.previews(on: context.store, by: context.caller, at: context.now)
         } else {
             try write.checkQuota(in: context.store, now: context.now)
         }
         var context = context
         context.signals = self.measurement.signals
-        var warnings: [Phrase]
-        var growth: Growth
-        var impact: ChangeImpact?
-        let mayAffectUsers = write.command.mayAffectUsers
-        // Only the log refuses a write: this node's state can be behind it.
-        if mayAffectUsers || write.needsPlan(in: context.store),
-            let plan = try? ChangePlan(writes: [write], in: context)
-        {
-            warnings = plan.warnings
-            growth = plan.growth(isProposal: write.isProposal)
-            if write.isDryRun || mayAffectUsers || plan.impact.affectsUsers { impact = plan.impact }
-            if write.isDryRun {
-                answer.rights = plan.requiredRights
-                answer.approvals = UInt32(plan.approvals)
-            }
-        } else {
-            warnings = write.warnings(on: context.store, at: context.now, in: context)
-            growth = context.store.growth(by: write.command)
-            growth.waits = write.isProposal
-            warnings += context.node.admission.warnings(about: growth, in: context.store)
-        }
-        if impact == nil, !mayAffectUsers {
-            impact = context.store.impact(ofValuesIn: write.command, at: context.now)
-        }
-        if let impact { answer.effects = (write.isProposal ? impact.onceApproved : impact).effects }
-        warnings += queryWarnings
-        answer.warnings = warnings.map(\.english)
-        let canReplay = write.session != .zero && !write.isProposal
-        return PreparedWrite(
-            completed: completed,
-            answer: answer,
-            work: work,
-            replayedThrough: canReplay ? context.store.applied : .zero,
-            growth: growth
-        )
+        var planned = PlannedAnswer(to: write, growth: write.growth(of: context.store), in: context)
+        planned.response.previews = previews
+        planned.response.warnings += queryWarnings.map(\.english)
+        return planned
     }
 }
 
@@ -223,8 +160,14 @@ extension Command {
 }
 
 extension WriteRequest {
+    fileprivate func growth(of store: FlagStore) -> Growth {
+        var growth = store.growth(by: self.command)
+        growth.waits = self.isProposal
+        return growth
+    }
+
     /// Whether a plan can find more than the warnings about the command; frequent writes stay cheap without one.
-    fileprivate func needsPlan(in store: FlagStore) -> Bool {
+    func needsPlan(in store: FlagStore) -> Bool {
         if self.isDryRun || self.isProposal { return true }
         if case .putCompany = self.command, SpellingCheck([self.command]) != nil { return true }
         let organization = self.command.organization
