@@ -9,8 +9,8 @@ package struct ApplyJob: Sendable {
     /// Counts the jobs of a replica.
     let number: UInt64
     /// The state before the command, and after `performed` the state after it.
-    private(set) var store: FlagStore
-    let write: LoggedWrite
+    @Indirect private(set) var store: FlagStore
+    @Indirect private(set) var write: LoggedWrite
     let revision: Revision
     /// `nil` before `performed`.
     private(set) var result: (applied: Applied, changes: [Change])?

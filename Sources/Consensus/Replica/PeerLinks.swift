@@ -58,9 +58,14 @@ struct PeerLinks: Sendable {
         self.strangers[peer] = stranger
     }
 
-    func isUp(_ peer: NodeID) -> Bool { self[peer]?.isUp ?? false }
+    func isUp(_ peer: NodeID) -> Bool { self.index(of: peer).map { self.links[$0].isUp } ?? false }
 
-    subscript(_ peer: NodeID) -> Link? { self.links.first { $0.member.id == peer } }
+    subscript(_ peer: NodeID) -> Link? { self.index(of: peer).map { self.links[$0] } }
+
+    /// The peer's place in `links`, found without copying any.
+    func index(of peer: NodeID) -> Int? {
+        self.links.indices.first { self.links[$0].member.id == peer }
+    }
 
     mutating func setUp(
         _ peer: NodeID,
@@ -112,7 +117,7 @@ struct PeerLinks: Sendable {
     }
 
     private mutating func update(_ peer: NodeID, _ change: (inout Link) -> Void) {
-        guard let index = self.links.firstIndex(where: { $0.member.id == peer }) else { return }
+        guard let index = self.index(of: peer) else { return }
         change(&self.links[index])
     }
 }

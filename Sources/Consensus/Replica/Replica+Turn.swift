@@ -68,8 +68,7 @@ extension Replica {
         self.tellShell(&turn)
         turn.sends = self.outboxes.drain()
         self.drainSnapshots(into: &turn)
-        turn.replies = self.replies
-        self.replies.removeAll(keepingCapacity: true)
+        swap(&turn.replies, &self.replies)
         self.releaseRecords(into: &turn)
         return turn
     }
@@ -116,13 +115,12 @@ extension Replica {
         guard self.store.applied > before || self.isReplaced else { return }
         turn.publication = Publication(
             store: self.store,
-            changes: self.changes,
+            changes: exchange(&self.changes, with: []),
             isReplaced: self.isReplaced
         )
         turn.publication?.organizations = self.changedOrganizations
         self.changedOrganizations = []
         self.isReplaced = false
-        self.changes.removeAll(keepingCapacity: true)
     }
 
     private mutating func tellShell(_ turn: inout Turn) {

@@ -59,7 +59,7 @@ package struct PeerSend: Sendable {
 /// What the client loops get to see: the state after a turn, and what changed during it.
 package struct Publication: Sendable {
     /// Copied in constant time: it shares everything unchanged with its predecessor.
-    package var store: FlagStore
+    @Indirect package var store: FlagStore
     /// In order of revision.
     package var changes: [Change]
     /// Whether a snapshot took the state's place: what changed since the last publication is not
@@ -72,6 +72,14 @@ package struct Publication: Sendable {
         self.store = store
         self.changes = changes
         self.isReplaced = isReplaced
+    }
+
+    /// Adds a later publication: only the newest state matters, but every change does.
+    package mutating func merge(_ later: Publication) {
+        self._store = later._store
+        self.organizations.formUnion(later.organizations)
+        if later.isReplaced { (self.isReplaced, self.changes) = (true, []) }
+        self.changes += later.changes
     }
 }
 

@@ -45,16 +45,8 @@ struct HistoryHeads {
         return head
     }
 
-    /// Moves the end of the chain of `organization` to the row `id`.
-    mutating func advance(
-        _ organization: String,
-        to id: UInt64,
-        _ hash: PortableSHA256.Digest,
-        _ hex: String
-    ) {
-        let rows = self.heads[organization]?.rows ?? 0
-        self.heads[organization] = Head(rows: rows &+ 1, lastID: id, hash: hash, hex: hex)
-    }
+    /// Moves the end of the chain of `organization` to a new row.
+    mutating func advance(_ organization: String, to head: Head) { self.heads[organization] = head }
 
     /// Writes the ends of all chains that have grown.
     func save() throws {

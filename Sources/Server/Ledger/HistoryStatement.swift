@@ -49,9 +49,9 @@ struct HistoryStatement: ~Copyable {
             self.row.json { $0.flag(before) }
             self.row.text("")
         } else if let before = change.before {
-            let fields = flag.changedFields(since: before).filter { field in
-                change.revision >= self.firstOfToday
-                    || !flag.value(of: field).looksLike(before.value(of: field))
+            var fields = flag.changedFields(since: before)
+            if change.revision < self.firstOfToday {
+                fields.removeAll { flag.value(of: $0).looksLike(before.value(of: $0)) }
             }
             self.row.integer(before.revision)
             self.row.json { $0.members(fields, of: before) }
@@ -128,7 +128,10 @@ struct HistoryStatement: ~Copyable {
         }
         self.row.text(hex)
         try self.row.run()
-        heads.advance(organization, to: id, hash, hex)
+        heads.advance(
+            organization,
+            to: .init(rows: head.rows &+ 1, lastID: id, hash: hash, hex: hex)
+        )
     }
 }
 

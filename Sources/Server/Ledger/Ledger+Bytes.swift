@@ -130,16 +130,16 @@ extension Ledger {
         tally.newestAtStart = newestAtStart
         let rows = try database.cachedStatement(sql: Self.historySizes)
             .cursor(arguments: [tally.lastHistoryID])
-        while room > 0, let row = try rows.next() {
-            let (organization, bytes) = (
-                try row.text("organization"), Int(try row.integer("bytes"))
-            )
+        // Every write comes by here, so its row is read in place.
+        let row = rows.statement
+        while room > 0, try rows.step() {
+            let (organization, bytes) = (row.text(1), Int(row.integer(3)))
             tally.add(bytes, to: DiskTally.Part(organization: organization, isUsage: false))
             room -= bytes
-            tally.lastHistoryID = try row.integer("id")
+            tally.lastHistoryID = row.integer(0)
             // Each step of pruning adds a row of one of these kinds.
             guard tally.lastHistoryID > newestAtStart,
-                let kind = ObjectHistoryRow.Kind(rawValue: try row.text("kind")),
+                let kind = ObjectHistoryRow.Kind(rawValue: row.text(2)),
                 kind == .history || kind == .usage
             else { continue }
             let pruned = DiskTally.Part(organization: organization, isUsage: kind == .usage)

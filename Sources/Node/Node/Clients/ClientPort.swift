@@ -51,8 +51,7 @@ final class ClientPort: Sendable {
     func collect() -> ClientDelivery {
         self.mailbox.withLock { mailbox in
             mailbox.isWakeScheduled = false
-            defer { mailbox.delivery = ClientDelivery() }
-            return mailbox.delivery
+            return exchange(&mailbox.delivery, with: ClientDelivery())
         }
     }
 
@@ -66,21 +65,13 @@ final class ClientPort: Sendable {
 
 extension ClientDelivery {
     /// Adds later news.
-    ///
-    /// Only the newest state matters, but every change does.
     mutating func merge(_ later: ClientDelivery) {
         if let publication = later.publication {
             if self.publication == nil {
                 self.publication = publication
                 self.committedAt = later.committedAt
             } else {
-                self.publication?.store = publication.store
-                self.publication?.organizations.formUnion(publication.organizations)
-                if publication.isReplaced {
-                    self.publication?.isReplaced = true
-                    self.publication?.changes = []
-                }
-                self.publication?.changes.append(contentsOf: publication.changes)
+                self.publication?.merge(publication)
             }
         }
         self.replies.append(contentsOf: later.replies)

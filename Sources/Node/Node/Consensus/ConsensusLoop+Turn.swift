@@ -28,6 +28,7 @@ extension ConsensusLoop {
                 self.replica.olderClients = ports.clientLevels.announcement(at: now)
             }
             self.replica.tick(now, wallTime: self.time.wallTime)
+            self.reportTiming()
         }
         var turn = self.replica.turn(now)
         self.followClock()
@@ -47,7 +48,6 @@ extension ConsensusLoop {
         self.moveSnapshots(turn, ports)
         // Nobody waits for a line of the log, and an election least of all.
         self.reportLeader()
-        self.reportTiming()
         self.measureActivity(now, ports)
         if let isBehind = turn.isBehind { self.logCondition(isBehind: isBehind) }
         if let outcome = turn.stop { self.stopped(outcome) }
@@ -100,6 +100,11 @@ extension ConsensusLoop {
     }
 
     private func deliver(_ turn: Turn, to clients: [ClientPort], now: Tick) {
+        // Most turns only replicate.
+        guard
+            turn.publication != nil || turn.isBehind != nil || !turn.replies.isEmpty
+                || !self.refusals.isEmpty || !self.views.isEmpty
+        else { return }
         let committedAt = turn.publication == nil ? nil : DurationRecorder.now
         var deliveries = clients.map { _ in
             ClientDelivery(

@@ -21,9 +21,9 @@ internal import Service
 package final class ConsensusLoop {
     /// The threads and connections that it drives.
     ///
-    /// Set once, before the first turn.
-    struct Ports {
-        @Indirect private(set) var configuration: NodeConfiguration
+    /// Set once, before the first turn. A class, because each turn would copy a structure.
+    final class Ports {
+        let configuration: NodeConfiguration
         let log: LogThread
         let ledger: LedgerThread
         let applier: JobThread
@@ -47,6 +47,46 @@ package final class ConsensusLoop {
         let network: any PeerNetwork
         /// Called once when the node can not go on.
         let fail: @Sendable (NodeError) -> Void
+
+        init(
+            configuration: NodeConfiguration,
+            log: LogThread,
+            ledger: LedgerThread,
+            applier: JobThread,
+            source: SnapshotSource,
+            sink: SnapshotSink,
+            backups: BackupCopier,
+            clients: [ClientPort],
+            metrics: NodeMetrics,
+            clientLevels: ClientLevels,
+            admission: GrowthAdmission,
+            uptimeFile: UptimeFile,
+            marks: JobThread,
+            events: EventKeeper,
+            write: @escaping @Sendable (WriteRequest) -> Void,
+            certificates: NodeCertificates,
+            network: any PeerNetwork,
+            fail: @escaping @Sendable (NodeError) -> Void
+        ) {
+            self.configuration = configuration
+            self.log = log
+            self.ledger = ledger
+            self.applier = applier
+            self.source = source
+            self.sink = sink
+            self.backups = backups
+            self.clients = clients
+            self.metrics = metrics
+            self.clientLevels = clientLevels
+            self.admission = admission
+            self.uptimeFile = uptimeFile
+            self.marks = marks
+            self.events = events
+            self.write = write
+            self.certificates = certificates
+            self.network = network
+            self.fail = fail
+        }
     }
 
     let eventLoop: any EventLoop
@@ -95,7 +135,7 @@ package final class ConsensusLoop {
     init(eventLoop: any EventLoop, replica: Replica, time: NodeTime, logger: Logger) {
         self.eventLoop = eventLoop
         self.replica = replica
-        self.format = replica.store.cluster.format
+        self.format = replica.store.format
         self.time = time
         self.logger = logger
     }
@@ -218,7 +258,7 @@ extension ConsensusLoop {
 extension ConsensusLoop {
     /// Tells the operator when the level has risen.
     func followFormat() {
-        let format = self.replica.store.cluster.format
+        let format = self.replica.store.format
         guard format != self.format else { return }
         self.logger.notice(
             "format level raised",
