@@ -97,17 +97,31 @@ struct Bandera: AsyncParsableCommand {
             """
     }
 
+    /// Parses arguments with the command that they name.
+    ///
+    /// Only help and errors need the tree of all commands, which the parser is slow to build and to search.
+    static func read(_ arguments: [String]) async throws -> any ParsableCommand {
+        let path = CommandPath(leading: arguments)
+        let rest = Array(arguments.dropFirst(path.names.count))
+        if !path.isGroup, let command = try? await path.parse(rest),
+            type(of: command) == path.command
+        {
+            return command
+        }
+        return try await Self.asyncParseAsRoot(arguments)
+    }
+
     /// Parses arguments; only those that fail pay for the search for other readings.
     private static func command(
         _ arguments: [String]
     ) async throws -> (any ParsableCommand, [String]) {
         do {
-            return (try await Self.asyncParseAsRoot(arguments), arguments)
+            return (try await Self.read(arguments), arguments)
         } catch {
             // Without its percentage, `flag rollout KEY` must not become `flag on KEY`.
             let isIncomplete = Self.message(for: error).hasPrefix("Missing")
             for reading in isIncomplete ? [] : Synonyms.readings(of: arguments) {
-                if let command = try? await Self.asyncParseAsRoot(reading) {
+                if let command = try? await Self.read(reading) {
                     return (command, reading)
                 }
             }
@@ -119,7 +133,7 @@ struct Bandera: AsyncParsableCommand {
             // The error is about an argument that no other name explains.
             let rewritten = Synonyms.options(in: arguments)
             guard rewritten != arguments else { throw error }
-            return (try await Self.asyncParseAsRoot(rewritten), rewritten)
+            return (try await Self.read(rewritten), rewritten)
         }
     }
 
@@ -127,6 +141,11 @@ struct Bandera: AsyncParsableCommand {
     static func run(_ typed: [String]) async -> ExitStatus {
         guard ![[], ["--help"], ["-h"], ["help"]].contains(typed) else {
             StandardStreams.output(Self.overview)
+            return .success
+        }
+        guard typed != ["--version"] else {
+            StandardStreams.output(ProgramVersion.text + "\n")
+            StandardStreams.error(ProgramVersion.details)
             return .success
         }
         var arguments = typed == ["help", "--all"] ? ["--help"] : Synonyms.command(in: typed)

@@ -2,7 +2,7 @@
 enum CommandExamples {
     /// The examples of a command that its help text lacks.
     static func lines(of path: [String], beside text: String) -> [String] {
-        guard !path.isEmpty, CommandPath(leading: path).children.isEmpty else { return [] }
+        guard !path.isEmpty, !CommandPath(leading: path).isGroup else { return [] }
         let start = (["bandera"] + path).joined(separator: " ") + " "
         let shown: [Substring] = self.script.split(separator: "\n").filter { !$0.hasPrefix("+") }
         let commands: [String] = shown.map { String($0.drop { $0 != "b" }) }

@@ -48,7 +48,7 @@ struct CommandGuess {
         let all = arguments.dropFirst(arguments.first == "help" ? 1 : 0)
         let group = CommandPath(leading: all)
         let words = all.dropFirst(group.names.count)
-        guard let word = words.first, !group.children.isEmpty else { return nil }
+        guard let word = words.first, group.isGroup else { return nil }
         guard !word.hasPrefix("-") else {
             guard words.contains(where: { group.child($0) != nil }) else { return nil }
             self.failure = CommandFailure(

@@ -11,15 +11,27 @@ struct CommandPath {
     /// The words as they are typed.
     var text: String { (["bandera"] + self.names).joined(separator: " ") }
 
-    var children: [CommandPath] {
-        self.command.configuration.subcommands.map {
-            CommandPath(command: $0, names: self.names + [$0._commandName])
-        }
-    }
+    var isGroup: Bool { !self.command.configuration.subcommands.isEmpty }
+
+    var children: [CommandPath] { self.command.configuration.subcommands.map(self.appending) }
 
     /// The subcommand with this name or alias.
     func child(_ word: String) -> CommandPath? {
-        self.children.first { $0.name == word || $0.command.configuration.aliases.contains(word) }
+        self.command.configuration.subcommands
+            .first { $0._commandName == word || $0.configuration.aliases.contains(word) }
+            .map(self.appending)
+    }
+
+    /// Parses the arguments that follow its words.
+    func parse(_ arguments: [String]) async throws -> any ParsableCommand {
+        guard let asynchronous = self.command as? any AsyncParsableCommand.Type else {
+            return try self.command.parseAsRoot(arguments)
+        }
+        return try await asynchronous.asyncParseAsRoot(arguments)
+    }
+
+    private func appending(_ command: any ParsableCommand.Type) -> CommandPath {
+        CommandPath(command: command, names: self.names + [command._commandName])
     }
 }
 

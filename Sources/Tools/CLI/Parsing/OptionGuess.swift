@@ -11,7 +11,7 @@ enum OptionGuess {
     /// Names the commands of the same group that have the unknown options.
     static func advice(for arguments: [String]) -> String? {
         let path = CommandPath(leading: arguments)
-        guard path.children.isEmpty else { return nil }
+        guard !path.isGroup else { return nil }
         if let answer = self.answers[path.names] { return answer }
         let known = Synonyms.spellings(of: path)
         let unknown = arguments.prefix { $0 != "--" }.filter { $0.hasPrefix("--") }

@@ -82,7 +82,7 @@ enum Synonyms {
         }
         var rest = arguments[...]
         var (path, moved, verb, isPlural) = (CommandPath(), [String](), "", false)
-        while !path.children.isEmpty {
+        while path.isGroup {
             while let option = rest.first, self.leading.contains(option), rest.count > 2 {
                 moved += rest.prefix(2)
                 rest = rest.dropFirst(2)
@@ -104,7 +104,7 @@ enum Synonyms {
             }
         }
         if isPlural, !rest.contains("--help"), let list = path.child("list") { path = list }
-        guard path.children.isEmpty || moved.isEmpty else { return arguments }
+        guard !path.isGroup || moved.isEmpty else { return arguments }
         // These commands also change an object that exists.
         if self.creations.contains(verb), !path.command.configuration.aliases.contains(verb),
             ["put", "save"].contains(path.name), !rest.contains("--if-revision"),
@@ -179,7 +179,7 @@ enum Synonyms {
     ) -> CommandPath? {
         let root = CommandPath()
         if let noun = rest.first?.lowercased(), let group = self.child(noun, of: root),
-            !group.children.isEmpty
+            group.isGroup
         {
             rest.removeFirst()
             let isAll = verb == "get" && rest.first?.hasPrefix("-") != false
@@ -191,7 +191,7 @@ enum Synonyms {
 
     /// All names of the options of a command.
     static func spellings(of path: CommandPath) -> Set<String> {
-        guard path.children.isEmpty else { return [] }
+        guard !path.isGroup else { return [] }
         return Set(
             (try? CommandDescription.of(path.command))?.parameters.flatMap(\.spellings) ?? []
         )

@@ -17,6 +17,7 @@ struct NotificationChannelCommand: AsyncParsableCommand {
     /// The command `bandera notification channel put`.
     struct Put: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "put",
             abstract: "Create or update a channel. Fields that are not set keep their values.",
             discussion: """
                 A new webhook gets a signing secret, which is printed once. The URL is never shown again.
@@ -129,6 +130,7 @@ struct NotificationChannelCommand: AsyncParsableCommand {
     /// The command `bandera notification channel list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the channels with the result of their last delivery.",
             discussion: """
                 JSON fields: revision, can_send_email, channels (name, kind, origin, recipients, events, \
@@ -156,6 +158,7 @@ struct NotificationChannelCommand: AsyncParsableCommand {
     /// The command `bandera notification channel log`.
     struct Log: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "log",
             abstract: "List the latest deliveries of a channel, newest first.",
             discussion: "JSON fields: as in 'bandera notification log'."
         )
@@ -189,6 +192,7 @@ struct NotificationChannelCommand: AsyncParsableCommand {
     /// The command `bandera notification channel test`.
     struct Test: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "test",
             abstract: "Send a test message to a channel.",
             discussion: """
                 The exit status is 1 if the delivery fails.
@@ -232,6 +236,7 @@ struct NotificationChannelCommand: AsyncParsableCommand {
     /// The command `bandera notification channel remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove a channel with its pending messages and its log.",
             discussion: "JSON fields: action, channel, revision, dry_run."
         )

@@ -19,6 +19,7 @@ struct DrillCommand: AsyncParsableCommand {
     /// The command `bandera drill list`.
     struct List: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the drills of the program.",
             discussion: "JSON fields: drills (name, title, hypothesis, faults)."
         )

@@ -25,6 +25,7 @@ struct EventsCommand: AsyncParsableCommand {
     /// The command `bandera events list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the events of a user, a company, a flag or an error, newest first.",
             discussion: """
                 JSON fields: events (id, time, name, flag, variation, revision, phase, user, company, plan, role, \
@@ -74,6 +75,7 @@ struct EventsCommand: AsyncParsableCommand {
     /// The command `bandera events tail`.
     struct Tail: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "tail",
             abstract: "Print events as they arrive, until you press Ctrl-C.",
             discussion: "With -o json, each line is one event."
         )
@@ -121,6 +123,7 @@ struct EventsCommand: AsyncParsableCommand {
     /// The command `bandera events export`.
     struct Export: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "export",
             abstract: "Write events as JSON Lines or CSV to standard output, oldest first.",
             discussion: """
                 It fails if a node does not answer, because the file would be incomplete.

@@ -21,6 +21,7 @@ struct MetricCommand: AsyncParsableCommand {
     /// The command `bandera metric save`.
     struct Save: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "save",
             abstract: "Save a metric, or replace the one with this name.",
             discussion: "Running experiments and releases keep the earlier definition."
         )
@@ -63,6 +64,7 @@ struct MetricCommand: AsyncParsableCommand {
     /// The command `bandera metric list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the saved metrics.",
             discussion: "JSON fields: metrics (name, definition, description)."
         )
@@ -95,6 +97,7 @@ struct MetricCommand: AsyncParsableCommand {
     /// The command `bandera metric remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove a saved metric. Experiments that use it continue."
         )
 

@@ -18,6 +18,7 @@ struct ExperimentCommand: AsyncParsableCommand {
     /// The command `bandera experiment show`.
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show the result of a flag's latest experiment or guarded release.",
             discussion: """
                 You can look as often as you like: the ranges are valid at every look.
@@ -65,6 +66,7 @@ struct ExperimentCommand: AsyncParsableCommand {
     /// The command `bandera experiment list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the running experiments and guarded releases, newest first.",
             discussion: "JSON fields: experiments (as in 'experiment show', without the sentences)."
         )

@@ -22,6 +22,7 @@ struct FlagOverrideCommand: AsyncParsableCommand {
     /// The command `bandera flag override set`.
     struct Set: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "set",
             abstract: "Set an override. An existing override at the same level is replaced."
         )
 
@@ -61,6 +62,7 @@ struct FlagOverrideCommand: AsyncParsableCommand {
     /// The command `bandera flag override remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove an override.",
             aliases: ["rm"]
         )
@@ -85,6 +87,7 @@ struct FlagOverrideCommand: AsyncParsableCommand {
     /// The command `bandera flag override list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the overrides of a flag.",
             discussion: "JSON fields: overrides (level, subject, variation, locked)."
         )

@@ -19,6 +19,7 @@ struct SegmentCommand: AsyncParsableCommand {
     /// The command `bandera segment put`.
     struct Put: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "put",
             abstract: "Create or update a segment. Fields that are not set keep their values.",
             discussion: """
                 A user is in the segment if it lists them, or if one of its rules matches. \
@@ -104,7 +105,10 @@ struct SegmentCommand: AsyncParsableCommand {
 
     /// The command `bandera segment get`.
     struct Get: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Show a segment.")
+        static let configuration = CommandConfiguration(
+            commandName: "get",
+            abstract: "Show a segment."
+        )
 
         @OptionGroup var segment: SegmentArgument
         @OptionGroup var connection: ConnectionOptions
@@ -131,6 +135,7 @@ struct SegmentCommand: AsyncParsableCommand {
     /// The command `bandera segment list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the segments of an environment.",
             discussion: "JSON fields: revision, segments (in the format of 'segment get')."
         )

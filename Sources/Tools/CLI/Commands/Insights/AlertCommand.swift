@@ -15,6 +15,7 @@ struct AlertCommand: AsyncParsableCommand {
     /// The command `bandera alert list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List alerts, newest first.",
             discussion:
                 "With --environment, only those of that environment.\n\n"
@@ -53,6 +54,7 @@ struct AlertCommand: AsyncParsableCommand {
     /// The command `bandera alert acknowledge`.
     struct Acknowledge: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "acknowledge",
             abstract: "Acknowledge an alert.",
             discussion:
                 "An acknowledged alert is no longer counted. If several people acknowledge it, the "

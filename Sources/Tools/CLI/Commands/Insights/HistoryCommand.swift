@@ -17,6 +17,7 @@ struct HistoryCommand: AsyncParsableCommand {
     /// The command `bandera history export`.
     struct Export: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "export",
             abstract: "Export an organization's history as JSON lines, oldest first.",
             discussion: """
                 JSON fields: id, revision, organization, environment, kind, subject, time_ms, \
@@ -107,6 +108,7 @@ struct HistoryCommand: AsyncParsableCommand {
     /// The command `bandera history verify`.
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "verify",
             abstract:
                 "Verify that nobody altered the history, on every node or in an exported file.",
             discussion: """

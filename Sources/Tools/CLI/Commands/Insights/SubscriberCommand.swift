@@ -14,6 +14,7 @@ struct SubscriberCommand: AsyncParsableCommand {
     /// The command `bandera subscriber list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the subscribers of an environment, by application.",
             discussion: """
                 The list covers all nodes and relays, and keeps a subscriber for 10 minutes after it \
@@ -58,6 +59,7 @@ struct SubscriberCommand: AsyncParsableCommand {
     /// The command `bandera subscriber reads`.
     struct Reads: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "reads",
             abstract: "List the applications that read a flag, or all failed evaluations.",
             discussion: """
                 Nodes keep these counts in memory until an application has not repeated them for a \

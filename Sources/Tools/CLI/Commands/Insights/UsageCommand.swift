@@ -16,6 +16,7 @@ struct UsageCommand: AsyncParsableCommand {
     /// The command `bandera usage query`.
     struct Query: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "query",
             abstract: "Query usage by period, variation and a dimension such as plan or region.",
             discussion: """
                 Totals per minute are kept for 2 days, per hour for 90 days and per day for 5 years; \

@@ -14,6 +14,7 @@ struct CompanyCommand: AsyncParsableCommand {
     /// The command `bandera company put`.
     struct Put: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "put",
             abstract: "Create or update a company. Fields that are not set keep their values.",
             aliases: ["create"]
         )
@@ -56,6 +57,7 @@ struct CompanyCommand: AsyncParsableCommand {
     /// The command `bandera company remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove a company. Flags that refer to it are not changed.",
             aliases: ["rm"]
         )
@@ -84,6 +86,7 @@ struct CompanyCommand: AsyncParsableCommand {
     /// The command `bandera company list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the companies of an organization, sorted by ID.",
             discussion:
                 "JSON fields: companies (organization, id, name, plan, region, attributes, "

@@ -15,6 +15,7 @@ struct EnvironmentCommand: AsyncParsableCommand {
     /// The command `bandera environment put`.
     struct Put: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "put",
             abstract: "Create or change an environment.",
             discussion: """
                 With --approvals, every change of what users get in the environment must be approved \
@@ -90,6 +91,7 @@ struct EnvironmentCommand: AsyncParsableCommand {
     /// The command `bandera environment remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract:
                 "Remove an environment with its flags, segments, releases, tokens and metrics.",
             discussion: "This cannot be undone. The history is kept."
@@ -129,6 +131,7 @@ struct EnvironmentCommand: AsyncParsableCommand {
     /// The command `bandera environment list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List environments."
         )
 

@@ -17,6 +17,7 @@ struct ExampleCommand: AsyncParsableCommand {
     /// The command `bandera example load`.
     struct Load: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "load",
             abstract:
                 "Create the organization acme with example plans, companies and flags.",
             discussion: """
@@ -71,6 +72,7 @@ struct ExampleCommand: AsyncParsableCommand {
     /// The command `bandera example shop`.
     struct Shop: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "shop",
             abstract: "Print a link to the example shop, which shows the flags of 'example load'.",
             discussion: "The command creates a client SDK token for the shop. JSON fields: link."
         )

@@ -34,6 +34,7 @@ struct MemberCommand: AsyncParsableCommand {
     /// The command `bandera member put`.
     struct Put: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "put",
             abstract: "Add a member or change a member's role.",
             discussion: """
                 A member's tokens are limited to the permissions of the member's current role.
@@ -112,6 +113,7 @@ struct MemberCommand: AsyncParsableCommand {
     /// The command `bandera member remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove a member and revoke their tokens.",
             discussion: """
                 Also revokes the administrator tokens that the member created, except the one that you use. \
@@ -177,6 +179,7 @@ struct MemberCommand: AsyncParsableCommand {
     /// The command `bandera member erase`.
     struct Erase: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "erase",
             abstract: "Erase the name of a former member from the records of an organization.",
             discussion: """
                 An alias replaces the name in the history, and as the author of flags, segments, releases \
@@ -252,6 +255,7 @@ struct MemberCommand: AsyncParsableCommand {
     /// The command `bandera member list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the members of an organization.",
             discussion:
                 "JSON fields: members (organization, name, display_name, role, environment_roles (environment, role), "

@@ -16,6 +16,7 @@ struct OrganizationCommand: AsyncParsableCommand {
     /// The command `bandera organization put`.
     struct Put: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "put",
             abstract: "Create or update an organization.",
             discussion: """
                 Fields that are not set keep their values. Only a super_admin can set quotas and the \
@@ -56,6 +57,7 @@ struct OrganizationCommand: AsyncParsableCommand {
     /// The command `bandera organization remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove an organization with everything that belongs to it, its history too.",
             discussion: "This cannot be undone. It requires the role super_admin."
         )
@@ -86,6 +88,7 @@ struct OrganizationCommand: AsyncParsableCommand {
     /// The command `bandera organization budget`.
     struct Budget: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "budget",
             abstract: "Show an organization's use of memory and disk space, and its budgets.",
             discussion: "JSON fields: memory and disk (used_bytes, budget_bytes)."
         )
@@ -107,6 +110,7 @@ struct OrganizationCommand: AsyncParsableCommand {
     /// The command `bandera organization list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the organizations that you have access to."
         )
 

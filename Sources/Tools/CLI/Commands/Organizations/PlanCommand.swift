@@ -18,6 +18,7 @@ struct PlanCommand: AsyncParsableCommand {
     /// The command `bandera plan put`.
     struct Put: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "put",
             abstract: "Create or update a plan. Fields that are not set keep their values.",
             aliases: ["create"]
         )
@@ -59,6 +60,7 @@ struct PlanCommand: AsyncParsableCommand {
     /// The command `bandera plan show`.
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show a plan and the overrides that it grants in each environment.",
             discussion:
                 "JSON fields: plan, grants (environment, key, variation, locked)."
@@ -98,6 +100,7 @@ struct PlanCommand: AsyncParsableCommand {
     /// The command `bandera plan remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove a plan. No company may use it.",
             aliases: ["rm"]
         )
@@ -126,6 +129,7 @@ struct PlanCommand: AsyncParsableCommand {
     /// The command `bandera plan list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the plans of an organization."
         )
 

@@ -18,6 +18,7 @@ struct TokenCommand: AsyncParsableCommand {
     /// The command `bandera token create`.
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "create",
             abstract: "Create a token and print its secret. The secret is shown only once.",
             discussion: """
                 The secret is generated on your machine; the cluster stores only its SHA-256 hash. \
@@ -209,6 +210,7 @@ struct TokenCommand: AsyncParsableCommand {
     /// The command `bandera token list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the tokens of an organization, without their secrets.",
             discussion:
                 "JSON fields: tokens (id, organization, environment, role, member, expires_at, "
@@ -239,6 +241,7 @@ struct TokenCommand: AsyncParsableCommand {
     /// The command `bandera token revoke`.
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "revoke",
             abstract: "Revoke a token. This cannot be undone."
         )
 

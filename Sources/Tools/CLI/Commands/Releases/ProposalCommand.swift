@@ -32,6 +32,7 @@ struct ProposalCommand: AsyncParsableCommand {
     /// The command `bandera proposal list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the proposals of an environment that wait for approvals, newest first.",
             discussion:
                 "JSON fields: proposals (in the format of 'proposal show', without changes)."
@@ -93,6 +94,7 @@ struct ProposalCommand: AsyncParsableCommand {
     /// The command `bandera proposal show`.
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show what a proposal would change, and for which users.",
             discussion: """
                 JSON fields: proposal (id, environment, kind, subject, action, based_on, state, \
@@ -130,7 +132,10 @@ struct ProposalCommand: AsyncParsableCommand {
 
     /// The command `bandera proposal comment`.
     struct Comment: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Comment on a proposal.")
+        static let configuration = CommandConfiguration(
+            commandName: "comment",
+            abstract: "Comment on a proposal."
+        )
 
         @OptionGroup var proposal: ProposalArgument
 

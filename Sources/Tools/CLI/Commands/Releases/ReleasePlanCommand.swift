@@ -24,6 +24,7 @@ struct ReleasePlanCommand: AsyncParsableCommand {
     /// The command `bandera release plan save`.
     struct Save: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "save",
             abstract: "Save a release plan, or replace the one with this name."
         )
 
@@ -55,6 +56,7 @@ struct ReleasePlanCommand: AsyncParsableCommand {
     /// The command `bandera release plan list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the built-in and the saved release plans.",
             discussion: "JSON fields: release_plans (name, plan, built_in)."
         )
@@ -74,6 +76,7 @@ struct ReleasePlanCommand: AsyncParsableCommand {
     /// The command `bandera release plan remove`.
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove a saved release plan. Releases that use it continue."
         )
 

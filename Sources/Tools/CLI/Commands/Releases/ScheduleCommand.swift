@@ -36,6 +36,7 @@ struct ScheduleCommand: AsyncParsableCommand {
     /// The command `bandera schedule list`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List the scheduled changes of an organization, the next one first.",
             discussion:
                 "With --environment, only those that change that environment.\n\n"
@@ -68,6 +69,7 @@ struct ScheduleCommand: AsyncParsableCommand {
     /// The command `bandera schedule show`.
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show what a scheduled change would do now, or why it did not run.",
             discussion:
                 "JSON fields: change_sets (as in 'schedule list'), plans (changes, warnings, effects), problem."
@@ -91,6 +93,7 @@ struct ScheduleCommand: AsyncParsableCommand {
     /// The command `bandera schedule move`.
     struct Move: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "move",
             abstract: "Move a scheduled change to the time of --at, which can be 'now'.",
             discussion:
                 "A change set in your name replaces it. A change that was approved needs new approvals."
@@ -108,7 +111,10 @@ struct ScheduleCommand: AsyncParsableCommand {
 
     /// The command `bandera schedule cancel`.
     struct Cancel: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Cancel a scheduled change.")
+        static let configuration = CommandConfiguration(
+            commandName: "cancel",
+            abstract: "Cancel a scheduled change."
+        )
 
         @OptionGroup var set: SetArgument
         @OptionGroup var owner: OrganizationOption
