@@ -14,8 +14,9 @@ let layers: KeyValuePairs<String, [Target]> = [
             "libprotobuf-c",
             [.apt(["libprotobuf-c-dev"]), .brew(["protobuf-c"])]
         ),
-        system("CCurl", "libcurl", [.apt(["libcurl4-openssl-dev"]), .brew(["curl"])]),
-        system("CPostgres", "libpq", [.apt(["libpq-dev"]), .brew(["libpq"])]),
+        // Only the headers: with pkg-config, SwiftPM would link what `LazyLibrary` loads.
+        .systemLibrary(name: "CCurl"),
+        .systemLibrary(name: "CPostgres"),
         system("CSQLite", "sqlite3", [.apt(["libsqlite3-dev"]), .brew(["sqlite"])]),
         system("CLibYAML", "yaml-0.1", [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
         system("CLibZip", "libzip", [.apt(["libzip-dev"]), .brew(["libzip"])]),

@@ -1,6 +1,8 @@
 """Writes the container image for cluster/package, from the package's files and this machine's libraries.
 
-image.py FILES NAME ARCHITECTURE VERSION COMMIT    writes NAME.oci.tar and NAME.docker.tar
+image.py FILES LAZY NAME ARCHITECTURE VERSION COMMIT    writes NAME.oci.tar and NAME.docker.tar
+
+LAZY is a program that links the libraries which bandera loads at their first use.
 """
 
 import gzip
@@ -77,9 +79,9 @@ def tree(source, target):
     }
 
 
-def system_files(program):
+def system_files(*programs):
     """The libraries, certificate authorities, time zones and a shell, with the records of their Debian packages."""
-    libraries = re.findall(r"(/\S+) \(0x", output("ldd", program).decode())
+    libraries = re.findall(r"(/\S+) \(0x", output("ldd", *programs).decode())
     files = {path[1:]: Path(path).read_bytes() for path in libraries}
     files["usr/bin/sh"] = Path("/bin/dash").read_bytes()
     # This machine's own bundle can contain private authorities.
@@ -149,10 +151,10 @@ def oci_layout(config, layer, reference):
     return files | {"index.json": document("index", manifests=[entry])}
 
 
-def main(package, name, architecture, version, commit):
+def main(package, lazy, name, architecture, version, commit):
     config = settings()
     user = int(config["User"].split(":")[0])
-    files = system_files(f"{package}/bin/bandera") | own_files(Path(package), user)
+    files = system_files(f"{package}/bin/bandera", lazy) | own_files(Path(package), user)
     root = archive(files | LINKS | dict.fromkeys([*WRITABLE, "tmp"]), dict.fromkeys(WRITABLE, user))
     layer = gzip.compress(root, compresslevel=6, mtime=0)
     labels = {"title": "Bandera", "version": version, "revision": commit, "licenses": "Apache-2.0"}

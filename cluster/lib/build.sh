@@ -69,6 +69,9 @@ build_release() {
     program="$root/$folder/release/$1"
 }
 
+# Prints the file names of the libraries that bandera loads at their first use.
+lazy_libraries() { grep -o 'lib[a-z]*\.so\.[0-9]*' "$root/Sources/Network/WebClient/LazyLibrary.swift"; }
+
 # Leaves the path of bandera in $program. BANDERA_BINARY names one that is built already.
 build_program() {
     if [[ -z "${BANDERA_BINARY:-}" ]]; then

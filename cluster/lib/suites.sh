@@ -156,6 +156,10 @@ check_linkage() {
     for library in libFoundationNetworking libFoundationXML libXCTest libTesting; do
         if links bandera "$library"; then fail "bandera links $library"; fi
     done
+    [[ -n "$(lazy_libraries)" ]] || fail "packages would lack the libraries that bandera loads at their first use"
+    for library in $(lazy_libraries); do
+        if links bandera "${library%%.*}"; then fail "bandera links $library, which slows every start"; fi
+    done
     links bandera libssl || fail "bandera does not link the system's libssl"
 }
 

@@ -2,13 +2,16 @@ internal import CCurl
 
 /// A libcurl handle for one transfer, with the options that all transfers share.
 final class CurlHandle {
-    private static let isInitialized = ccurl_initialize() == CURLE_OK
+    private static let isInitialized = {
+        LazyLibrary.curl.load()
+        return ccurl_initialize() == CURLE_OK
+    }()
 
     let raw: UnsafeMutableRawPointer
     private var lists: [UnsafeMutablePointer<curl_slist>?] = []
 
     init(url: String, isPlain: Bool, authorityPath: String?) throws(WebClientError) {
-        guard Self.isInitialized, let raw = curl_easy_init() else {
+        guard Self.isInitialized, let raw = ccurl_open() else {
             throw WebClientError("libcurl could not start")
         }
         self.raw = raw
@@ -26,8 +29,8 @@ final class CurlHandle {
     }
 
     deinit {
-        curl_easy_cleanup(self.raw)
-        for list in self.lists { curl_slist_free_all(list) }
+        ccurl_close(self.raw)
+        for list in self.lists { ccurl_free_list(list) }
     }
 
     /// The last HTTP status or SMTP reply code.
@@ -49,7 +52,7 @@ final class CurlHandle {
         var list: UnsafeMutablePointer<curl_slist>?
         defer { self.lists.append(list) }
         for line in lines {
-            guard let longer = curl_slist_append(list, line) else {
+            guard let longer = ccurl_append(list, line) else {
                 throw WebClientError("out of memory")
             }
             list = longer
@@ -85,6 +88,6 @@ final class CurlHandle {
     /// The error has libcurl's constant text, which contains no address and no secret.
     static func check(_ code: CURLcode) throws(WebClientError) {
         guard code != CURLE_OK else { return }
-        throw WebClientError(String(cString: curl_easy_strerror(code)))
+        throw WebClientError(String(cString: ccurl_describe(code)))
     }
 }

@@ -1,5 +1,11 @@
 internal import CPostgres
 internal import Glibc
+internal import WebClient
+
+private let libpq = {
+    LazyLibrary.postgres.load()
+    return cpostgres_find()
+}()
 
 /// A connection to PostgreSQL for one thread at a time, which waits a limited time for each response.
 ///
@@ -16,18 +22,18 @@ final class PostgresConnection: @unchecked Sendable {
         let names = parameters.map { UnsafePointer(strdup($0.name)) } + [nil]
         let values = parameters.map { UnsafePointer(strdup($0.value)) } + [nil]
         defer { for text in names + values { free(UnsafeMutablePointer(mutating: text)) } }
-        self.raw = PQconnectdbParams(names, values, 0)
-        guard PQstatus(self.raw) == CONNECTION_OK else { throw self.failure }
+        self.raw = libpq.PQconnectdbParams(names, values, 0)
+        guard libpq.PQstatus(self.raw) == CONNECTION_OK else { throw self.failure }
         // By default, notices go to the standard error.
-        PQsetNoticeProcessor(self.raw, { _, _ in }, nil)
+        _ = libpq.PQsetNoticeProcessor(self.raw, { _, _ in }, nil)
     }
 
-    deinit { PQfinish(self.raw) }
+    deinit { libpq.PQfinish(self.raw) }
 
     /// The parameters of a connection string; `nil` if libpq cannot read it.
     static func parameters(in text: String) -> [String: String]? {
-        guard let options = PQconninfoParse(text, nil) else { return nil }
-        defer { PQconninfoFree(options) }
+        guard let options = libpq.PQconninfoParse(text, nil) else { return nil }
+        defer { libpq.PQconninfoFree(options) }
         var (parameters, option) = ([String: String](), options)
         while let name = option.pointee.keyword {
             parameters[String(cString: name)] = option.pointee.val.map { String(cString: $0) }
@@ -37,7 +43,9 @@ final class PostgresConnection: @unchecked Sendable {
     }
 
     /// Whether it can take statements; a server sends nothing between them, except when it closes the connection.
-    var isIdle: Bool { PQtransactionStatus(self.raw) == PQTRANS_IDLE && !self.hasInput(within: 0) }
+    var isIdle: Bool {
+        libpq.PQtransactionStatus(self.raw) == PQTRANS_IDLE && !self.hasInput(within: 0)
+    }
 
     /// Runs statements in one transaction.
     ///
@@ -52,20 +60,20 @@ final class PostgresConnection: @unchecked Sendable {
     ) throws(EventError) {
         self.seconds = seconds
         let limit = "SET LOCAL statement_timeout = '\(seconds)s'; "
-        guard PQsendQuery(self.raw, limit + sql) == 1 else { throw self.failure }
+        guard libpq.PQsendQuery(self.raw, limit + sql) == 1 else { throw self.failure }
         var inputs = inputs[...]
         var problem: EventError?
         while true {
-            while PQisBusy(self.raw) == 1 { try self.receive() }
-            guard let result = PQgetResult(self.raw) else { break }
-            defer { PQclear(result) }
-            switch PQresultStatus(result) {
+            while libpq.PQisBusy(self.raw) == 1 { try self.receive() }
+            guard let result = libpq.PQgetResult(self.raw) else { break }
+            defer { libpq.PQclear(result) }
+            switch libpq.PQresultStatus(result) {
             case PGRES_COMMAND_OK, PGRES_TUPLES_OK: continue
             case PGRES_COPY_IN: try self.send(inputs.popFirst() ?? [])
             case PGRES_COPY_OUT: try self.receiveRows(visit)
             default:
                 guard problem == nil,
-                    let code = PQresultErrorField(result, Int32(UInt8(ascii: "C"))).map({
+                    let code = libpq.PQresultErrorField(result, Int32(UInt8(ascii: "C"))).map({
                         String(cString: $0)
                     })
                 else { throw problem ?? self.failure }
@@ -81,21 +89,21 @@ final class PostgresConnection: @unchecked Sendable {
 
     private func send(_ rows: [UInt8]) throws(EventError) {
         let code = rows.withUnsafeBytes {
-            PQputCopyData(
+            libpq.PQputCopyData(
                 self.raw,
                 $0.baseAddress?.assumingMemoryBound(to: CChar.self),
                 Int32($0.count)
             )
         }
-        guard code == 1, PQputCopyEnd(self.raw, nil) == 1 else { throw self.failure }
+        guard code == 1, libpq.PQputCopyEnd(self.raw, nil) == 1 else { throw self.failure }
     }
 
     private func receiveRows(_ visit: ([String]) throws(EventError) -> Void) throws(EventError) {
         var bytes = 0
         while bytes <= EventLimits.responseBytesMax {
             var row: UnsafeMutablePointer<CChar>?
-            let count = Int(PQgetCopyData(self.raw, &row, 1))
-            defer { PQfreemem(row) }
+            let count = Int(libpq.PQgetCopyData(self.raw, &row, 1))
+            defer { libpq.PQfreemem(row) }
             switch count {
             case -1: return
             case 0: try self.receive()
@@ -109,7 +117,7 @@ final class PostgresConnection: @unchecked Sendable {
     }
 
     private func hasInput(within seconds: Int) -> Bool {
-        var socket = pollfd(fd: PQsocket(self.raw), events: Int16(POLLIN), revents: 0)
+        var socket = pollfd(fd: libpq.PQsocket(self.raw), events: Int16(POLLIN), revents: 0)
         return poll(&socket, 1, Int32(seconds) * 1_000) != 0
     }
 
@@ -117,11 +125,12 @@ final class PostgresConnection: @unchecked Sendable {
         guard self.hasInput(within: self.seconds + 2) else {
             throw EventError("PostgreSQL did not answer in \(self.seconds) seconds")
         }
-        guard PQconsumeInput(self.raw) == 1 else { throw self.failure }
+        guard libpq.PQconsumeInput(self.raw) == 1 else { throw self.failure }
     }
 
     /// Only the first line: later ones can quote a row.
     private var failure: EventError {
-        EventError("PostgreSQL: " + String(cString: PQerrorMessage(self.raw)).prefix { $0 != "\n" })
+        let text = libpq.PQerrorMessage(self.raw).map { String(cString: $0) } ?? ""
+        return EventError("PostgreSQL: " + text.prefix { $0 != "\n" })
     }
 }

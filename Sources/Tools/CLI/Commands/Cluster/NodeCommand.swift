@@ -4,6 +4,7 @@ internal import Logging
 internal import Node
 internal import Synchronization
 internal import UnixSignals
+internal import WebClient
 
 /// `bandera node`.
 struct NodeCommand: AsyncParsableCommand {
@@ -63,6 +64,8 @@ struct NodeCommand: AsyncParsableCommand {
     func run() async throws {
         // A reload during the start must not end the process.
         signal(SIGHUP, SIG_IGN)
+        // Later, the node could lack file descriptors, or find libraries that need a newer OpenSSL.
+        for library in LazyLibrary.allCases { library.load() }
         let logger = try self.log.logger()
         try NodeConfiguration.rejectMisspelledVariables(beside: self.config)
         do {
