@@ -22,6 +22,11 @@ package struct SystemRuntime: NodeRuntime {
         guard (try? await Task.sleep(for: duration)) != nil else { throw Status(code: .cancelled) }
     }
 
+    /// Ends at a multiple of the interval, so that periodic tasks share their wake-ups.
+    package func pause(every interval: Duration) -> Duration {
+        interval - Duration(attoseconds: self.uptime.attoseconds % interval.attoseconds)
+    }
+
     package func makePool(threads: Int) -> any ThreadPool { SystemThreadPool(threads: threads) }
 
     package func makeEventLoops(count: Int) -> any EventLoopGroup {

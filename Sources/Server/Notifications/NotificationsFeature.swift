@@ -92,9 +92,7 @@ package final class NotificationsFeature: Feature {
                     }
                 }
                 for worker in workers.values { worker.yield(observation) }
-            } while (try? await host.base.runtime.sleep(
-                for: .milliseconds(NotificationLimits.interval)
-            )) != nil
+            } while await host.base.runtime.tick(every: .milliseconds(NotificationLimits.interval))
         }
     }
 

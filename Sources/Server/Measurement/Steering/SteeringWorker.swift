@@ -34,7 +34,7 @@ actor SteeringWorker {
 
     /// Works until the task is cancelled.
     func run() async {
-        while (try? await self.host.runtime.sleep(for: SteeringLimits.interval)) != nil {
+        while await self.host.runtime.tick(every: SteeringLimits.interval) {
             guard let isLeader = try? await self.host.nodes().isLeading,
                 let store = try? await self.host.state()
             else { return }

@@ -11,11 +11,21 @@ package protocol Runtime: Sendable {
 
     /// Suspends the task; throws if it is cancelled.
     func sleep(for duration: Duration) async throws(Status)
+    /// The time until the next run of periodic work: more than zero, and at most `interval`.
+    func pause(every interval: Duration) -> Duration
     /// Starts threads for blocking work.
     func makePool(threads: Int) -> any ThreadPool
 }
 
 extension Runtime {
+    /// The whole interval.
+    package func pause(every interval: Duration) -> Duration { interval }
+
+    /// Waits for the next run of periodic work; returns `false` if the task is cancelled.
+    package func tick(every interval: Duration) async -> Bool {
+        (try? await self.sleep(for: self.pause(every: interval))) != nil
+    }
+
     /// Starts a task outside the event loops, which is not cancelled with the current one.
     @discardableResult
     package func spawn<Found: Sendable>(
@@ -69,11 +79,8 @@ extension Runtime {
         first: Duration? = nil,
         _ work: () async -> Void
     ) async {
-        var pause = first ?? interval
-        while (try? await self.sleep(for: pause)) != nil {
-            await work()
-            pause = interval
-        }
+        guard (try? await self.sleep(for: first ?? interval)) != nil else { return }
+        repeat { await work() } while await self.tick(every: interval)
     }
 }
 
