@@ -2,6 +2,7 @@ import BanderaClientProtocol
 import Events
 import Flags
 import PropertyTestKit
+import SQLite
 import Synchronization
 import Testing
 
@@ -11,6 +12,7 @@ private final class PickyEngine: EventEngine {
     let table = "feature_usage"
     let users = Mutex(Set<String>())
     let statements = Mutex([String]())
+    let inserts = Mutex([[String]]())
     private let failure: @Sendable (String) -> EventError?
 
     init(_ failure: @escaping @Sendable (String) -> EventError? = { _ in nil }) {
@@ -21,6 +23,7 @@ private final class PickyEngine: EventEngine {
         let users = String(decoding: rows, as: UTF8.self).split(separator: "\n").map {
             String($0.split(separator: "\t", omittingEmptySubsequences: false)[12])
         }
+        self.inserts.withLock { $0.append(users) }
         if let error = users.lazy.compactMap(self.failure).first { throw error }
         self.users.withLock { $0.formUnion(users.filter { $0 != "probe" }) }
     }
@@ -53,6 +56,15 @@ struct EngineDutyTests {
             node.file.losses == [.rejected: UInt64(users.count { $0 == "bad" })]
                 && node.file.backlog == 0
         )
+    }
+
+    @Test func aRejectedBatchIsInsertedWholeOnlyOnce() throws {
+        let node = try EventNode(hasEngine: true)
+        try node.add([node.click(by: "ana"), node.click(by: "bad")], to: try node.keep())
+        let engine = PickyEngine { $0 == "bad" ? EventError("no", rejection: "22P05") : nil }
+        let delivery = try #require(try node.file.nextDelivery(node.policies))
+        #expect(try engine.deliver(delivery, now: node.now).rows.map(\.code) == ["22P05"])
+        #expect(engine.inserts.withLock { $0 } == [["ana", "bad"], ["ana"], ["bad"]])
     }
 
     @Test func manyBadRowsDoNotHoldAnotherTenantsEvents() throws {
@@ -106,6 +118,45 @@ struct EngineDutyTests {
         #expect(node.file.losses[.quota] != nil && node.file.bytes <= quotas.bytes)
         try node.restart()
         #expect(try node.file.witnesses(node.policies, now: node.now).count == 16)
+    }
+
+    @Test func aSuspectThatIsDeliveredLateBecomesAWitness() throws {
+        let node = try EventNode(hasEngine: true)
+        let (odd, plain) = (try node.keep(), try node.keep("zeta"))
+        try node.add(
+            Array(repeating: node.click(by: "bad"), count: 200) + [node.click(by: "late")],
+            to: odd
+        )
+        try node.add((0..<20).map { node.click(by: "u\($0)") }, to: plain)
+        let engine = PickyEngine { $0 == "bad" ? EventError("no", rejection: "22P05") : nil }
+        while let delivery = try node.file.nextDelivery(node.policies) {
+            try node.file.finish(delivery, without: try engine.deliver(delivery, now: node.now))
+            let expected = engine.users.withLock { $0.contains("late") } ? 17 : 16
+            #expect(try node.file.witnesses(node.policies, now: node.now).count == expected)
+        }
+        #expect(engine.users.withLock { $0.contains("late") })
+    }
+
+    @Test func anErasureDeletesInheritedWitnessesAtOnce() throws {
+        let (leaving, heir) = (try EventNode(hasEngine: true), try EventNode(hasEngine: true))
+        let stream = try leaving.keep()
+        try leaving.add([leaving.click(by: "ana"), leaving.click(by: "bo")], to: stream)
+        try leaving.file.finish(try #require(try leaving.file.nextDelivery(leaving.policies)))
+        let parcel = try leaving.file.nextParcel(for: 2, leaving.policies, now: leaving.now)
+        func inherited() throws -> Int64? {
+            try Database(path: EventFile.path(in: heir.folder)).value(
+                Int64.self,
+                sql: "SELECT count(*) FROM inherited"
+            )
+        }
+        try heir.file.maintain(leaving.policies, leaving.store, now: heir.now)
+        try heir.file.adopt(parcel, leaving.policies, now: heir.now)
+        #expect(try inherited() == 2)
+        leaving.put(stream.erasure(of: ["ana"], now: leaving.now), of: "acme")
+        try heir.file.erase(in: stream.id, leaving.policies)
+        #expect(try inherited() == 1)
+        try heir.file.adopt(parcel, leaving.policies, now: heir.now)
+        #expect(try inherited() == 1)
     }
 
     @Test func anErasureStaysDueWhileAnOlderDeliveryIsUnderWay() throws {
