@@ -70,8 +70,9 @@ struct ReconnectsCommand: AsyncParsableCommand {
         let first = try await load.start()
         if self.standby { try await load.standBy(self.subscribers) }
         BenchProcess.progress("killing node \(victim)")
-        try cluster.killNow(victim)
-        let again = try await load.reconnected(within: .seconds(BenchLimits.fillSecondsMax))
+        let again = try await load.reconnected(within: .seconds(BenchLimits.fillSecondsMax)) {
+            try cluster.killNow(victim)
+        }
         try await load.stop()
         try await group.shutdownGracefully()
         try await cluster.restart(victim)

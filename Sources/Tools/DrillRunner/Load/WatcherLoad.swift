@@ -46,16 +46,20 @@ package struct WatcherLoad: Sendable {
         }
     }
 
-    /// Waits until all are connected again after their node died; gives the seconds from the first loss.
-    package func reconnected(within limit: Duration) async throws -> Double {
+    /// Ends their node with `kill`; gives the seconds from then until all watch at other nodes.
+    package func reconnected(
+        within limit: Duration,
+        after kill: () throws -> Void
+    ) async throws -> Double {
+        let killedAt = DrillRecorder.now
+        try kill()
         let watchers = self.watchers
         let clock = ContinuousClock()
         let deadline = clock.now + limit
         while clock.now < deadline {
-            let times = try await watchers.eventLoop.submit {
-                watchers.value.backAt.map { back in (watchers.value.lostAt ?? back, back) }
-            }.get()
-            if let (lost, back) = times { return Double(back - lost) / 1e9 }
+            let movedAt = try await watchers.eventLoop.submit { watchers.value.census.movedAt }
+                .get()
+            if let movedAt { return Double(movedAt - killedAt) / 1e9 }
             try await Task.sleep(for: DrillRunLimits.watchInterval)
         }
         throw DrillError(["not all subscribers were connected again within \(limit)"])

@@ -2,6 +2,7 @@ internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaTransport
 internal import BanderaWire
+internal import Drills
 internal import Flags
 internal import NIOCore
 
@@ -21,12 +22,9 @@ final class Watchers {
     private var connections: [TransportConnection?]
     /// Idle connections to the other nodes, as SDKs with `standbyAfter` keep them.
     private var standbys: [Int: TransportConnection] = [:]
-    private var connectedCount = 0
     private var isStopped = false
     private var ready: EventLoopPromise<Void>?
-    /// When the first of them lost its connection, and when all had one again.
-    private(set) var lostAt: UInt64?
-    private(set) var backAt: UInt64?
+    private(set) var census: WatcherCensus
 
     init(
         _ count: Int,
@@ -41,6 +39,7 @@ final class Watchers {
         self.dialer = dialer
         self.eventLoop = eventLoop
         self.first = first
+        self.census = WatcherCensus(count: count)
         self.connections = Array(repeating: nil, count: count)
     }
 
@@ -81,7 +80,7 @@ final class Watchers {
             let index = self.waiting.popLast()
         {
             self.dials += 1
-            let node = self.lostAt == nil ? self.first : self.refuge(of: index)
+            let node = self.census.lostAt == nil ? self.first : self.refuge(of: index)
             let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
             self.dialer.dial(self.endpoints[node]).whenComplete { result in
                 bound.value.dialled(index, try? result.get())
@@ -117,25 +116,22 @@ final class Watchers {
 
     private func began() {
         self.dials -= 1
-        self.connectedCount += 1
+        self.census.began(at: DrillRecorder.now)
         self.finishIfAllWatch()
         self.dialNext()
     }
 
     private func finishIfAllWatch() {
-        guard self.connectedCount == self.connections.count else { return }
+        guard self.census.isComplete else { return }
         self.ready?.succeed()
         self.ready = nil
-        if self.lostAt != nil { self.backAt = DrillRecorder.now }
     }
 
     private func lost(_ index: Int, hadBegun: Bool) {
         self.connections[index] = nil
         guard !self.isStopped else { return }
         if hadBegun {
-            self.connectedCount -= 1
-            self.backAt = nil
-            if self.lostAt == nil { self.lostAt = DrillRecorder.now }
+            self.census.lost(index, at: DrillRecorder.now)
         } else {
             self.dials -= 1
         }

@@ -41,7 +41,7 @@ struct DrillVerification {
         let journeys = self.course.clients.applications.journeys
         let watchers = try await self.course.clients.use { loop in
             loop.watchers.flatMap { watchers in
-                watchers.lostAt.map { lost in (watchers.backAt ?? .max, lost) }
+                watchers.census.lostAt.map { lost in (watchers.census.backAt ?? .max, lost) }
             }
         }
         let back = (journeys.map(\.reconnectedAt) + [watchers?.0]).compactMap(\.self).max()
