@@ -27,6 +27,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         .target(name: "CBanderaPatterns", dependencies: ["CBanderaPCRE2"]),
         .target(name: "CSQLiteFiles"),
         .target(name: "CSendRing", linkerSettings: [.linkedLibrary("uring")]),
+        .target(name: "CCallLoad", dependencies: ["CBanderaOpenSSL"]),
         .target(name: "CFanout", dependencies: ["CBanderaOpenSSL"]),
         .target(name: "CHandshakes", dependencies: ["CBanderaOpenSSL"]),
         .target(name: "CMallocCount"),
@@ -312,8 +313,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "bandera-bench",
             """
             Administration ArgumentParser BanderaClient BanderaClientProtocol BanderaCrypto
-            BanderaTLS BanderaTransport BanderaUsage BanderaWire CFanout CHandshakes CMallocCount
-            DrillRunner Flags Histogram LocalCluster NIOCore NIOPosix Raft
+            BanderaTLS BanderaTransport BanderaUsage BanderaWire CCallLoad CFanout CHandshakes
+            CMallocCount DrillRunner Flags Histogram LocalCluster NIOCore NIOPosix Raft
             """
         ),
         program(

@@ -1,8 +1,4 @@
-internal import Administration
 internal import ArgumentParser
-internal import BanderaClient
-internal import BanderaClientProtocol
-internal import Flags
 internal import LocalCluster
 
 extension CompareCommand {
@@ -11,7 +7,7 @@ extension CompareCommand {
             commandName: "grpc",
             abstract: "Compares evaluations and pushes over gRPC with the other protocols.",
             discussion: """
-                Needs the Debian package nghttp2-client. All clients use TLS and a token, and no \
+                Needs the Debian package wrk. All clients use TLS and a token, and no \
                 subscriber acknowledges.
                 """
         )
@@ -39,12 +35,17 @@ extension CompareCommand {
         }
 
         func run() async throws {
-            try Program.require(EtcdTurns.h2load, from: "nghttp2-client")
+            try Program.require(HTTPLoad.wrk, from: "wrk")
             try BenchProcess.requireFiles(connections: 2 * self.subscribers)
             var report = Report()
             report.add("bench", "compare grpc")
             report.add("turns", self.options.turns)
-            report.add("evaluations", .object(try await self.withCluster(self.evaluations)))
+            let evaluations = try await ClusterOptions.withCluster(
+                of: self.options.binary,
+                EvaluationSite.configuration(.secured),
+                self.evaluations
+            )
+            report.add("evaluations", .object(evaluations))
             // In one cluster, the subscribers of both protocols would receive every change.
             let pushes = try await self.withCluster { first in
                 try await self.withCluster { try await self.pushes(grpc: first, binary: $0) }
@@ -66,26 +67,13 @@ extension CompareCommand {
         }
 
         private func evaluations(_ cluster: LocalCluster) async throws -> Report {
-            let client = try cluster.access.client(timeout: .seconds(20))
-            defer { client.shutdown() }
-            let tenant = LoadTenant(client: client)
-            try await tenant.prepare()
-            let request = EvaluateRequest(
-                environment: try await tenant.environment(PushTurns.environmentName),
-                key: LoadTenant.key(0),
-                context: HTTPLoad.evaluationContext
-            )
-            let flag = LoadTenant.definition(request.key, value: "v0")
-            let created = try await client.write(.createFlag(request.environment, flag))
-            try await cluster.caughtUp(cluster.nodes[0].id, to: created)
+            let site = try await EvaluationSite(cluster, flags: 1)
             let scratch = try ScratchFolder(under: BenchProcess.temporaryFolder)
             defer { scratch.remove() }
             var doors: [(name: String, turns: CallTurns)] = []
-            for door in CallTurns.Door.allCases {
-                let turns = try await CallTurns(
-                    door,
-                    cluster,
-                    request,
+            for door in EvaluationDoor.allCases {
+                let turns = try await door.turns(
+                    at: site,
                     connections: self.connections,
                     seconds: self.seconds,
                     folder: scratch.path

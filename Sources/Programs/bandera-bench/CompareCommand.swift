@@ -5,16 +5,15 @@ struct CompareCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare",
         abstract: "Measures Bandera beside etcd or Redis, or gRPC beside its other protocols.",
-        subcommands: [Etcd.self, Redis.self, GRPC.self]
+        subcommands: [Etcd.self, Etcdctl.self, Redis.self, GRPC.self]
     )
 
     struct Etcd: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Compares durable writes of 256 bytes to three nodes with TLS.",
-            discussion: "Needs the Debian packages \(Self.packages)."
+            abstract:
+                "Compares durable writes to three nodes with TLS: rollouts, and values of 256 bytes.",
+            discussion: "Needs the Debian packages \(EtcdTurns.packages)."
         )
-
-        private static let packages = "etcd-server etcd-client nghttp2-client"
 
         @OptionGroup var options: TurnOptions
 
@@ -34,17 +33,14 @@ struct CompareCommand: ParsableCommand {
         }
 
         func run() async throws {
-            try Program.require(
-                EtcdTurns.etcd,
-                EtcdTurns.etcdctl,
-                EtcdTurns.h2load,
-                from: Self.packages
-            )
+            try Program.require(EtcdTurns.etcd, EtcdTurns.etcdctl, from: EtcdTurns.packages)
             let plan = WritePlan(clients: self.clients)
+            let rollouts = WritePlan(clients: self.clients, change: .rollout)
             try await ClusterOptions.withCluster(of: self.options.binary) { cluster in
-                let own = try await WriteTurns(cluster, plan, writesPerTurn: self.writesPerTurn)
+                let own = try await WriteTurns(cluster, rollouts, writesPerTurn: self.writesPerTurn)
+                let values = try await WriteTurns(cluster, plan, writesPerTurn: self.writesPerTurn)
                 let etcd = try await EtcdTurns(plan, writesPerTurn: self.writesPerTurn)
-                try await Turns.alternate([own, etcd], count: self.options.turns)
+                try await Turns.alternate([own, values, etcd], count: self.options.turns)
                 var report = Report()
                 report.add("bench", "compare etcd")
                 report.add("etcd_version", try await Program.version(of: EtcdTurns.etcd))
@@ -54,6 +50,8 @@ struct CompareCommand: ParsableCommand {
                 report.add("bandera", .object(own.figures.report))
                 report.add("etcd", .object(etcd.figures.report))
                 report.add("over_etcd", .object(own.figures.ratios(over: etcd.figures)))
+                report.add("values", .object(values.figures.report))
+                report.add("values_over_etcd", .object(values.figures.ratios(over: etcd.figures)))
                 print(report.json())
             }
         }

@@ -1,15 +1,16 @@
 internal import BanderaTLS
-internal import FoundationEssentials
 internal import LocalCluster
 
 /// Durable writes to three etcd processes with TLS and default settings.
 ///
-/// `h2load` sends the gRPC calls. It costs less than etcd's own client, which would take processor time from
-/// the servers. It repeats one request, so all writes have the same key.
+/// There are as many keys as clients, and the writes change them in turn.
 final class EtcdTurns: Contestant {
     static let etcd = "/usr/bin/etcd"
     static let etcdctl = "/usr/bin/etcdctl"
-    static let h2load = "/usr/bin/h2load"
+    static let packages = "etcd-server etcd-client"
+    static let keyPrefix = "bench-"
+    /// The calls that etcd accepts at once on one connection.
+    private static let streamsMax = 250
 
     private(set) var figures = WriteFigures()
     private let scratch: ScratchFolder
@@ -17,7 +18,7 @@ final class EtcdTurns: Contestant {
     private let plan: WritePlan
     private let writesPerTurn: Int
     private var servers: [ServerProcess] = []
-    private var addresses: [String] = []
+    private(set) var ports: [UInt16] = []
 
     /// Starts the cluster, and warms it up with a turn that does not count.
     init(_ plan: WritePlan, writesPerTurn: Int) async throws {
@@ -29,7 +30,6 @@ final class EtcdTurns: Contestant {
         let ports = try LoopbackPorts.draw(6)
         let peers = ports[3...].map { "https://127.0.0.1:\($0)" }
         for index in 0..<3 { try await self.start(index, port: ports[index], peers: peers) }
-        try Data(Self.put(valueBytes: plan.valueBytes)).write(to: URL(filePath: self.path("put")))
         try await self.takeTurn()
         self.figures = WriteFigures()
     }
@@ -41,15 +41,31 @@ final class EtcdTurns: Contestant {
 
     func takeTurn() async throws {
         let before = try await self.leader()
+        let request = HTTP2Load.Request(
+            path: "/etcdserverpb.KV/Put",
+            isGRPC: true,
+            body: Self.put(valueBytes: self.plan.valueBytes),
+            numbers: self.plan.clients
+        )
+        let load = try HTTP2Load(
+            request,
+            port: Int(before.port),
+            authority: self.certificates.authorityPath,
+            connections: max(self.plan.connectionCount, self.plan.clients / Self.streamsMax + 1)
+        )
         let idle = try self.processorMicroseconds
-        let outcome = try await self.write(to: before.address)
+        let outcome = try load.run(clients: self.plan.clients, calls: self.writesPerTurn)
         let spent = try self.processorMicroseconds - idle
-        // gRPC answers a failed call with status 200, too.
         let written = try await self.leader().revision - before.revision
         guard written == self.writesPerTurn else {
             throw BenchError("etcd applied \(written) of \(self.writesPerTurn) writes")
         }
         self.figures.add(outcome, processorMicroseconds: spent)
+    }
+
+    /// The options with which `etcdctl` reaches a node.
+    func connectionArguments(port: UInt16) -> [String] {
+        ["--endpoints", "https://127.0.0.1:\(port)", "--cacert", self.certificates.authorityPath]
     }
 
     private func path(_ name: String) -> String { "\(self.scratch.path)/\(name)" }
@@ -73,16 +89,16 @@ final class EtcdTurns: Contestant {
         ]
         let log = self.path("node-\(index).log")
         self.servers.append(try await ServerProcess(Self.etcd, arguments, port: port, log: log))
-        self.addresses.append(address)
+        self.ports.append(port)
     }
 
-    private func leader() async throws -> (address: String, revision: Int) {
+    private func leader() async throws -> (port: UInt16, revision: Int) {
         try await Patience.wait(.seconds(30), for: "a leader of etcd") {
-            for address in self.addresses {
-                let arguments = [
-                    "--endpoints", address, "--cacert", self.certificates.authorityPath,
-                    "--write-out", "fields", "endpoint", "status",
-                ]
+            for port in self.ports {
+                let arguments =
+                    self.connectionArguments(port: port) + [
+                        "--write-out", "fields", "endpoint", "status",
+                    ]
                 let lines = (try? await Program.output(Self.etcdctl, arguments))?.split(
                     separator: "\n"
                 )
@@ -91,44 +107,20 @@ final class EtcdTurns: Contestant {
                 }
                 if field("Leader") == field("MemberID"), let revision = Int(field("Revision") ?? "")
                 {
-                    return (address, revision)
+                    return (port, revision)
                 }
             }
             return nil
         }
     }
 
-    private func write(to address: String) async throws -> WriteOutcome {
-        let log = self.path("requests")
-        try? FileManager.default.removeItem(atPath: log)
-        let connections = self.plan.connectionCount
-        let arguments = [
-            "--requests=\(self.writesPerTurn)", "--clients=\(connections)",
-            "--max-concurrent-streams=\((self.plan.clients + connections - 1) / connections)",
-            "--data=\(self.path("put"))", "--header=content-type: application/grpc",
-            "--header=te: trailers", "--log-file=\(log)", "\(address)/etcdserverpb.KV/Put",
-        ]
-        try await Program.output(Self.h2load, arguments)
-        var outcome = WriteOutcome()
-        var (first, last) = (UInt64.max, UInt64.min)
-        // Each line has a request's start, its status and its duration, in microseconds.
-        for line in try String(contentsOfFile: log, encoding: .utf8).split(separator: "\n") {
-            let numbers = line.split(separator: "\t").compactMap { UInt64($0) }
-            guard numbers.count == 3 else { throw BenchError("a write to etcd failed: \(line)") }
-            outcome.latencies.record(nanoseconds: numbers[2] * 1_000)
-            (first, last) = (min(first, numbers[0]), max(last, numbers[0] + numbers[2]))
-        }
-        outcome.seconds = Double(last - min(first, last)) / 1e6
-        return outcome
-    }
-
-    /// A `PutRequest` with its gRPC prefix.
+    /// A `PutRequest`.
     ///
     /// `valueBytes` MUST be from 128 to 16,383.
     private static func put(valueBytes: Int) -> [UInt8] {
-        let key: [UInt8] = [0x0A, 5] + Array("bench".utf8)
+        let name = Array((Self.keyPrefix + HTTP2Load.number).utf8)
+        let key: [UInt8] = [0x0A, UInt8(name.count)] + name
         let value = [0x12, UInt8(valueBytes & 0x7F | 0x80), UInt8(valueBytes >> 7)]
-        let message = key + value + LoadTenant.value(0, bytes: valueBytes).utf8
-        return [0, 0, 0, UInt8(message.count >> 8), UInt8(message.count & 0xFF)] + message
+        return key + value + LoadTenant.value(0, bytes: valueBytes).utf8
     }
 }

@@ -1,10 +1,7 @@
-internal import Administration
 internal import ArgumentParser
-internal import BanderaClient
-internal import Flags
 internal import LocalCluster
 
-/// Evaluations over HTTP, beside nginx with a file of the same size in the same run.
+/// Evaluations over HTTP, beside nginx, which answers the same requests with a fixed text.
 ///
 /// `wrk` makes the load. It needs one processor of two, so that the cost of a request is the fairer figure: the
 /// processor time that the server's process took for it.
@@ -33,15 +30,11 @@ struct HTTPCommand: AsyncParsableCommand {
     @Option(help: "Flags of the environment, all of which a bulk evaluation answers.")
     var flags = 20
 
-    /// The outcomes of one kind of request, round by round.
-    private struct Rounds {
-        /// The outcomes of the program, then those of `--against`.
-        var programs: [[HTTPLoad.Outcome]]
-        var nginx: [HTTPLoad.Outcome] = []
-        var bodyBytes = 0
+    private enum Workload: String, CaseIterable {
+        case single, bulk
+        /// One flag for a new user in each request, while the environment keeps raw events.
+        case newUsers = "new_users"
     }
-
-    private static let environmentName = "http"
 
     func validate() throws {
         try self.require("--seconds", self.seconds, in: 1...60)
@@ -52,18 +45,7 @@ struct HTTPCommand: AsyncParsableCommand {
 
     func run() async throws {
         try Program.require(HTTPLoad.wrk, HTTPLoad.nginx, from: "wrk nginx-light")
-        var configuration = LocalClusterConfiguration(
-            cluster: "bench",
-            regions: ["MX"],
-            environment: (LoadTenant.organization, Self.environmentName)
-        )
-        configuration.web = .plain
-        configuration.tokens = [
-            .init(
-                sha256: BenchToken.sha256,
-                identity: "spiffe://bench/sdk/\(LoadTenant.organization)/\(Self.environmentName)"
-            )
-        ]
+        let configuration = EvaluationSite.configuration(.plain)
         if let against { try await Program.requireBandera(against) }
         let report = try await ClusterOptions.withCluster(of: self.binary, configuration) { own in
             guard let against else { return try await self.measure([own]) }
@@ -75,62 +57,63 @@ struct HTTPCommand: AsyncParsableCommand {
     }
 
     private func measure(_ clusters: [LocalCluster]) async throws -> Report {
-        for cluster in clusters { try await self.fill(cluster) }
-        let scratch = try ScratchFolder(under: BenchProcess.temporaryFolder)
-        defer { scratch.remove() }
-        let load = HTTPLoad(
-            folder: scratch.path,
-            seconds: self.seconds,
-            connections: self.connections
-        )
+        var sites: [EvaluationSite] = []
+        for cluster in clusters {
+            sites.append(try await EvaluationSite(cluster, flags: self.flags))
+        }
         var report = Report()
         report.add("bench", "http")
-        for (name, path) in [("single", "/load-0"), ("bulk", "")] {
-            var found = Rounds(programs: clusters.map { _ in [] })
-            for round in 1...self.rounds {
-                BenchProcess.progress("\(name): round \(round) of \(self.rounds)")
-                for index in clusters.indices.map({ ($0 + round) % clusters.count }) {
-                    let cluster = clusters[index]
-                    let node = cluster.nodes[0].id
-                    let port = try cluster.webPort(of: node)
-                    let address = "http://127.0.0.1:\(port)/ofrep/v1/evaluate/flags\(path)"
-                    if index == 0 { found.bodyBytes = try await load.size(of: address) }
-                    let outcome = try await load.run(address) { try cluster.usage(of: node) }
-                    found.programs[index].append(outcome)
-                }
-                found.nginx.append(try await load.runNginx(bytes: found.bodyBytes))
-            }
-            report.add(name, .object(self.report(found)))
+        report.add("flags", self.flags)
+        report.add("users", EvaluationSite.users)
+        for workload in Workload.allCases {
+            BenchProcess.progress(workload.rawValue)
+            report.add(workload.rawValue, .object(try await self.measure(workload, sites)))
         }
         return report
     }
 
-    private func fill(_ cluster: LocalCluster) async throws {
-        let client = try cluster.access.client(timeout: .seconds(20))
-        defer { client.shutdown() }
-        let tenant = LoadTenant(client: client)
-        try await tenant.prepare()
-        try await tenant.fill(try await tenant.environment(Self.environmentName), flags: self.flags)
-    }
-
-    private func report(_ found: Rounds) -> Report {
-        let own = found.programs[0]
-        let cost = own.map(\.microseconds).median
-        let floor = found.nginx.map(\.microseconds).median
+    private func measure(_ workload: Workload, _ sites: [EvaluationSite]) async throws -> Report {
+        let scratch = try ScratchFolder(under: BenchProcess.temporaryFolder)
+        defer { scratch.remove() }
+        let load = HTTPLoad(
+            folder: scratch.path,
+            connections: self.connections,
+            hasNewUsers: workload == .newUsers
+        )
+        let path = workload == .bulk ? EvaluationSite.bulkPath : EvaluationSite.singlePath
+        func address(_ port: Int) -> String { "http://127.0.0.1:\(port)\(path)" }
+        let own = sites[0]
+        let droppedBefore = try await own.droppedEvents()
+        let text = try await HTTPLoad.fetch(
+            address(own.port),
+            token: own.token,
+            body: EvaluationSite.body(user: "0")
+        )
+        let port = try LoopbackPorts.one()
+        let server = try await load.startNginx(port: port, text: text)
+        let nginx = try await CallTurns(
+            seconds: self.seconds,
+            usage: { try server.usage },
+            connect: { { try await load.run(address(Int(port)), token: own.token, seconds: $0) } }
+        )
+        var programs: [CallTurns] = []
+        for site in sites {
+            if workload == .newUsers { try await site.keepEvents() }
+            let turns = try await CallTurns(seconds: self.seconds, usage: site.usage) {
+                { try await load.run(address(site.port), token: site.token, seconds: $0) }
+            }
+            programs.append(turns)
+        }
+        try await Turns.alternate(programs + [nginx], count: self.rounds)
+        let dropped = try await own.droppedEvents() - droppedBefore
+        let figures = programs[0].figures
         var report = Report()
-        report.add("body_bytes", found.bodyBytes)
-        report.add("requests_per_second", own.map(\.perSecond).median, digits: 0)
-        report.add("p99_ms", own.map(\.p99Milliseconds).median)
-        report.add("cpu_us_per_request", cost)
-        report.add("per_second_and_core", 1e6 / cost, digits: 0)
-        report.add("nginx_requests_per_second", found.nginx.map(\.perSecond).median, digits: 0)
-        report.add("nginx_cpu_us_per_request", floor)
-        report.add("ratio_to_nginx", floor / cost)
-        if let others = found.programs.dropFirst().first {
-            var ratios = Report()
-            ratios.add("requests_per_second", own.map(\.perSecond), over: others.map(\.perSecond))
-            ratios.add("cpu_per_request", own.map(\.microseconds), over: others.map(\.microseconds))
-            report.add("ratios", .object(ratios))
+        report.add("body_bytes", text.utf8.count)
+        report.add("dropped_percent", 100 * dropped / programs[0].calls)
+        report.add("bandera", .object(figures.report))
+        for (name, other) in zip(["nginx", "against"], [nginx] + programs.dropFirst()) {
+            report.add(name, .object(other.figures.report))
+            report.add("over_\(name)", .object(figures.ratios(over: other.figures)))
         }
         return report
     }

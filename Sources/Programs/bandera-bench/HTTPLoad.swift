@@ -1,119 +1,88 @@
-internal import Flags
 internal import FoundationEssentials
 internal import LocalCluster
 
-/// Runs `wrk` against a server, and nginx as another server.
+/// OFREP requests over HTTP/1.1, which `wrk` sends.
 struct HTTPLoad {
     static let wrk = "/usr/bin/wrk"
     static let nginx = "/usr/sbin/nginx"
     static let curl = "/usr/bin/curl"
-    static let context =
-        #"{"context":{"targetingKey":"user-1234","plan":"PREMIUM","role":"ADMIN","region":"MX"}}"#
-    /// The same context, for the protocols that send protobuf.
-    static let evaluationContext = EvaluationContext(
-        targetingKey: "user-1234",
-        plan: "PREMIUM",
-        role: "ADMIN",
-        region: "MX"
-    )
-
-    struct Outcome {
-        var perSecond: Double
-        var p99Milliseconds: Double
-        /// Processor time of the server for one request.
-        var microseconds: Double
-    }
 
     let folder: String
-    let seconds: Int
     let connections: Int
+    /// Whether each request has a user that no request had before.
+    var hasNewUsers = false
 
-    /// How many bytes a server answers with.
-    func size(of address: String) async throws -> Int {
-        let output = try await Program.output(
+    /// Makes one request, and returns the body of the response.
+    static func fetch(_ address: String, token: String, body: String? = nil) async throws -> String
+    {
+        let data = body.map { ["-d", $0] } ?? []
+        return try await Program.output(
             Self.curl,
-            [
-                "-sf", "-H", "Authorization: Bearer \(BenchToken.text)", "-d", Self.context,
-                address,
-            ]
+            ["-sSf", "-H", "Authorization: Bearer \(token)", address] + data
         )
-        return output.utf8.count
     }
 
-    /// Loads a server that evaluates.
-    func run(_ address: String, _ usage: () throws -> ProcessUsage) async throws -> Outcome {
+    func run(_ address: String, token: String, seconds: Int) async throws -> CallOutcome {
+        // No two runs start in the same millisecond, and none makes 1,000 requests in one.
+        let first = self.hasNewUsers ? BenchProcess.wallMilliseconds() * 1_000 : 0
+        let digits = self.hasNewUsers ? String(first).count : HTTP2Load.number.count
+        let mark = String(repeating: "@", count: digits)
         let script = """
-            wrk.method = "POST"
-            wrk.body = '\(Self.context)'
-            wrk.headers["Content-Type"] = "application/json"
-            wrk.headers["Authorization"] = "Bearer \(BenchToken.text)"
+            local count, template = 0
+            function init()
+              local headers = {["Content-Type"] = "application/json", Authorization = "Bearer \(token)"}
+              template = wrk.format("POST", nil, headers, '\(EvaluationSite.body(user: mark))'):gsub("\(mark)", "%%0\(digits)d")
+            end
+            function request()
+              count = count + 1
+              return template:format(\(self.hasNewUsers ? "\(first) + count" : "count % \(EvaluationSite.users)"))
+            end
+            function done(summary, latency)
+              local errors = summary.errors
+              print(summary.requests, summary.duration, latency:percentile(99), errors.status + errors.connect + errors.read + errors.write)
+            end
             """
-        try Data(script.utf8).write(to: URL(filePath: "\(self.folder)/post.lua"))
-        return try await self.load(address, ["-s", "\(self.folder)/post.lua"], usage)
-    }
-
-    /// Loads nginx with a file of `bytes` bytes.
-    func runNginx(bytes: Int) async throws -> Outcome {
-        let port = try LoopbackPorts.one()
-        let settings = """
-            daemon off; master_process off; pid \(self.folder)/nginx.pid; error_log \(self.folder)/nginx.log;
-            events { worker_connections 1024; }
-            http {
-              access_log off; keepalive_requests 100000000; default_type application/json;
-              server { listen 127.0.0.1:\(port); root \(self.folder); }
-            }
-            """
-        try Data(settings.utf8).write(to: URL(filePath: "\(self.folder)/nginx.conf"))
-        let body = Data(repeating: UInt8(ascii: "a"), count: bytes)
-        try body.write(to: URL(filePath: "\(self.folder)/file.json"))
-        let server = try await ServerProcess(
-            Self.nginx,
-            ["-c", "\(self.folder)/nginx.conf", "-e", "\(self.folder)/nginx.log"],
-            port: port,
-            log: "\(self.folder)/nginx.log"
-        )
-        return try await self.load("http://127.0.0.1:\(port)/file.json", []) {
-            try server.usage
-        }
-    }
-
-    private func load(
-        _ address: String,
-        _ options: [String],
-        _ usage: () throws -> ProcessUsage
-    ) async throws -> Outcome {
-        let before = try usage().processorMicroseconds
+        let path = "\(self.folder)/post.lua"
+        try Data(script.utf8).write(to: URL(filePath: path))
         let output = try await Program.output(
             Self.wrk,
-            ["-t1", "-c\(self.connections)", "-d\(self.seconds)s", "--latency"] + options + [
-                address
-            ]
+            ["-t1", "-c\(self.connections)", "-d\(seconds)s", "-s", path, address]
         )
-        let spent = try usage().processorMicroseconds - before
-        func word(after name: String) -> Substring? {
-            output.split(separator: "\n").first { $0.contains(name) }?.split(separator: " ").last
+        let numbers = output.split(whereSeparator: \.isWhitespace).suffix(4).compactMap {
+            Double($0)
         }
-        guard let perSecond = word(after: "Requests/sec:").flatMap({ Double($0) }),
-            let requests = output.split(separator: "\n").first(where: { $0.contains("requests in") }
-            )?
-            .split(separator: " ").first.flatMap({ Double($0) }), requests > 0
-        else { throw BenchError("wrk printed: \(output)") }
-        if let failed = word(after: "Non-2xx") {
-            throw BenchError("\(failed) of \(requests) requests failed")
+        guard numbers.count == 4, numbers[0] > 0, numbers[3] == 0 else {
+            throw BenchError("wrk printed: \(output)")
         }
-        return Outcome(
-            perSecond: perSecond,
-            p99Milliseconds: word(after: "99%").flatMap(Self.milliseconds) ?? .nan,
-            microseconds: Double(spent) / requests
+        return CallOutcome(
+            calls: numbers[0],
+            seconds: numbers[1] / 1e6,
+            p99Milliseconds: numbers[2] / 1e3
         )
     }
 
-    /// Reads times such as `1.23ms`.
-    private static func milliseconds(_ text: Substring) -> Double? {
-        for (unit, factor) in [("us", 0.001), ("ms", 1.0), ("s", 1_000.0)]
-        where text.hasSuffix(unit) {
-            return Double(text.dropLast(unit.count)).map { $0 * factor }
+    /// Starts nginx, which answers every request with `text` from its memory.
+    func startNginx(port: UInt16, text: String) async throws -> ServerProcess {
+        // A parameter of the configuration has at most 4 KiB, so a longer text is joined from variables.
+        let bytes = Array(text.utf8)
+        let parts = stride(from: 0, to: bytes.count, by: 4_000).map {
+            String(decoding: bytes[$0...].prefix(4_000), as: UTF8.self)
         }
-        return nil
+        let variables = parts.indices.dropFirst().map { "geo $p\($0) { default '\(parts[$0])'; }" }
+        let names = parts.indices.dropFirst().map { "$p\($0)" }
+        let log = "\(self.folder)/nginx.log"
+        let settings = """
+            daemon off; master_process off; pid \(self.folder)/nginx.pid; error_log \(log);
+            events { worker_connections 2048; }
+            http {
+              access_log off; keepalive_requests 100000000; default_type application/json;
+              \(variables.joined(separator: "\n"))
+              \(names.isEmpty ? "" : "map '' $rest { default \(names.joined()); }")
+              server { listen 127.0.0.1:\(port); return 200 '\(parts[0])\(names.isEmpty ? "" : "$rest")'; }
+            }
+            """
+        let path = "\(self.folder)/nginx.conf"
+        try Data(settings.utf8).write(to: URL(filePath: path))
+        return try await ServerProcess(Self.nginx, ["-c", path, "-e", log], port: port, log: log)
     }
 }

@@ -29,11 +29,7 @@ struct MetricsCommand: AsyncParsableCommand {
 
     func run() async throws {
         try BenchProcess.requireFiles(connections: self.watchers)
-        var configuration = LocalClusterConfiguration(cluster: "bench", regions: ["MX"])
-        configuration.web = .secured
-        configuration.tokens = [
-            .init(sha256: BenchToken.sha256, identity: "spiffe://bench/operator/metrics")
-        ]
+        let configuration = EvaluationSite.configuration(.secured)
         let report = try await ClusterOptions.withCluster(of: self.binary, configuration) {
             try await self.measure($0)
         }

@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaTransport
 internal import BanderaWire
+internal import Flags
 internal import NIOCore
 
 /// Many clients, each with one evaluation in flight, over a few connections of one event loop.
@@ -24,11 +25,15 @@ struct ReadLoad: Sendable {
         return ReadLoad(core: core)
     }
 
-    /// Lets every client make the same request again and again for so long.
+    /// Lets every client make the request for so long, each time for the next user.
     func run(_ request: EvaluateRequest, for time: TimeAmount) async throws -> WriteOutcome {
-        let body = request.encode()
+        let bodies = (0..<EvaluationSite.users).map { user in
+            var request = request
+            request.context.targetingKey = "user-\(10_000_000 + user)"
+            return request.encode()
+        }
         let core = self.core
-        return try await core.eventLoop.flatSubmit { core.value.run(body, for: time) }.get()
+        return try await core.eventLoop.flatSubmit { core.value.run(bodies, for: time) }.get()
     }
 }
 
@@ -37,7 +42,8 @@ final class ReadLoadCore {
     private let connections: [TransportConnection]
     private let clients: Int
     private let eventLoop: any EventLoop
-    private var body: [UInt8] = []
+    private var bodies: [[UInt8]] = []
+    private var sent = 0
     private var promise: EventLoopPromise<WriteOutcome>?
     private var outcome = WriteOutcome()
     private var startedAt: UInt64 = 0
@@ -51,11 +57,11 @@ final class ReadLoadCore {
         self.eventLoop = eventLoop
     }
 
-    func run(_ body: [UInt8], for time: TimeAmount) -> EventLoopFuture<WriteOutcome> {
+    func run(_ bodies: [[UInt8]], for time: TimeAmount) -> EventLoopFuture<WriteOutcome> {
         precondition(self.promise == nil, "one run at a time")
         let promise = self.eventLoop.makePromise(of: WriteOutcome.self)
         self.promise = promise
-        self.body = body
+        self.bodies = bodies
         self.outcome = WriteOutcome()
         self.startedAt = BenchProcess.nanoseconds()
         self.deadline = .now() + time
@@ -68,9 +74,10 @@ final class ReadLoadCore {
         guard self.deadline > .now(), self.promise != nil else { return self.finishClient() }
         let startedAt = BenchProcess.nanoseconds()
         let connection = self.connections[client % self.connections.count]
+        self.sent += 1
         _ = connection.unary(
             ClientMethod.evaluate.rawValue,
-            body: self.body,
+            body: self.bodies[self.sent % self.bodies.count],
             timeout: .milliseconds(BenchLimits.attemptMilliseconds)
         ) { result in
             switch result {

@@ -21,6 +21,7 @@ struct WriteLoad: Sendable {
         connections: [TransportConnection],
         clients: Int,
         environment: EnvironmentID,
+        change: WritePlan.Change = .value,
         valueBytes: Int,
         sharedFlags: Int = 0,
         on eventLoop: any EventLoop
@@ -30,6 +31,7 @@ struct WriteLoad: Sendable {
                 connections: connections,
                 clients: clients,
                 environment: environment,
+                change: change,
                 valueBytes: valueBytes,
                 sharedFlags: sharedFlags,
                 eventLoop: eventLoop

@@ -24,6 +24,7 @@ final class WriteLoadCore {
     }
 
     private let environment: EnvironmentID
+    private let change: WritePlan.Change
     private let valueBytes: Int
     /// The flags that all clients change in turn; empty when each has its own.
     private let shared: [FlagKey]
@@ -49,12 +50,14 @@ final class WriteLoadCore {
         connections: [TransportConnection],
         clients: Int,
         environment: EnvironmentID,
+        change: WritePlan.Change,
         valueBytes: Int,
         sharedFlags: Int,
         eventLoop: any EventLoop
     ) {
         precondition(!connections.isEmpty)
         self.environment = environment
+        self.change = change
         self.valueBytes = valueBytes
         self.shared = (0..<sharedFlags).map(LoadTenant.key).shuffled()
         self.eventLoop = eventLoop
@@ -145,9 +148,14 @@ final class WriteLoadCore {
         self.written += 1
         client.sequence += 1
         var patch = FlagPatch()
-        patch.variations = LoadTenant.variations(
-            LoadTenant.value(self.written, bytes: self.valueBytes)
-        )
+        switch self.change {
+        case .rollout:
+            patch.rollout = RolloutPercentage(thousandths: UInt32(1 + client.sequence % 99) * 1_000)
+        case .value:
+            patch.variations = LoadTenant.variations(
+                LoadTenant.value(self.written, bytes: self.valueBytes)
+            )
+        }
         let key =
             self.shared.isEmpty ? client.key : self.shared[Int(self.written) % self.shared.count]
         self.send(.updateFlag(self.environment, key, patch), of: client) { _ in

@@ -13,7 +13,15 @@ struct WritePlan {
         case any
     }
 
+    enum Change: String, ExpressibleByArgument, CaseIterable {
+        /// The write of `bandera flag rollout`, whose effect on users the node plans.
+        case rollout
+        /// A new text for a variation, which needs no plan.
+        case value
+    }
+
     var clients: Int
+    var change = Change.value
     var valueBytes = 256
     var connections: Int?
     var target = Target.leader
@@ -52,6 +60,7 @@ struct WritePlan {
             connections: connections,
             clients: self.clients,
             environment: environment,
+            change: self.change,
             valueBytes: self.valueBytes,
             sharedFlags: self.sharedFlags,
             on: eventLoop

@@ -23,7 +23,10 @@ struct WritesCommand: AsyncParsableCommand {
     @Option(help: "Writes that are measured, all clients together.")
     var total = 10_000
 
-    @Option(help: "The size of the variation value that each write sets.")
+    @Option(help: "What each write changes: the rollout, which the node plans, or a value.")
+    var change = WritePlan.Change.rollout
+
+    @Option(help: "The size of each flag's value.")
     var valueBytes = 256
 
     @Option(help: "Connections that the clients share; otherwise the clients, at most 8.")
@@ -44,6 +47,7 @@ struct WritesCommand: AsyncParsableCommand {
     var plan: WritePlan {
         WritePlan(
             clients: self.clients,
+            change: self.change,
             valueBytes: self.valueBytes,
             connections: self.connections,
             target: self.target
@@ -159,6 +163,7 @@ struct WritesCommand: AsyncParsableCommand {
         var parameters = Report()
         parameters.add("clients", self.clients)
         parameters.add("total", self.total)
+        parameters.add("change", self.change.rawValue)
         parameters.add("value_bytes", self.valueBytes)
         parameters.add("connections", self.plan.connectionCount)
         parameters.add("warmup", self.warmupCount)
