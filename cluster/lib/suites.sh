@@ -20,7 +20,7 @@ install_for() {
         fi
         name="${name#Packaged}"
         name="${name#Short}"
-        if [[ "$name" == Readme || -e "Tests/EndToEnd/$name/requirements.txt" ]]; then
+        if [[ "$name" =~ ^(Readme|Allocations)$ || -e "Tests/EndToEnd/$name/requirements.txt" ]]; then
             "Tests/EndToEnd/$name/run" --install
         fi
     done
@@ -77,6 +77,7 @@ run_suite() {
         Up | Readme | SDKPage) counted with_cluster "Tests/EndToEnd/$name/run" ;;
         Statistics | Distance | Released) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
         Engines) (claim_ports && Tests/EndToEnd/Engines/run ${pattern:+-k "$pattern"} 8>&-) ;;
+        Allocations) (claim_ports && Tests/EndToEnd/Allocations/run 8>&-) ;;
         ShortEngines) (claim_ports && Tests/EndToEnd/Engines/run --short 8>&-) ;;
         *) with_cluster "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
     esac
