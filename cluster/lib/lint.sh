@@ -16,11 +16,12 @@ lint() {
     counted check_shell_syntax
     counted "$python/bin/ruff" check --quiet --no-cache cluster proto Tests
     counted "$python/bin/mypy" --strict --cache-dir .build/mypy proto/generator
+    counted "$python/bin/mypy" --strict --cache-dir .build/mypy Tests/EndToEnd/Allocations cluster/measuring
 }
 
 check_shell_syntax() {
     local script
-    for script in cluster/{up,test,build,fuzz,package,npm-package} cluster/lib/{*.sh,swiftc} \
+    for script in cluster/{up,test,build,fuzz,measure,package,npm-package} cluster/lib/{*.sh,swiftc} \
         cluster/packaging/{setup,debian/p*} cluster/container/*.sh .ci/run proto/generate Tests/EndToEnd/*/{run,*.sh} \
         Tests/EndToEnd/SDKs/failover Tests/SDK/*/{check,driver,service} Tests/SDK/Go/crowd; do
         bash -n "$script"

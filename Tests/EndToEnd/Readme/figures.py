@@ -43,10 +43,6 @@ def stated(heading, pattern):
     return match.groups()
 
 
-def saving(label):
-    return f"{round(100 - 100 * float(measured('Pushes', label, 'ratio to Redis')))} %"
-
-
 def failover(label):
     return [measured("Distance", label, system) + " ms" for system in ("Bandera", "etcd")]
 
@@ -59,21 +55,15 @@ def minutes(command):
 
 def expected_figures():
     """The figures of each line of the README, in order, by words that identify the line."""
-    (cores,) = stated("Method", r"(\d+) vCPUs")
-    simple = [int(measured("Evaluation", f"`{case}`").removesuffix(" ns")) for case in ("static", "targeting", "percentage")]
+    (cores,) = stated("Separate measurements", r"(\d+) vCPUs")
+    times = [measured("Evaluation", f"`{case}`") for case in ("static", "targeting", "percentage")]
+    simple = [float(time.removesuffix(" ns").replace(",", "")) for time in times]
     return {
         "`cluster/up` takes": [cores, minutes("./cluster/up"), minutes("./cluster/test")],
         "Medians from": [cores],
-        "Durable writes": [measured("Writes", "Durable writes", column) for column in ("measure", "Bandera", "ratio")],
-        "Push a change": [
-            *stated("Pushes", r"goes to (\S+) subscribers"),
-            measured("Pushes", "the last subscriber", "Bandera"),
-            saving("the last subscriber"),
-            saving("Memory per subscriber"),
-        ],
-        "Evaluate a flag in": [str(min(simple)), f"{max(simple)} ns", measured("Evaluation", "`ten_rules`")],
+        "Evaluate a flag in": [f"{min(simple):,g}", f"{max(simple):,g} ns", measured("Evaluation", "`ten_rules`")],
         "Evaluate a rollout": [measured("SDKs", "Evaluate a rollout", sdk) for sdk in ("Go", "Node.js", "Python", "Swift")],
-        "Replace a killed leader": [*stated("Operations", r"runs (\d+) writers"), measured("Operations", "`failover --by kill`")],
+        "Replace a killed leader": [*stated("Failover", r"runs (\d+) writers"), measured("Failover", "`failover --by kill`")],
         "The same with regions": [*stated("Distance", r"round trips of (\d+), \d+ and (\d+ ms)"), *failover("is killed")],
         "region is cut off": failover("is cut off"),
         "Roll back after": [measured("Guardrails", "until the flag is off")],
@@ -86,13 +76,17 @@ def differences(readme):
         shown = [figure for line in readme.splitlines() if words in line for figure in FIGURE.findall(line)]
         if shown != figures:
             yield f"README.md, '{words}': has {shown}, but Measurements.md has {figures}"
-    for line in section(readme, "Performance").splitlines():
-        if FIGURE.search(line) and not any(words in line for words in expected):
+    lines = section(readme, "Performance").splitlines()
+    comparisons = [line for line in section(MEASUREMENTS, "Comparisons").splitlines() if FIGURE.search(line)]
+    yield from (f"README.md lacks a line of the comparisons: {line}" for line in comparisons if line not in lines)
+    for line in lines:
+        if FIGURE.search(line) and line not in comparisons and not any(words in line for words in expected):
             yield f"README.md has a line that expected_figures lacks: {line}"
 
 
 if problems := list(differences(README)):
     sys.exit("\n".join(problems))
-for right, wrong in (" minutes", "0 minutes"), (" ns", " ms"), ("| Durable", "| Reads | 7 | |\n| Durable"):
+MISTAKES = (" minutes", "0 minutes"), (" ns", " ms"), ("| Durable", "| Reads | 7 | |\n| Durable"), ("etcd: ", "etcd: 1")
+for right, wrong in MISTAKES:
     assert any(differences(README.replace(right, wrong))), f"the comparison does not notice '{wrong}'"
 print("The README's figures are those of Measurements.md")
