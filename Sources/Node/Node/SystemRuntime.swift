@@ -13,6 +13,9 @@ package protocol NodeRuntime: Runtime {
 
 /// The timers and threads of the operating system.
 package struct SystemRuntime: NodeRuntime {
+    /// Keeps the nodes of one machine from writing their usage at the same moments.
+    private static let phase = Duration.milliseconds(Int.random(in: 0..<60_000))
+
     package init() {}
 
     package var uptime: Duration { .nanoseconds(NodeClock.system.monotonicNanoseconds()) }
@@ -24,7 +27,8 @@ package struct SystemRuntime: NodeRuntime {
 
     /// Ends at a multiple of the interval, so that periodic tasks share their wake-ups.
     package func pause(every interval: Duration) -> Duration {
-        interval - Duration(attoseconds: self.uptime.attoseconds % interval.attoseconds)
+        interval
+            - Duration(attoseconds: (self.uptime + Self.phase).attoseconds % interval.attoseconds)
     }
 
     package func makePool(threads: Int) -> any ThreadPool { SystemThreadPool(threads: threads) }

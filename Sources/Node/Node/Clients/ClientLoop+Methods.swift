@@ -88,21 +88,18 @@ extension ClientLoop {
     /// Changes the members or the leadership; a node that is to go first hands over its raw events.
     private func administer(_ action: ClusterAction, for call: any ServiceCall) {
         call.isStale = false
-        switch action {
-        case .remove(let node), .replace(let node, _):
-            let successor: UInt64? = if case .replace(_, let new) = action { new } else { nil }
-            let (events, host) = (self.services.features.measurement.events, NodeHost(self))
-            // The change needs the rest of the caller's time.
-            let limit = Duration.milliseconds(call.millisecondsRemaining / 2)
-            self.spawn(for: call) {
-                try await events.release(node, for: successor, on: host, within: limit)
-            } then: { result in
-                switch result {
-                case .success(let warning): self.propose(action, for: call, warning: warning)
-                case .failure(let status): call.refuse(status)
-                }
+        guard let node = action.leavingNode else { return self.propose(action, for: call) }
+        let successor: UInt64? = if case .replace(_, let new) = action { new } else { nil }
+        let (events, host) = (self.services.features.measurement.events, NodeHost(self))
+        // The change needs the rest of the caller's time.
+        let limit = Duration.milliseconds(call.millisecondsRemaining / 2)
+        self.spawn(for: call) {
+            try await events.release(node, for: successor, on: host, within: limit)
+        } then: { result in
+            switch result {
+            case .success(let warning): self.propose(action, for: call, warning: warning)
+            case .failure(let status): call.refuse(status)
             }
-        case .add, .promote, .transfer: self.propose(action, for: call)
         }
     }
 
