@@ -7,6 +7,8 @@ extension HTTP2Session {
         var options: OpaquePointer?
         precondition(nghttp2_option_new(&options) == 0, "no memory for nghttp2")
         nghttp2_option_set_no_closed_streams(options, 1)
+        // Its rules of HTTP reject a request without a host, such as the health check of HAProxy.
+        nghttp2_option_set_no_http_messaging(options, 1)
         cnghttp2_option_allow_resets(options)
         return options
     }()
@@ -16,11 +18,9 @@ extension HTTP2Session {
         precondition(nghttp2_session_callbacks_new(&all) == 0, "no memory for nghttp2")
         nghttp2_session_callbacks_set_on_begin_headers_callback(all, beganHeaders)
         nghttp2_session_callbacks_set_on_header_callback(all, receivedHeader)
-        // For nghttp2, a blank around a value makes it invalid.
-        nghttp2_session_callbacks_set_on_invalid_header_callback(all) {
-            nghttp2_check_header_name($2, $3) == 0 || nghttp2_check_header_value($4, $5) == 0
-                ? NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE.rawValue
-                : receivedHeader($0, $1, $2, $3, $4, $5, $6, $7)
+        nghttp2_session_callbacks_set_on_begin_frame_callback(all) { _, head, owner in
+            if head?.pointee.isOverhead == true { session(owner)?.counts.controlFrames += 1 }
+            return 0
         }
         nghttp2_session_callbacks_set_on_data_chunk_recv_callback(all) {
             raw,
@@ -34,14 +34,7 @@ extension HTTP2Session {
             return 0
         }
         nghttp2_session_callbacks_set_on_frame_recv_callback(all, receivedFrame)
-        // A ping overtakes all queued frames, and this one must follow the notice of a shutdown.
-        nghttp2_session_callbacks_set_on_frame_send_callback(all) { _, frame, owner in
-            if let frame, frame.kind == NGHTTP2_GOAWAY, frame.pointee.goaway.last_stream_id == .max
-            {
-                session(owner)?.submit(.shutdown)
-            }
-            return 0
-        }
+        nghttp2_session_callbacks_set_on_frame_send_callback(all, sentFrame)
         nghttp2_session_callbacks_set_on_stream_close_callback(all) { raw, id, _, owner in
             nghttp2_session_set_stream_user_data(raw, id, nil)
             let stream = session(owner)?.streams.removeValue(forKey: id)
@@ -87,6 +80,18 @@ extension Frame {
     }
 }
 
+extension nghttp2_frame_hd {
+    /// Whether the frame neither begins a request, nor moves a body or its end.
+    fileprivate var isOverhead: Bool {
+        switch nghttp2_frame_type(UInt32(self.type)) {
+        case NGHTTP2_HEADERS, NGHTTP2_WINDOW_UPDATE: false
+        case NGHTTP2_DATA:
+            self.length == 0 && UInt32(self.flags) & NGHTTP2_FLAG_END_STREAM.rawValue == 0
+        default: true
+        }
+    }
+}
+
 private func session(_ owner: UnsafeMutableRawPointer?) -> HTTP2Session? {
     owner.map { Unmanaged.fromOpaque($0).takeUnretainedValue() }
 }
@@ -127,11 +132,42 @@ private func receivedHeader(
     _: UInt8,
     _: UnsafeMutableRawPointer?
 ) -> Int32 {
-    guard let frame, frame.isRequest else { return 0 }
-    stream(frame.streamID, of: raw)?.addHeader(
-        UnsafeBufferPointer(start: name, count: nameCount),
-        UnsafeBufferPointer(start: value, count: valueCount)
-    )
+    guard let frame, let stream = stream(frame.streamID, of: raw) else { return 0 }
+    guard stream.countHeader(bytes: nameCount + valueCount) else {
+        return NGHTTP2_ERR_CALLBACK_FAILURE.rawValue
+    }
+    guard frame.isRequest, !stream.isHeadTooLarge else { return 0 }
+    guard nghttp2_check_header_name(name, nameCount) != 0,
+        nghttp2_check_header_value(value, valueCount) != 0,
+        stream.addHeader(
+            UnsafeBufferPointer(start: name, count: nameCount),
+            UnsafeBufferPointer(start: value, count: valueCount)
+        )
+    else {
+        nghttp2_submit_rst_stream(raw, 0, stream.id, NGHTTP2_PROTOCOL_ERROR.rawValue)
+        stream.close()
+        return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE.rawValue
+    }
+    return 0
+}
+
+private func sentFrame(
+    _: OpaquePointer?,
+    _ frame: Frame?,
+    _ owner: UnsafeMutableRawPointer?
+) -> Int32 {
+    guard let frame else { return 0 }
+    switch frame.kind {
+    // A ping overtakes all queued frames, and this one must follow the notice of a shutdown.
+    case NGHTTP2_GOAWAY where frame.pointee.goaway.last_stream_id == .max:
+        session(owner)?.submit(.shutdown)
+    case NGHTTP2_RST_STREAM:
+        switch nghttp2_error_code(frame.pointee.rst_stream.error_code) {
+        case NGHTTP2_NO_ERROR, NGHTTP2_CANCEL, NGHTTP2_REFUSED_STREAM: break
+        default: session(owner)?.counts.resets += 1
+        }
+    default: break
+    }
     return 0
 }
 
@@ -147,7 +183,7 @@ private func receivedFrame(
         if frame.isRequest { stream.endHead() }
         stream.hasRequestEnded = frame.has(NGHTTP2_FLAG_END_STREAM)
         if !exchange(&stream.hasNews, with: true) { session.arrived.append(stream) }
-    case NGHTTP2_RST_STREAM: session.resetCount += 1
+    case NGHTTP2_RST_STREAM: session.counts.resets += 1
     case NGHTTP2_PING where frame.has(NGHTTP2_FLAG_ACK):
         HTTP2Session.Ping(rawValue: frame.pointee.ping.opaque_data.0).map(session.answered)
     default: break

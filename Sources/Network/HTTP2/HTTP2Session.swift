@@ -12,8 +12,8 @@ package final class HTTP2Session {
     /// The frames that may wait for a client that does not read, for each allowed stream.
     private static let queuedFramesPerStream = 8
 
-    /// The streams that the client has reset.
-    package internal(set) var resetCount = 0
+    /// The streams that the client has cancelled or broken, and its frames that carry no request; the owner limits them.
+    package var counts = (resets: 0, controlFrames: 0)
     /// Whether the last `ping` has no answer yet.
     package internal(set) var awaitsPing = false
 
@@ -143,7 +143,9 @@ package final class HTTP2Session {
     package func end(_ stream: HTTP2Stream, trailers: [HTTP2Stream.Field] = []) {
         guard !stream.isClosed else { return }
         stream.trailers = trailers
-        self.resume(stream)
+        guard stream.isDeferred, !trailers.isEmpty else { return self.resume(stream) }
+        // Nothing is queued, so they need not wait for the window of flow control.
+        Self.submit(trailers) { nghttp2_submit_trailer(self.raw, stream.id, $0, $1) }
     }
 
     /// Gives a stream up; a client that has the whole response is only asked to stop sending.

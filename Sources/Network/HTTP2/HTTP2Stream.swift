@@ -25,7 +25,7 @@ package final class HTTP2Stream {
     /// The headers, with the authority as `host`.
     package private(set) var headers: [Field] = []
     /// Whether some headers were dropped, because they exceed the limit.
-    package var isHeadTooLarge: Bool { self.freeHeadBytes < 0 }
+    package var isHeadTooLarge: Bool { self.headBytes > self.headBytesMax }
     /// About the memory that the queued part of the response takes.
     package private(set) var unsentBytes = 0
 
@@ -41,33 +41,39 @@ package final class HTTP2Stream {
     /// Whether nghttp2 waits to be told of more bytes.
     var isDeferred = false
     private var authority: String?
-    private var freeHeadBytes: Int
+    private var headBytes = 0
+    private let headBytesMax: Int
     private var parts: [ByteBuffer] = []
     private var wasFull = false
 
     init(id: Int32, headBytesMax: Int) {
-        (self.id, self.freeHeadBytes) = (id, headBytesMax)
+        (self.id, self.headBytesMax) = (id, headBytesMax)
         self.headers.reserveCapacity(8)
     }
 
     /// Whether the client keeps up.
     package var isWritable: Bool { !self.isClosed && !self.wasFull }
 
-    func addHeader(_ name: UnsafeBufferPointer<UInt8>, _ value: UnsafeBufferPointer<UInt8>) {
-        // The size of a field by RFC 9113, section 6.5.2.
-        self.freeHeadBytes -= name.count + value.count + 32
-        guard !self.isHeadTooLarge else { return }
+    /// Counts a header or a trailer (RFC 9113, section 6.5.2); `false` if they are too many even to be skipped.
+    func countHeader(bytes: Int) -> Bool {
+        self.headBytes += bytes + 32
+        return self.headBytes <= 2 * self.headBytesMax
+    }
+
+    /// Keeps a header; `false` for a pseudo-header that is unknown, repeated or late.
+    func addHeader(_ name: UnsafeBufferPointer<UInt8>, _ value: UnsafeBufferPointer<UInt8>) -> Bool
+    {
         let key = String(decoding: name, as: UTF8.self)
         let text = String(decoding: value, as: UTF8.self)
-        if name.first != UInt8(ascii: ":") {
+        guard name.first == UInt8(ascii: ":") else {
             self.headers.append((key, text))
-        } else if key.isSame(as: ":method") {
-            self.method = text
-        } else if key.isSame(as: ":path") {
-            self.path = text
-        } else if key.isSame(as: ":authority") {
-            self.authority = text
+            return true
         }
+        guard self.headers.isEmpty else { return false }
+        if key.isSame(as: ":method") { return exchange(&self.method, with: text).isEmpty }
+        if key.isSame(as: ":path") { return exchange(&self.path, with: text).isEmpty }
+        if key.isSame(as: ":authority") { return exchange(&self.authority, with: text) == nil }
+        return key.isSame(as: ":scheme")
     }
 
     func endHead() {

@@ -38,6 +38,29 @@ import Testing
         _ = try connection.channel.finish()
     }
 
+    /// `GET /` without a host: alone, with a second path, with a line break in a value, and with a wrong length.
+    @Test(
+        arguments: [([], 1), ([0x85], 0), ([0, 1, 97, 1, 10], 0), ([0x0F, 0x0D, 1, 0x35], 0)]
+            as [([UInt8], Int)]
+    )
+    func onlyMalformedRequestsAreRefused(rest: [UInt8], calls: Int) throws {
+        let connection = try Connection()
+        let request = RawFrame(.headers, flags: 5, stream: 1, payload: [0x82, 0x86, 0x84] + rest)
+        _ = try connection.exchange(self.preface + request.bytes + RawFrame.get(1).bytes)
+        #expect(connection.service.calls.count == calls + 1)
+        _ = try connection.channel.finish()
+    }
+
+    @Test func endlessEmptyFramesEndTheConnection() throws {
+        let connection = try Connection()
+        _ = try connection.exchange(self.preface + RawFrame.get(0, isWhole: false).bytes)
+        var flood = RawFrame(.data, stream: 1).bytes
+        for _ in 0..<18 { flood += flood }
+        #expect(
+            try connection.exchange(flood).last?.kind == .goAway && !connection.channel.isActive
+        )
+    }
+
     @Test func aStreamWaitsForTheWindowAndLosesNoByte() throws {
         let connection = try Connection { $0.beginStream([]) }
         _ = try connection.exchange(self.preface + RawFrame.get(0).bytes)

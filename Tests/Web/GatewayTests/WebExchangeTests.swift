@@ -158,6 +158,17 @@ import Testing
         try drained.wait()
     }
 
+    @Test func aClientThatReadsNoResponsesIsNotServedUntilItDoes() throws {
+        let connection = try Connection()
+        let one = "GET /a HTTP/1.1\r\nhost: a\r\n\r\n"
+        _ = try connection.send(one)
+        connection.channel.isWritable = false
+        #expect(try connection.send(one + one) == "" && connection.service.calls.count == 1)
+        connection.channel.isWritable = true
+        connection.channel.pipeline.fireChannelWritabilityChanged()
+        #expect(try connection.read().ranges(of: "HTTP/1.1 200").count == 2)
+    }
+
     @Test func eachRequestOfAConnectionHasItsOwnCredentials() throws {
         let connection = try Connection()
         let shown = [

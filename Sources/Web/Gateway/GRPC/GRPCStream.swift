@@ -191,7 +191,7 @@ final class GRPCStream: HTTP2StreamHandler, Exchange {
         self.patience =
             self.connection.loop.eventLoop.now
             + .seconds(Int64(unsent / GatewayLimits.sentBytesPerSecondMin))
-            + (unsent == 0 && !self.hasRequestEnded
+            + (unsent == 0 && self.connection.isWritable
                 ? GatewayLimits.lingerTimeout : GatewayLimits.keepAliveTimeout)
         let session = self.connection.session
         if self.hasBegunResponse {

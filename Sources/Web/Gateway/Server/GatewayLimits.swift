@@ -80,8 +80,12 @@ package enum GatewayLimits {
     /// The bodies of an HTTP/2 connection, without gRPC: of unanswered requests, and of unread responses.
     static let requestBodies = (smallBytesMax: 32 << 10, totalBytesMax: 32 << 20)
     static let responseBodies = (smallBytesMax: 256 << 10, totalBytesMax: 256 << 20)
-    /// Resets of a connection; each cancelled or expired call of gRPC is one.
-    static let resets = (count: 5_000, window: TimeAmount.seconds(5))
+    /// The time in which the next two are counted for a connection.
+    static let floodWindow = TimeAmount.seconds(5)
+    /// Each cancelled or expired call of gRPC is a reset.
+    static let resetsMax = 5_000
+    /// Pings, settings and the like; clients of gRPC ping once per round trip to measure bandwidth.
+    static let controlFramesMax = 250_000
     /// How long the client of an HTTP/2 connection is quiet before a ping, and how long the answer may take.
     static let pingInterval = TimeAmount.seconds(45)
     /// A request of gRPC, as in the binary protocol; one that is kept before its caller is known.

@@ -60,11 +60,11 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
         if !self.held.isEmpty || !self.admit(part) { self.held.append(part) }
     }
 
-    /// Hands a part to the exchange; `false` if it has to wait for a response.
+    /// Hands a part to the exchange; `false` if it has to wait until a response is made, or read.
     private func admit(_ part: HTTPServerRequestPart) -> Bool {
         switch part {
         case .head(let head):
-            guard !self.isBusy else { return false }
+            guard !self.isBusy, self.isWritable else { return false }
             self.isBusy = true
             self.exchange?.begin(
                 head.method.rawValue,
@@ -102,7 +102,9 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
     }
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
-        if self.isWritable { self.exchange?.drained(wasFull: true) }
+        guard self.isWritable else { return }
+        self.exchange?.drained(wasFull: true)
+        self.releaseHeldSoon()
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
@@ -115,6 +117,12 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
     }
 
     func flush() { self.outlet.flush() }
+
+    /// Lets in the next request, in a later turn: the service may be in the middle of the answer.
+    private func releaseHeldSoon() {
+        guard !self.held.isEmpty else { return }
+        self.loop.eventLoop.assumeIsolated().execute { self.releaseHeld() }
+    }
 
     private func releaseHeld() {
         while let part = self.held.first {
@@ -136,7 +144,11 @@ extension HTTP1Connection: ResponseWriter {
     func respond(_ head: borrowing ResponseHead, body: [UInt8]) {
         self.write(head, body: body)
         // Only a client that reuses its connections gains from a common flush.
-        if self.hasAnswered, !head.isLast { self.loop.flushSoon(self) } else { self.flush() }
+        if self.hasAnswered, !head.isLast, !self.outlet.isFull {
+            self.loop.flushSoon(self)
+        } else {
+            self.flush()
+        }
         self.end()
     }
 
@@ -147,11 +159,9 @@ extension HTTP1Connection: ResponseWriter {
 
     func send(_ bytes: ByteBuffer) { self.outlet.send(bytes) }
 
-    /// Lets in the next request, in a later turn: the service may be in the middle of the answer.
     func end() {
         (self.isBusy, self.hasAnswered) = (false, true)
-        guard !self.held.isEmpty else { return }
-        self.loop.eventLoop.assumeIsolated().execute { self.releaseHeld() }
+        self.releaseHeldSoon()
     }
 
     func closeWhenSent() { self.outlet.closeWhenSent() }

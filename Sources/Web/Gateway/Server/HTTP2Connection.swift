@@ -33,16 +33,17 @@ final class HTTP2Connection: ChannelInboundHandler, Exchange, Flushable {
     /// The last read or ping, and the last time with a stream.
     private var quietSince: NIODeadline
     private var idleSince: NIODeadline
-    /// The start of the window in which resets are counted, and their number before it.
-    private var resets: (since: NIODeadline, before: Int)
+    /// The start of the session's counts.
+    private var countedSince: NIODeadline
 
     init(_ outlet: Outlet, tls: TLSHandler?, on loop: GatewayLoop) {
         (self.outlet, self.tls, self.loop) = (outlet, tls, loop)
         self.certificate = tls?.certificate
         let now = loop.eventLoop.now
-        (self.quietSince, self.idleSince, self.resets) = (now, now, (now, 0))
+        (self.quietSince, self.idleSince, self.countedSince) = (now, now, now)
     }
 
+    var isWritable: Bool { self.outlet.channel.isWritable }
     var peerAddress: String { self.outlet.channel.remoteAddress?.ipAddress ?? "" }
 
     /// Throws if the certificate was revoked, has expired or is no longer trusted.
@@ -67,9 +68,11 @@ final class HTTP2Connection: ChannelInboundHandler, Exchange, Flushable {
         guard !self.isOver else { return }
         self.quietSince = self.loop.now
         guard self.session.receive(self.unwrapInboundIn(data)) else { return self.cut() }
-        guard self.session.resetCount - self.resets.before > GatewayLimits.resets.count else {
-            return
-        }
+        let counts = self.session.counts
+        guard
+            counts.resets > GatewayLimits.resetsMax
+                || counts.controlFrames > GatewayLimits.controlFramesMax
+        else { return }
         self.session.refuseFlood()
         self.flush()
         self.cut()
@@ -122,7 +125,7 @@ final class HTTP2Connection: ChannelInboundHandler, Exchange, Flushable {
     func flush() {
         self.isFlushDue = false
         var hasMore = true
-        while hasMore, !self.isOver, self.outlet.channel.isWritable {
+        while hasMore, !self.isOver, self.isWritable {
             hasMore = self.outlet.write {
                 self.session.produce(into: &$0, limit: GatewayLimits.bufferBytesMax / 4)
             }
@@ -150,8 +153,8 @@ final class HTTP2Connection: ChannelInboundHandler, Exchange, Flushable {
 
     /// Ends an idle connection, pings a quiet one, and closes one that does not answer.
     func tick(_ now: NIODeadline) {
-        if now - self.resets.since >= GatewayLimits.resets.window {
-            self.resets = (now, self.session.resetCount)
+        if now - self.countedSince >= GatewayLimits.floodWindow {
+            (self.countedSince, self.session.counts) = (now, (0, 0))
         }
         if self.session.isBusy { self.idleSince = now }
         if now - self.idleSince > GatewayLimits.keepAliveTimeout { self.drain() }

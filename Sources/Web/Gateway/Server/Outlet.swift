@@ -19,6 +19,9 @@ final class Outlet {
         self.socket = tls == nil ? DirectSocket(channel.pipeline) : nil
     }
 
+    /// Whether the flush must not wait: the channel's writability knows nothing of unflushed bytes.
+    var isFull: Bool { self.pending.count > GatewayLimits.bufferBytesMax }
+
     /// Adds bytes for the next flush.
     func write<Result>(_ append: (inout [UInt8]) -> Result) -> Result {
         if self.pending.capacity == 0 { self.pending = self.loop.borrowBuffer() }

@@ -31,6 +31,8 @@ final class WebExchange: Exchange, HTTP2StreamHandler {
     private var keepsAlive = true
     private var hasPartOfHead = false
     private var isHead = false
+    /// The request's `Content-Length`, which only the parser of HTTP/1.1 enforces.
+    private var declaredBytes: Int?
     private var isInputClosed = false
     /// Whether a new connection may replace this one.
     private var spare: GatewayLoop.Spare? {
@@ -115,9 +117,8 @@ final class WebExchange: Exchange, HTTP2StreamHandler {
             )
             return
         }
-        if let length = headers["content-length"].flatMap({ Int($0) }),
-            length > GatewayLimits.bodyBytesMax
-        {
+        self.declaredBytes = headers["content-length"].map { Int($0) ?? -1 }
+        if self.declaredBytes ?? 0 > GatewayLimits.bodyBytesMax {
             self.refuse(.bodyTooLarge)
             return
         }
@@ -166,6 +167,14 @@ final class WebExchange: Exchange, HTTP2StreamHandler {
 
     private func dispatch() {
         guard var request = self.request.take() else { return }
+        guard self.isHTTP1 || request.body.count == self.declaredBytes ?? request.body.count else {
+            return self.refuse(
+                Status(
+                    code: .invalidArgument,
+                    message: "the body does not have the length in Content-Length"
+                )
+            )
+        }
         self.loop.proxy.translate(&request, from: self.peerAddress ?? "")
         let deadline = self.loop.now + GatewayLimits.answerTimeout
         let call = WebCall(
