@@ -24,7 +24,7 @@ private final class PickyEngine: EventEngine {
             String($0.split(separator: "\t", omittingEmptySubsequences: false)[12])
         }
         self.inserts.withLock { $0.append(users) }
-        if let error = users.lazy.compactMap(self.failure).first { throw error }
+        for user in users { if let error = self.failure(user) { throw error } }
         self.users.withLock { $0.formUnion(users.filter { $0 != "probe" }) }
     }
 
@@ -64,7 +64,21 @@ struct EngineDutyTests {
         let engine = PickyEngine { $0 == "bad" ? EventError("no", rejection: "22P05") : nil }
         let delivery = try #require(try node.file.nextDelivery(node.policies))
         #expect(try engine.deliver(delivery, now: node.now).rows.map(\.code) == ["22P05"])
-        #expect(engine.inserts.withLock { $0 } == [["ana", "bad"], ["ana"], ["bad"]])
+        #expect(engine.inserts.withLock { $0 } == [["ana", "bad"], ["ana"], ["bad"], ["bad"]])
+    }
+
+    @Test(arguments: 1...5)
+    func aRuleThatIsDroppedDuringTheSearchCostsNoRow(rejections: Int) throws {
+        let node = try EventNode(hasEngine: true)
+        try node.add(["ana", "bo", "cy"].map { node.click(by: $0) }, to: try node.keep())
+        let calls = Atomic(0)
+        let engine = PickyEngine { _ in
+            calls.add(1, ordering: .relaxed).newValue <= rejections
+                ? EventError("no", rejection: "23514") : nil
+        }
+        let delivery = try #require(try node.file.nextDelivery(node.policies))
+        #expect(try engine.deliver(delivery, now: node.now).rows.isEmpty)
+        #expect(engine.users.withLock { $0 } == ["ana", "bo", "cy"])
     }
 
     @Test func manyBadRowsDoNotHoldAnotherTenantsEvents() throws {

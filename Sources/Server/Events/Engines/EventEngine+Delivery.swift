@@ -44,6 +44,9 @@ extension EventEngine {
             try self.insertProbe(at: now)
             _ = try? self.delete(from: 0, where: nil)
         }
+        // The operator can have dropped such a rule during the search.
+        let condemned = search.bad.flatMap { delivery.text[$0.item.bytes] }
+        guard !condemned.isEmpty, try self.rejection(of: condemned) != nil else { return found }
         // A row that is delivered again can have arrived before the rule that rejects it.
         found.rows = try self.lacking(search.bad, key: \.item.key).map {
             RejectedRow(key: $0.item.key, code: $0.code)
