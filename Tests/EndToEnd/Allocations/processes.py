@@ -31,13 +31,12 @@ class Server:
         if callgrind:
             options = ["--instr-atstart=no", "--fair-sched=yes", f"--callgrind-out-file={stem}.out"]
             command = ["valgrind", "--tool=callgrind", f"--vgdb-prefix={stem}", *options, *command]
-        else:
-            library = stem.with_name("counter.so")
-            if not library.exists():
-                source = Path(__file__).with_name("counter.c")
-                subprocess.run(["clang", "-O1", "-fno-builtin", "-shared", "-fPIC", "-o", library, source], check=True)
-            self.counter.write_bytes(bytes(8))
-            variables |= {"LD_PRELOAD": str(library), "ALLOCATIONS_FILE": str(self.counter)}
+        source = Path(__file__).with_name("mask.c" if callgrind else "counter.c")
+        library = stem.with_name(f"{source.stem}.so")
+        if not library.exists():
+            subprocess.run(["clang", "-O1", "-fno-builtin", "-shared", "-fPIC", "-o", library, source], check=True)
+        self.counter.write_bytes(bytes(8))
+        variables |= {"LD_PRELOAD": str(library), "ALLOCATIONS_FILE": str(self.counter)}
         with self.log.open("w") as log:
             self.process = subprocess.Popen(command, env=variables, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
