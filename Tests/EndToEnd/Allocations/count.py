@@ -1,11 +1,12 @@
 """Prints the mean cost of each operation, with the batches that follow it, and without that of idle nodes.
 
-A write counts on all three nodes, other operations on the leader. Instructions are those of user mode.
+A write counts on three nodes, other operations on a single one. Instructions are those of user mode.
 Needs root, valgrind and perf.
 """
 
 import argparse
 import contextlib
+import math
 import re
 import shutil
 import subprocess
@@ -20,8 +21,12 @@ from processes import Server
 Counts = dict[str, float]
 Meter = Callable[[list[Server]], contextlib.AbstractContextManager[Counts]]
 # Longer than the delay of the batches of history and of raw events.
-SETTLE_SECONDS = 1.5
+SETTLE_SECONDS = 2
+# The period of the usage reports.
+IDLE_SECONDS = 5
+LOAD_SECONDS, OPERATIONS_MAX = 15, 3000
 SUBSCRIBERS = 100
+COLUMNS = ["instructions", "allocations", "wake-ups", "system calls"]
 
 
 @contextlib.contextmanager
@@ -57,32 +62,42 @@ def with_callgrind(keep: Path | None) -> Meter:
     return meter
 
 
-def mean(work: Load, meter: Meter, steps: int) -> Counts:
-    def run(count: int) -> tuple[Counts, float]:
+def mean(work: Load, meter: Meter) -> Counts:
+    def run(seconds: float, steps_max: int, pause: float) -> tuple[Counts, int, float]:
         with meter(work.servers) as counts:
-            start = time.monotonic()
-            for _ in range(count):
+            start, steps = time.monotonic(), 0
+            while steps < steps_max and time.monotonic() - start < seconds:
                 work.step()
-            time.sleep(SETTLE_SECONDS)
-            seconds = time.monotonic() - start
-        return counts, seconds
+                steps += 1
+            time.sleep(pause)
+        return counts, steps, time.monotonic() - start
 
-    run(1 + steps // 10)
-    # The lesser of two, because a usage report of the warm-up can fall into one.
-    idle = [run(0)[0], run(0)[0]]
-    busy, seconds = run(steps)
-    return {
-        name: (count - min(counts[name] for counts in idle) * seconds / SETTLE_SECONDS) / steps / work.operations_per_step
-        for name, count in busy.items()
-    }
+    run(math.inf, 1 + 30 // work.operations_per_step, IDLE_SECONDS)
+    idle, _, idle_seconds = run(0, 0, IDLE_SECONDS)
+    busy, steps, seconds = run(LOAD_SECONDS, max(100, OPERATIONS_MAX // work.operations_per_step), SETTLE_SECONDS)
+    return {name: (busy[name] - idle[name] * seconds / idle_seconds) / steps / work.operations_per_step for name in busy}
 
 
-def cost(work: Load, meter: Meter, steps: int) -> Counts:
-    counts = mean(work, meter, steps)
+def cost(work: Load, meter: Meter) -> Counts:
+    counts = mean(work, meter)
     if not work.subscribe:
         return counts
     work.subscribe()
-    return {name: count - counts[name] for name, count in mean(work, meter, steps).items()}
+    return {name: count - counts[name] for name, count in mean(work, meter).items()}
+
+
+def print_rows(names: list[str], nodes: int, clients: int, profiles: Path | None) -> None:
+    rows: dict[str, Counts] = {name: {} for name in names}
+    for callgrind in False, True:
+        with running(callgrind, nodes) as cluster:
+            for server in cluster.servers.values() if callgrind else ():
+                server.tell_callgrind("instrumentation", "on")
+            for name, counts in rows.items():
+                with load(cluster, name, clients, SUBSCRIBERS) as work:
+                    counts |= cost(work, with_callgrind(profiles and profiles / name) if callgrind else natively)
+                if callgrind:
+                    cells = (f"{counts[column]:,.{0 if counts[column] >= 100 else 1}f}" for column in COLUMNS)
+                    print(f"| {name} | {' | '.join(cells)} |")
 
 
 def main() -> None:
@@ -91,25 +106,15 @@ def main() -> None:
     parser.add_argument("--clients", type=int, default=1, help="requests in flight, each on its own connection (1)")
     parser.add_argument("--profiles", type=Path, metavar="FOLDER", help="keep the profiles for callgrind_annotate")
     options = parser.parse_args()
-    rows: dict[str, Counts] = {name: {} for name in NAMES if any(part in name for part in options.names)}
-    if not rows or options.clients < 1:
+    names = [name for name in NAMES if any(part in name for part in options.names)]
+    if not names or options.clients < 1:
         parser.error("name an operation of --help, and at least one client")
     if not (shutil.which("valgrind") and shutil.which("perf")):
         parser.error("valgrind or perf is missing: apt install valgrind linux-perf")
-    columns = ["instructions", "allocations", "wake-ups", "system calls"]
-    print(f"| operation | {' | '.join(columns)} |\n|---|---|---|---|---|")
-    for callgrind in False, True:
-        with running(callgrind) as cluster:
-            for server in cluster.servers.values() if callgrind else ():
-                server.tell_callgrind("instrumentation", "on")
-            for name, counts in rows.items():
-                meter = with_callgrind(options.profiles and options.profiles / name) if callgrind else natively
-                with load(cluster, name, options.clients, SUBSCRIBERS) as work:
-                    operations = 300 if name.startswith("write") else 3000
-                    counts |= cost(work, meter, max(10, operations // work.operations_per_step))
-                if callgrind:
-                    cells = (f"{counts[column]:,.{0 if counts[column] >= 100 else 1}f}" for column in columns)
-                    print(f"| {name} | {' | '.join(cells)} |")
+    print(f"| operation | {' | '.join(COLUMNS)} |\n|---|---|---|---|---|")
+    for nodes in 1, 3:
+        if group := [name for name in names if name.startswith("write") == (nodes == 3)]:
+            print_rows(group, nodes, options.clients, options.profiles)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Three nodes of BANDERA_BINARY, with flags that have an audience and a rollout."""
+"""Nodes of BANDERA_BINARY, with flags that have an audience and a rollout."""
 
 import contextlib
 import hashlib
@@ -19,7 +19,6 @@ ORGANIZATION = "acme"
 PLAIN, KEEPING = "plain", "keeping"
 FLAGS = 20
 CLIENT, PEER, WEB = 0, 100, 200
-REGIONS = dict(enumerate(("MX", "CO", "AR"), 1))
 
 
 def port(kind: int, node: int) -> int:
@@ -31,7 +30,8 @@ def path_of(environment: str) -> str:
 
 
 class Cluster:
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, nodes: int) -> None:
+        self.regions = dict(enumerate(("MX", "CO", "AR")[:nodes], 1))
         self.folder, self.program = folder, os.environ["BANDERA_BINARY"]
         self.operator = secrets.token_hex()
         self.servers: dict[int, Server] = {}
@@ -55,7 +55,7 @@ class Cluster:
             "data": f"data-{node}",
             "members": [
                 {"id": n, "region": region, "peer": f"127.0.0.1:{port(PEER, n)}", "client": f"127.0.0.1:{port(CLIENT, n)}"}
-                for n, region in REGIONS.items()
+                for n, region in self.regions.items()
             ],
             "tls": {"ca": "ca.pem", "certificate": f"node-{node}.pem", "key": f"node-{node}-key.pem"},
             "tokens": [{"sha256": hashlib.sha256(self.operator.encode()).hexdigest(), "identity": "spiffe://counts/operator/a"}],
@@ -87,7 +87,7 @@ class Cluster:
                 if b"\nbandera_raft_is_leader 1" in self.call("GET", "/metrics"):
                     self.call("GET", "/readyz")
                     return
-            self.leader = self.leader % len(REGIONS) + 1
+            self.leader = self.leader % len(self.regions) + 1
 
     def token(self, name: str, **fields: str) -> str:
         return str(json.loads(self.call("POST", f"/api/v1/organizations/{ORGANIZATION}/tokens", {"id": name} | fields))["secret"])
@@ -105,11 +105,11 @@ class Cluster:
 
 
 @contextlib.contextmanager
-def running(callgrind: bool = False) -> Iterator[Cluster]:
+def running(callgrind: bool = False, nodes: int = 3) -> Iterator[Cluster]:
     with tempfile.TemporaryDirectory() as folder:
-        cluster = Cluster(Path(folder))
+        cluster = Cluster(Path(folder), nodes)
         try:
-            for node in REGIONS:
+            for node in cluster.regions:
                 cluster.start(node, callgrind)
             cluster.find_leader()
             cluster.fill()

@@ -10,9 +10,9 @@ from nodes import FLAGS, KEEPING, PLAIN, Cluster
 from processes import Server
 
 NAMES = [
+    *(f"{kind}/{door}" for kind in ("evaluate", "write", "push") for door in DOORS),
     "evaluate-all/http1",
     "evaluate-kept/http1",
-    *(f"{kind}/{door}" for kind in ("evaluate", "write", "push") for door in DOORS),
 ]
 SUBSCRIBERS = 20
 USERS = 100
