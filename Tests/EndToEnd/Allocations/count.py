@@ -14,9 +14,9 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from nodes import running
+from nodes import Cluster, running
 from operations import NAMES, Load, load
-from processes import Server
+from processes import Server, attempts
 
 Counts = dict[str, float]
 Meter = Callable[[list[Server]], contextlib.AbstractContextManager[Counts]]
@@ -63,13 +63,15 @@ def with_callgrind(keep: Path | None) -> Meter:
 
 
 def mean(work: Load, meter: Meter) -> Counts:
-    def run(seconds: float, steps_max: int, pause: float) -> tuple[Counts, int, float]:
+    def run(seconds: float, steps_max: int, pause: int) -> tuple[Counts, int, float]:
         with meter(work.servers) as counts:
             start, steps = time.monotonic(), 0
             while steps < steps_max and time.monotonic() - start < seconds:
                 work.step()
                 steps += 1
-            time.sleep(pause)
+            for _ in range(pause):
+                time.sleep(1)
+                work.keep_alive()
         return counts, steps, time.monotonic() - start
 
     run(math.inf, 1 + 30 // work.operations_per_step, IDLE_SECONDS)
@@ -86,12 +88,23 @@ def cost(work: Load, meter: Meter) -> Counts:
     return {name: count - counts[name] for name, count in mean(work, meter).items()}
 
 
+def instrument(cluster: Cluster) -> None:
+    """Callgrind translates all code again. That stalls the nodes, which can lose their connections to each other."""
+    for server in cluster.servers.values():
+        server.tell_callgrind("instrumentation", "on")
+    for _ in attempts("writes under callgrind", 1):
+        with contextlib.suppress(AssertionError, OSError), load(cluster, "write/binary") as work:
+            for _step in range(20):
+                work.step()
+            return
+
+
 def print_rows(names: list[str], nodes: int, clients: int, profiles: Path | None) -> None:
     rows: dict[str, Counts] = {name: {} for name in names}
     for callgrind in False, True:
         with running(callgrind, nodes) as cluster:
-            for server in cluster.servers.values() if callgrind else ():
-                server.tell_callgrind("instrumentation", "on")
+            if callgrind:
+                instrument(cluster)
             for name, counts in rows.items():
                 with load(cluster, name, clients, SUBSCRIBERS) as work:
                     counts |= cost(work, with_callgrind(profiles and profiles / name) if callgrind else natively)

@@ -1,9 +1,10 @@
-"""A client for each protocol. Each sends a request in one piece and nothing unasked, so that counts repeat."""
+"""A client for each protocol. Each sends a request in one piece, so that counts repeat."""
 
 import http.client
 import json
 import socket
 import struct
+import time
 from abc import ABC, abstractmethod
 
 from nodes import CLIENT, ORGANIZATION, WEB, Cluster, path_of, port
@@ -41,6 +42,9 @@ class Door(ABC):
         return socket.create_connection(("127.0.0.1", port(kind, cluster.leader)), PATIENCE_SECONDS)
 
     def greet(self) -> None:
+        pass
+
+    def keep_alive(self) -> None:
         pass
 
     def close(self) -> None:
@@ -142,6 +146,12 @@ class Binary(ProtobufCalls):
 
     def send_frame(self, kind: int, payload: bytes, stream: int = 0, is_last: bool = False) -> None:
         self.socket.sendall(self.HEAD.pack(len(payload), kind, is_last, stream) + payload)
+        self.sent_at = time.monotonic()
+
+    def keep_alive(self) -> None:
+        """Nobody answers pings between requests. Any frame makes them unnecessary."""
+        if time.monotonic() - self.sent_at > 5:
+            self.send_frame(self.PONG, bytes(8))
 
     def greet(self) -> None:
         self.send_frame(self.SETTINGS, packed({1: 1, 9: self.token}))

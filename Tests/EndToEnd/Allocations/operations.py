@@ -24,6 +24,7 @@ class Load:
     """A step makes one request of each client, or one change for all subscribers."""
 
     step: Callable[[], None]
+    keep_alive: Callable[[], None]
     servers: list[Server]
     operations_per_step: int
     # For pushes, whose cost is that of a step with subscribers, less that of a step before they subscribe.
@@ -55,22 +56,28 @@ def load(cluster: Cluster, name: str, clients: int = 1, subscribers: int = SUBSC
             caller.confirm()
         for watcher in watchers:
             watcher.await_push()
+        keep_alive()
+
+    def keep_alive() -> None:
+        for connection in callers + watchers:
+            connection.keep_alive()
 
     def subscribe() -> None:
         for watcher in connect(door, application, subscribers):
             watchers.append(watcher)
             watcher.watch()
+            keep_alive()
 
     try:
         if kind == "push":
             callers.extend(connect("binary", cluster.manager, 1))
-            yield Load(step, leader, subscribers, subscribe)
+            yield Load(step, keep_alive, leader, subscribers, subscribe)
         elif kind == "write":
             callers.extend(connect(door, cluster.manager, clients))
-            yield Load(step, list(cluster.servers.values()), clients)
+            yield Load(step, keep_alive, list(cluster.servers.values()), clients)
         else:
             callers.extend(connect(door, application, clients))
-            yield Load(step, leader, clients)
+            yield Load(step, keep_alive, leader, clients)
     finally:
         for connection in callers + watchers:
             connection.close()
