@@ -13,6 +13,9 @@ package protocol NodeRuntime: Runtime {
 
 /// The timers and threads of the operating system.
 package struct SystemRuntime: NodeRuntime {
+    /// Keeps the nodes of one machine from writing their usage at the same moments.
+    private static let phase = Duration.milliseconds(Int.random(in: 0..<60_000))
+
     package init() {}
 
     package var uptime: Duration { .nanoseconds(NodeClock.system.monotonicNanoseconds()) }
@@ -20,6 +23,12 @@ package struct SystemRuntime: NodeRuntime {
 
     package func sleep(for duration: Duration) async throws(Status) {
         guard (try? await Task.sleep(for: duration)) != nil else { throw Status(code: .cancelled) }
+    }
+
+    /// Ends at a multiple of the interval, so that periodic tasks share their wake-ups.
+    package func pause(every interval: Duration) -> Duration {
+        interval
+            - Duration(attoseconds: (self.uptime + Self.phase).attoseconds % interval.attoseconds)
     }
 
     package func makePool(threads: Int) -> any ThreadPool { SystemThreadPool(threads: threads) }

@@ -91,7 +91,12 @@ package final class EventService: Sendable {
         let rows = try await self.keeper.withFile(following: store) {
             try $0.witnesses($1, now: now)
         }
-        return try await pool.attempt { try engine.lacking(rows ?? [], key: \.key) }
+        guard let rows, !rows.isEmpty else {
+            // A node without witnesses must notice a missing table too.
+            try await pool.attempt { try engine.checkTable() }
+            return []
+        }
+        return try await pool.attempt { try engine.lacking(rows, key: \.key) }
     }
 
     /// Reads this node's file, with all earlier writes, and without the users that `store` erases.
@@ -112,11 +117,7 @@ package final class EventService: Sendable {
                     now: host.now,
                     on: self.queries
                 )
-                guard lost?.isEmpty == true else {
-                    throw EventError(
-                        "it cannot confirm that the engine has the events that it has delivered"
-                    )
-                }
+                guard lost?.isEmpty == true else { throw ReadObstacle.unconfirmed.error }
             }
             // A repair records its incident first, so a state from after the audit has it.
             let custody = EventCustody(in: (try? await host.state()) ?? store)
@@ -127,10 +128,10 @@ package final class EventService: Sendable {
                     storage: self.storage.rawValue
                 )
                 guard custody.losses(shownBy: holding, of: host.node.id).isEmpty else {
-                    throw EventError("it has lost events")
+                    throw ReadObstacle.lostFile.error
                 }
                 guard file.heir == nil, self.storage != .sqlite || !self.keeper.isLeaving else {
-                    throw EventError("it hands its events over to another node")
+                    throw ReadObstacle.handover.error
                 }
                 page = try await self.readers.attempt {
                     try EventReader.read(request, in: self.keeper.folder, tallies: self.tallies)
@@ -151,6 +152,15 @@ package final class EventService: Sendable {
             throw .damagedEvents
         }
     }
+}
+
+/// The reasons why a working node returns no events; they name no address, so other nodes pass them on to tenants.
+enum ReadObstacle: String {
+    case unconfirmed = "it cannot confirm that the engine still has them"
+    case lostFile = "it has lost events"
+    case handover = "it is handing them over to another node"
+
+    fileprivate var error: EventError { EventError(self.rawValue) }
 }
 
 extension ThreadPool {
