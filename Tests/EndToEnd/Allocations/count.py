@@ -117,6 +117,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="run --count", description=__doc__)
     parser.add_argument("names", nargs="*", default=[""], metavar="NAME", help=f"a part of one of these: {', '.join(NAMES)}")
     parser.add_argument("--clients", type=int, default=1, help="requests in flight, each on its own connection (1)")
+    parser.add_argument("--nodes", type=int, choices=(1, 3), default=3, help="nodes of a write; 3 need a quiet machine (3)")
     parser.add_argument("--profiles", type=Path, metavar="FOLDER", help="keep the profiles for callgrind_annotate")
     options = parser.parse_args()
     names = [name for name in NAMES if any(part in name for part in options.names)]
@@ -126,7 +127,7 @@ def main() -> None:
         parser.error("valgrind or perf is missing: apt install valgrind linux-perf")
     print(f"| operation | {' | '.join(COLUMNS)} |\n|---|---|---|---|---|")
     for nodes in 1, 3:
-        if group := [name for name in names if name.startswith("write") == (nodes == 3)]:
+        if group := [name for name in names if nodes == (options.nodes if name.startswith("write") else 1)]:
             print_rows(group, nodes, options.clients, options.profiles)
 
 
