@@ -69,7 +69,7 @@ def bench(command: str, *more: str) -> dict[str, Any]:
     print(f"{time.monotonic() - start:.0f} s")
     if done.returncode:
         sys.exit(f"{done.stderr}The benchmark failed, so its part of the pages is unchanged.")
-    return dict(json.loads(done.stdout), command=f"`{command}`")
+    return dict(json.loads(done.stdout), command=f"`{command}{' …' * len(more)}`")
 
 
 def measure(part: str, against: str | None) -> dict[str, Any]:

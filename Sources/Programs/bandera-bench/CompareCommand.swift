@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import LocalCluster
 
 /// Bandera beside other systems, in turns on this machine.
 struct CompareCommand: ParsableCommand {
@@ -34,26 +35,34 @@ struct CompareCommand: ParsableCommand {
 
         func run() async throws {
             try Program.require(EtcdTurns.etcd, EtcdTurns.etcdctl, from: EtcdTurns.packages)
+            // In one cluster, the clients of both loads would exceed the sessions of one caller.
+            try await ClusterOptions.withCluster(of: self.options.binary) { first in
+                try await ClusterOptions.withCluster(of: self.options.binary) {
+                    try await self.compare(rollouts: first, values: $0)
+                }
+            }
+        }
+
+        private func compare(rollouts first: LocalCluster, values second: LocalCluster) async throws
+        {
             let plan = WritePlan(clients: self.clients)
             let rollouts = WritePlan(clients: self.clients, change: .rollout)
-            try await ClusterOptions.withCluster(of: self.options.binary) { cluster in
-                let own = try await WriteTurns(cluster, rollouts, writesPerTurn: self.writesPerTurn)
-                let values = try await WriteTurns(cluster, plan, writesPerTurn: self.writesPerTurn)
-                let etcd = try await EtcdTurns(plan, writesPerTurn: self.writesPerTurn)
-                try await Turns.alternate([own, values, etcd], count: self.options.turns)
-                var report = Report()
-                report.add("bench", "compare etcd")
-                report.add("etcd_version", try await Program.version(of: EtcdTurns.etcd))
-                report.add("clients", self.clients)
-                report.add("turns", self.options.turns)
-                report.add("writes_per_turn", self.writesPerTurn)
-                report.add("bandera", .object(own.figures.report))
-                report.add("etcd", .object(etcd.figures.report))
-                report.add("over_etcd", .object(own.figures.ratios(over: etcd.figures)))
-                report.add("values", .object(values.figures.report))
-                report.add("values_over_etcd", .object(values.figures.ratios(over: etcd.figures)))
-                print(report.json())
-            }
+            let own = try await WriteTurns(first, rollouts, writesPerTurn: self.writesPerTurn)
+            let values = try await WriteTurns(second, plan, writesPerTurn: self.writesPerTurn)
+            let etcd = try await EtcdTurns(plan, writesPerTurn: self.writesPerTurn)
+            try await Turns.alternate([own, values, etcd], count: self.options.turns)
+            var report = Report()
+            report.add("bench", "compare etcd")
+            report.add("etcd_version", try await Program.version(of: EtcdTurns.etcd))
+            report.add("clients", self.clients)
+            report.add("turns", self.options.turns)
+            report.add("writes_per_turn", self.writesPerTurn)
+            report.add("bandera", .object(own.figures.report))
+            report.add("etcd", .object(etcd.figures.report))
+            report.add("over_etcd", .object(own.figures.ratios(over: etcd.figures)))
+            report.add("values", .object(values.figures.report))
+            report.add("values_over_etcd", .object(values.figures.ratios(over: etcd.figures)))
+            print(report.json())
         }
     }
 
