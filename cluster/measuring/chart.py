@@ -1,6 +1,7 @@
 """Draws the comparisons as bars on a logarithmic scale."""
 
 import math
+import textwrap
 from html import escape
 
 from summary import Comparison
@@ -15,7 +16,8 @@ STYLE = """
 def svg(rows: list[Comparison], conditions: str) -> str:
     doublings = max(1, *(math.ceil(abs(math.log2(factor))) for row in rows for factor in row.advantage))
     bottom = TOP + ROW * len(rows)
-    height = bottom + 80
+    caption = textwrap.wrap(conditions.replace("`", ""), 125)
+    height = bottom + 44 + 18 * len(caption)
 
     def x(factor: float) -> int:
         return round(LEFT + (RIGHT - LEFT) * (1 + math.log2(factor) / doublings) / 2)
@@ -43,5 +45,5 @@ def svg(rows: list[Comparison], conditions: str) -> str:
             f'<path d="M{x(lower)} {y}H{x(upper)}" stroke="#15181d"/>',
             text(WIDTH - 12, y + 4, "tie" if row.verdict == "tie" else f"{max(median, 1 / median):.1f}×", "end"),
         ]
-    parts += [text(12, bottom + 46 + 18 * index, line) for index, line in enumerate(conditions.replace("`", "").splitlines())]
+    parts += [text(12, bottom + 46 + 18 * index, line) for index, line in enumerate(caption)]
     return "\n  ".join(parts) + "\n</svg>\n"
