@@ -14,7 +14,7 @@ NAMES = [
     "evaluate-all/http1",
     "evaluate-kept/http1",
 ]
-SUBSCRIBERS = 20
+SUBSCRIBERS = 50
 USERS = 100
 new_users = itertools.count(10_000_000)
 
