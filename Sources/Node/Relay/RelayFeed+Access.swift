@@ -28,7 +28,9 @@ extension RelayFeed {
             case .failure(let status): self.refused(status)
             }
             // An upstream that answers at once must not be asked without a pause.
-            let next = isNews ? start : start + RelayTiming.syncPause
+            // A deadline in the past would turn back the clock of a virtual cluster.
+            let now = self.relay.eventLoop.now
+            let next = isNews ? now : max(now, start + RelayTiming.syncPause)
             self.relay.eventLoop.assumeIsolated().scheduleTask(deadline: next) {
                 self.sync(generation)
             }
