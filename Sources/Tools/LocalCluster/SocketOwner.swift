@@ -24,31 +24,35 @@ enum SocketOwner {
     }
 
     /// The inode of a socket, as proc(5) lists it for `/proc/net/tcp`.
+    ///
+    /// The table can have thousands of closed sockets, and all links wait meanwhile, so only one row is parsed.
     private static func inode(localPort: Int, remotePort: Int) -> Substring? {
-        for row in self.read("/proc/net/tcp").split(separator: "\n").dropFirst() {
-            let fields = row.split(separator: " ")
-            guard fields.count > 9, self.port(fields[1]) == localPort,
-                self.port(fields[2]) == remotePort
-            else { continue }
-            return fields[9]
+        let ends = "\(self.address(localPort)) \(self.address(remotePort)) "
+        let row: String? = unsafe (self.read("/proc/net/tcp") + [0]).withUnsafeBufferPointer {
+            guard let table = $0.baseAddress, let start = unsafe strstr(table, ends) else {
+                return nil
+            }
+            let rest = unsafe UnsafeRawBufferPointer(start: start, count: Int(strcspn(start, "\n")))
+            return unsafe String(decoding: rest, as: UTF8.self)
         }
-        return nil
+        return row?.split(separator: " ").dropFirst(8).first
     }
 
-    private static func port(_ address: Substring) -> Int? {
-        address.split(separator: ":").last.flatMap { Int($0, radix: 16) }
+    /// A port of 127.0.0.1, as the table has it on a little-endian machine.
+    private static func address(_ port: Int) -> String {
+        "0100007F:" + String(port | 1 << 16, radix: 16, uppercase: true).dropFirst()
     }
 
     /// Reads to the end: the kernel gives a page at a time, which `Data` takes for the whole file.
-    private static func read(_ path: String) -> String {
+    private static func read(_ path: String) -> [CChar] {
         let descriptor = unsafe open(path, O_RDONLY)
-        guard descriptor >= 0 else { return "" }
+        guard descriptor >= 0 else { return [] }
         defer { close(descriptor) }
-        var text: [UInt8] = []
-        var page = [UInt8](repeating: 0, count: 64 << 10)
+        var text: [CChar] = []
+        var page = [CChar](repeating: 0, count: 64 << 10)
         while true {
             let count = unsafe Glibc.read(descriptor, &page, page.count)
-            guard count > 0 else { return String(decoding: text, as: UTF8.self) }
+            guard count > 0 else { return text }
             text += page[..<count]
         }
     }
