@@ -10,7 +10,7 @@ from cluster import WEB_TOKEN, Client, bandera, new_name, wait_until
 from credentials import LOCALHOST, accept_with_passkey, accept_with_password, invite
 from observations import send, user
 
-YEAR = date.today().year + 2
+YEAR = date.today().year + 1
 ANA, LUIS, KEY = "ana@nube.example", "luis@nube.example", "puntos"
 COMPANIES = "id,name,plan,region\nc1,Peñalosa & Hijos,Premium,CO\nc2,Globex,Básico,MX\nc3,Andina,Premium,AR\n"
 
