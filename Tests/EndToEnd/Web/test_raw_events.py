@@ -306,7 +306,7 @@ def test_an_erasure_takes_a_hash_and_names_the_users_that_it_does_not_find(clust
     assert shop.users(user=hashed) == [hashed]
     assert "names an erased user" in shop.run("events erase ana@example.com --reason 'asked by Ana@Example.com'", status=1).stderr
     for options in ("--dry-run", ""):
-        assert "among the 2: 1;" in shop.run(f"events erase ana@example.com,ben {hashed} {options}").stderr
+        assert "positions in your list: 1;" in shop.run(f"events erase ana@example.com,ben {hashed} {options}").stderr
     shop.catch_up(shop.nodes)
     assert shop.users() == []
 
