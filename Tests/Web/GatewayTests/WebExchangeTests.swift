@@ -169,6 +169,18 @@ import Testing
         #expect(try connection.read().ranges(of: "HTTP/1.1 200").count == 2)
     }
 
+    @Test func malformedBytesAreRefusedAfterTheRequestsThatWaitBeforeThem() throws {
+        let connection = try Connection()
+        let one = "GET /a HTTP/1.1\r\nhost: a\r\n\r\n"
+        _ = try connection.send(one)
+        connection.channel.isWritable = false
+        #expect(try connection.send(one + one + "no request\r\n\r\n") == "")
+        connection.channel.isWritable = true
+        connection.channel.pipeline.fireChannelWritabilityChanged()
+        let statuses = try connection.read().split(separator: "HTTP/1.1 ").map { $0.prefix(3) }
+        #expect(statuses == ["200", "200", "400"])
+    }
+
     @Test func eachRequestOfAConnectionHasItsOwnCredentials() throws {
         let connection = try Connection()
         let shown = [

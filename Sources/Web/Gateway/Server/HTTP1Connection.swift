@@ -10,6 +10,15 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundIn = ByteBuffer
 
+    /// What a client sends; the exchange gets it in the same order.
+    private enum Input {
+        case head(HTTPRequestHead, HeaderFields)
+        case body(ByteBuffer)
+        case end
+        case malformed(Status)
+        case closed
+    }
+
     private static var version: StaticString { "HTTP/1.1 " }
 
     private let loop: GatewayLoop
@@ -18,11 +27,9 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
     private var exchange: WebExchange?
     /// Whether a request was handed on that is not answered yet.
     private var isBusy = false
-    /// The requests that came after it.
-    private var held: ArraySlice<HTTPServerRequestPart> = []
+    /// What came after it.
+    private var held: ArraySlice<Input> = []
     private var owesRead = false
-    /// Whether the client has closed its side after the held requests.
-    private var owesEndOfInput = false
     private var hasProbed = false
     private var hasAnswered = false
     private var hasReadPart = false
@@ -50,31 +57,39 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         self.hasReadPart = true
-        let part = self.unwrapInboundIn(data)
-        switch part {
+        switch self.unwrapInboundIn(data) {
         case .head(let head):
-            self.newest = (head.headers.contains(name: "upgrade") || head.method == .CONNECT, false)
-        case .body: break
-        case .end: self.newest.isWhole = true
+            let fields = HeaderFields(Array(head.headers))
+            self.newest = (fields["upgrade"] != nil || head.method == .CONNECT, false)
+            self.receive(.head(head, fields))
+        case .body(let bytes): self.receive(.body(bytes))
+        case .end:
+            self.newest.isWhole = true
+            self.receive(.end)
         }
-        if !self.held.isEmpty || !self.admit(part) { self.held.append(part) }
     }
 
-    /// Hands a part to the exchange; `false` if it has to wait until a response is made, or read.
-    private func admit(_ part: HTTPServerRequestPart) -> Bool {
-        switch part {
-        case .head(let head):
+    private func receive(_ input: Input) {
+        if !self.held.isEmpty || !self.admit(input) { self.held.append(input) }
+    }
+
+    /// Hands input to the exchange; `false` if it has to wait until a response is made, or read.
+    private func admit(_ input: Input) -> Bool {
+        switch input {
+        case .head(let head, let fields):
             guard !self.isBusy, self.isWritable else { return false }
             self.isBusy = true
             self.exchange?.begin(
                 head.method.rawValue,
                 head.uri,
-                HeaderFields(Array(head.headers)),
+                fields,
                 keepsAlive: head.isKeepAlive,
                 needsHost: head.version == .http1_1
             )
         case .body(let bytes): self.exchange?.received(Array(buffer: bytes), isLast: false)
         case .end: self.exchange?.received([], isLast: true)
+        case .malformed(let status): self.exchange?.refuseMalformed(status)
+        case .closed: self.endInput()
         }
         return true
     }
@@ -85,12 +100,12 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        guard event as? ChannelEvent == .inputClosed else { return }
-        if self.held.isEmpty { self.endInput() } else { self.owesEndOfInput = true }
+        if event as? ChannelEvent == .inputClosed { self.receive(.closed) }
     }
 
     /// Sends the bytes that every response starts with: if the client has gone, its system resets the connection.
     private func endInput() {
+        self.owesRead = false
         guard self.exchange?.inputClosed() == true, !self.hasProbed else { return }
         self.hasProbed = true
         self.outlet.send(ByteBuffer(staticString: Self.version))
@@ -109,11 +124,11 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         guard let cause = error as? HTTPParserError else { return self.cut() }
-        self.exchange?.refuseMalformed(
-            cause == .headerOverflow
-                ? .headersTooLarge
-                : Status(code: .invalidArgument, message: "this is not a request of HTTP: \(cause)")
+        let status = Status(
+            code: .invalidArgument,
+            message: "this is not a request of HTTP: \(cause)"
         )
+        self.receive(.malformed(cause == .headerOverflow ? .headersTooLarge : status))
     }
 
     func flush() { self.outlet.flush() }
@@ -125,12 +140,11 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
     }
 
     private func releaseHeld() {
-        while let part = self.held.first {
-            guard self.admit(part) else { return }
+        while let input = self.held.first {
+            guard self.admit(input) else { return }
             self.held.removeFirst()
         }
         self.held = []
-        if Swift.exchange(&self.owesEndOfInput, with: false) { return self.endInput() }
         if Swift.exchange(&self.owesRead, with: false) { self.outlet.channel.read() }
     }
 }
