@@ -58,7 +58,7 @@ final class RelayLoop: Dispatcher {
     /// The served environments and the tokens that clients have shown; the flags are in the feeds.
     private(set) var store = FlagStore() { didSet { self.generation += 1 } }
     /// Rises when connections must authenticate again.
-    private var generation: UInt64 = 0
+    private(set) var generation: UInt64 = 0
     /// The tokens of all served environments, by their digests.
     private var sealed: [String: SealedToken] = [:]
     private var shown: Set<String> = []
@@ -204,12 +204,9 @@ final class RelayLoop: Dispatcher {
         self.store.advance(to: store.applied, epoch: store.cluster.epoch(at: store.applied))
     }
 
-    func caller(of call: any ServiceCall) throws(Status) -> Caller {
-        let known = call.knownCaller
-        if let caller = known?.caller(in: self.generation, now: self.now) { return caller }
-        let credentials = call.credentials
+    func authenticate(_ credentials: Credentials, keep: (Caller) -> Void) throws(Status) -> Caller {
         do throws(Status) {
-            return try self.caller(with: credentials, known)
+            return try self.caller(with: credentials, keep)
         } catch {
             guard error.code == .unauthenticated, let sha256 = credentials.sha256 else {
                 throw error
@@ -219,7 +216,7 @@ final class RelayLoop: Dispatcher {
             {
                 self.shown.insert(sha256)
                 self.store.mirror(token)
-                return try self.caller(with: credentials, known)
+                return try self.caller(with: credentials, keep)
             }
             // The token may be valid, and newer than what this relay knows.
             if let lacking = self.feeds.values.first(where: { !$0.isServing }) {
@@ -234,20 +231,18 @@ final class RelayLoop: Dispatcher {
 
     private func caller(
         with credentials: Credentials,
-        _ known: KnownCaller?
+        _ keep: (Caller) -> Void
     ) throws(Status) -> Caller {
         let caller = try self.profile.access.caller(
             with: credentials,
             in: self.store,
             now: self.now
-        ) { if !$0.authority.role.isHuman { known?.keep($0, in: self.generation) } }
+        ) { if !$0.authority.role.isHuman { keep($0) } }
         guard !caller.authority.role.isHuman else { throw .tokenNotRelayed }
         return caller
     }
 
-    func lacksToken(of call: any ServiceCall) -> Bool {
-        guard call.knownCaller?.isCurrent(in: self.generation) != true else { return false }
-        let credentials = call.credentials
+    func lacksToken(in credentials: Credentials) -> Bool {
         guard self.profile.access.lacksToken(of: credentials, in: self.store),
             let sha256 = credentials.sha256
         else { return false }

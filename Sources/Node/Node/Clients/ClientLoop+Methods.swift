@@ -122,22 +122,20 @@ extension ClientLoop {
 
     // MARK: Access
 
-    func caller(of call: any ServiceCall) throws(Status) -> Caller {
-        let known = call.knownCaller
-        if let caller = known?.caller(in: self.generation, now: self.now) { return caller }
+    func authenticate(_ credentials: Credentials, keep: (Caller) -> Void) throws(Status) -> Caller {
         let shared = self.shared
         do throws(Status) {
             let caller = try self.profile.access.caller(
-                with: call.credentials,
+                with: credentials,
                 in: shared.store,
                 now: self.now
-            ) { known?.keep($0, in: self.generation) }
+            ) { keep($0) }
             self.usedTokens.add(caller)
             return caller
         } catch {
             // A node that is behind, or waits to be added, may lack a token that another node knows.
             if error.code == .unauthenticated,
-                shared.store.applied == .zero || self.lacksToken(of: call)
+                shared.store.applied == .zero || self.lacksToken(in: credentials)
             {
                 try self.checkCurrent()
             }
@@ -145,9 +143,8 @@ extension ClientLoop {
         }
     }
 
-    func lacksToken(of call: any ServiceCall) -> Bool {
-        call.knownCaller?.isCurrent(in: self.generation) != true
-            && self.profile.access.lacksToken(of: call.credentials, in: self.shared.store)
+    func lacksToken(in credentials: Credentials) -> Bool {
+        self.profile.access.lacksToken(of: credentials, in: self.shared.store)
     }
 
     func catchUp(for call: any ServiceCall, then proceed: @escaping () -> Void) {

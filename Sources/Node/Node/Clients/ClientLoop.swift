@@ -34,7 +34,7 @@ final class ClientLoop: Dispatcher, ServedState {
     }
     let metrics: ClientMetrics
     var usedTokens = UsedTokens()
-    /// Rises when connections must authenticate again: with each new state, and for each record of used tokens.
+    /// Rises with each new state, and for each record of used tokens.
     private(set) var generation: UInt64 = 0
     let served: ServedEvaluations
     private var tasks: [RepeatedTask] = []

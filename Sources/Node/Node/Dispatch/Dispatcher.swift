@@ -14,7 +14,13 @@ package protocol Dispatcher: DoorHost {
     var methods: MethodTable { get }
     var metrics: ClientMetrics { get }
     var executor: LoopExecutor { get }
+    /// Rises when connections must authenticate again.
+    var generation: UInt64 { get }
 
+    /// Finds who shows these credentials; `keep` gets a caller that a connection may reuse.
+    func authenticate(_ credentials: Credentials, keep: (Caller) -> Void) throws(Status) -> Caller
+    /// Whether they have a bearer token that the host lacks.
+    func lacksToken(in credentials: Credentials) -> Bool
     /// The host of a call's task.
     func host(for call: any ServiceCall) -> any FeatureHost
     /// Sees a call before it is authenticated.
@@ -42,6 +48,17 @@ package protocol Dispatcher: DoorHost {
 }
 
 extension Dispatcher {
+    package func caller(of call: any ServiceCall) throws(Status) -> Caller {
+        let known = call.knownCaller
+        if let caller = known?.caller(in: self.generation, now: self.now) { return caller }
+        return try self.authenticate(call.credentials) { known?.keep($0, in: self.generation) }
+    }
+
+    package func lacksToken(of call: any ServiceCall) -> Bool {
+        call.knownCaller?.isCurrent(in: self.generation) != true
+            && self.lacksToken(in: call.credentials)
+    }
+
     package func dispatch(
         _ call: any ServiceCall,
         method name: String,
