@@ -217,9 +217,9 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Gateway",
             """
-            BanderaClientProtocol BanderaCompression BanderaCrypto BanderaPlatform BanderaReleases
-            BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire CBanderaZlib Doors FlagStore
-            Flags GRPCProtocol HTTP2 NIOCore NIOHTTP1 NIOPosix Service
+            BanderaChecksum BanderaClientProtocol BanderaCompression BanderaCrypto BanderaPlatform
+            BanderaReleases BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire CBanderaZlib
+            Doors FlagStore Flags GRPCProtocol HTTP2 NIOCore NIOHTTP1 NIOPosix Service
             """
         ),
         library("MCP", "BanderaClientProtocol BanderaWire Doors Flags Gateway NIOCore Service"),

@@ -9,7 +9,7 @@ internal import Service
 extension ClientLoop {
     /// The past is the same everywhere, so that it is always read here.
     func isElsewhere(_ request: EvaluateRequest) -> Bool {
-        request.asOf == .zero && !request.isPast(in: self.store) && !request.region.isEmpty
+        !request.region.isEmpty && request.asOf == .zero && !request.isPast(in: self.store)
             && !self.region(of: request).isSameRegion(as: self.services.local.region)
     }
 

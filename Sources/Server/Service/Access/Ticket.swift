@@ -52,7 +52,7 @@ package struct Ticket: Hashable, Sendable {
         json.verbatim(id)
         json.verbatim("~" + token.revision.description)
         return SealedTicket(
-            text: [organization, id, sealed].joined(separator: "~"),
+            text: organization + "~" + id + "~" + sealed,
             contents: json.bytes
         )
     }

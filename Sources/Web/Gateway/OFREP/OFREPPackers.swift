@@ -1,3 +1,4 @@
+internal import BanderaChecksum
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
@@ -30,6 +31,8 @@ struct SinglePacker: AnswerPacker {
 
 /// Writes what all flags evaluated to.
 struct BulkPacker: AnswerPacker {
+    private static let events = "/\(OFREPRouter.events.joined(separator: "/"))/"
+
     /// For a stream that tells of changes; `nil` offers none.
     var ticket: SealedTicket?
     /// What the path of that stream starts with.
@@ -53,14 +56,12 @@ struct BulkPacker: AnswerPacker {
         }
         json.endArray()
         // After a 304 a client keeps its stream, so the tag also covers whom that stream is for.
-        var tag = EntityTag.text(of: json.bytes + (self.ticket?.contents ?? []))
+        // A checksum suffices: the tag guards no write, and a client that forges a collision deceives itself.
+        let stream = self.ticket?.contents ?? []
+        var tag = String(XXH64.hash(json.bytes.span, seed: XXH64.hash(stream.span)), radix: 16)
         // It keeps its metadata, too.
         if response.isStale { tag += "-stale" }
-        if let ticket {
-            json.eventStream(
-                ([self.prefix] + OFREPRouter.events + [ticket.text]).joined(separator: "/")
-            )
-        }
+        if let ticket { json.eventStream(self.prefix + Self.events + ticket.text) }
         json.metadata(response.revision, isStale: response.isStale)
         json.endObject()
         var packed = PackedAnswer(body: json.bytes)
