@@ -51,6 +51,16 @@ def definition(contract: Contract, message: Message) -> Message | None:
     return contract.messages.get(message.options.get("definition", ""))
 
 
+def is_group(one: Property) -> bool:
+    """Whether a part is a group of fields: it is large, and most values leave it empty."""
+    return one.field is not None and "flat" in one.field.options
+
+
+def stored(one: Property) -> str:
+    """The stored property of a part; copying or comparing a group through it costs one reference."""
+    return one.name + "IfAny" * is_group(one)
+
+
 def names(contract: Contract, message: Message) -> list[str]:
     """The enum of the fields' names."""
     outer, _, type = message.options["fields"].rpartition(".")
@@ -145,8 +155,12 @@ def by_field(contract: Contract, message: Message) -> list[str]:
         f"public func write(_ field: {field}, to json: inout JSONWriter, isSparse: Bool) {{",
         "switch field {",
     ]
+    parts = {one.name: f"parts.{stored(one)}" for one in contract.properties(message)}
     for one in own:
-        lines.append(f'case .{one.name}: json.member("{one.json}", {plain(one)}, isSparse)')
+        lines.append(f"case .{one.name}:")
+        if "." in one.path:
+            lines.append(f"if isSparse, self.{parts[one.owner]} == nil {{ return }}\n")
+        lines[-1] += f' json.member("{one.json}", {plain(one)}, isSparse)'
     lines += [
         *others("self.definition.write(field, to: &json, isSparse: isSparse)" if decided else "break"),
         "}",
@@ -163,7 +177,7 @@ def by_field(contract: Contract, message: Message) -> list[str]:
             isOther = same(one.property.type, "self.parts." + one.path, "other.parts." + one.path, False)
             tests.append(f"if {isOther} {{ fields.insert(.{one.name}) }}")
         # Hardly ever has any of them changed.
-        isAny = f"if self.parts.{owner} != other.parts.{owner} {{"
+        isAny = f"if self.{parts[owner]} != other.{parts[owner]} {{"
         lines += tests if "." not in one.path else [isAny, *tests, "}"]
     lines += ["return fields", "}"]
     if not decided:
@@ -274,14 +288,14 @@ def declared(contract: Contract, message: Message) -> list[str]:
 
 def sparse(one: Property) -> list[str]:
     """A part that takes one word while it is empty."""
-    stored, empty = f"{one.name}IfAny", f"{one.type}()"
+    name, empty = stored(one), f"{one.type}()"
     return [
         "",
         "/// `nil` while it is empty, which saves its memory.",
-        f"@safe @exclusivity(unchecked) private var {stored}: Indirect<{one.type}>?",
+        f"@safe @exclusivity(unchecked) var {name}: Indirect<{one.type}>?",
         f"var {one.name}: {one.type} {{",
-        f"get {{ self.{stored}?.wrappedValue ?? {empty} }}",
-        f"set {{ self.{stored} = newValue == {empty} ? nil : Indirect(wrappedValue: newValue) }}",
+        f"get {{ self.{name}?.wrappedValue ?? {empty} }}",
+        f"set {{ self.{name} = newValue == {empty} ? nil : Indirect(wrappedValue: newValue) }}",
         "}",
     ]
 
@@ -289,10 +303,8 @@ def sparse(one: Property) -> list[str]:
 def storage(parts: list[Property]) -> list[str]:
     """An object of a type's parts, and what makes two that are equal the same for everybody else."""
     parameters = ", ".join(f"{one.name}: {one.type}" for one in parts)
-    copies = ", ".join(f"{one.name}: self.parts.{one.name}" for one in parts)
-    tests = [same(one.type, f"lhs.parts.{one.name}", f"rhs.parts.{one.name}") for one in parts]
-    # A group of fields is large, and most values leave it empty.
-    groups = [one for one in parts if one.field and "flat" in one.field.options]
+    tests = [same(one.type, f"lhs.parts.{stored(one)}", f"rhs.parts.{stored(one)}") for one in parts]
+    groups = [one for one in parts if is_group(one)]
     plain = [one for one in parts if one not in groups]
     return [
         "/// `@unchecked Sendable`: they change only while a single value holds them,",
@@ -304,6 +316,10 @@ def storage(parts: list[Property]) -> list[str]:
         f"init({parameters}) {{",
         *(f"self.{one.name} = {one.name}" for one in plain + groups),
         "}",
+        "",
+        "init(copying other: Parts) {",
+        *(f"self.{stored(one)} = other.{stored(one)}" for one in parts),
+        "}",
         "}",
         "",
         "private var parts: Parts",
@@ -311,7 +327,7 @@ def storage(parts: list[Property]) -> list[str]:
         "/// Has parts of its own from here on.",
         "private mutating func own() {",
         "if isKnownUniquelyReferenced(&self.parts) { return }",
-        f"self.parts = Parts({copies})",
+        "self.parts = Parts(copying: self.parts)",
         "}",
         "",
         "/// Compares strings by their bytes, without Unicode normalization.",

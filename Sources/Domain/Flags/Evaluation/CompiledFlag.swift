@@ -28,13 +28,13 @@ public final class CompiledFlag: Sendable {
     public init(_ flag: Flag, previous: CompiledFlag? = nil) {
         self.flag = flag
         self.phase = CompiledPhase(flag)
-        self.isArchived =
-            flag.isArchived || flag.variation(named: flag.onVariation) == nil
-            || flag.variation(named: flag.offVariation) == nil
+        let on = Served(flag.onVariation, of: flag)
+        let off = Served(flag.offVariation, of: flag)
+        self.isArchived = flag.isArchived || on.isError || off.isError
         self.isAvailable = flag.status == .active && flag.enabled
         self.start = flag.start ?? Timestamp(milliseconds: .min)
         self.end = flag.end ?? Timestamp(milliseconds: .max)
-        self.off = Served(flag.offVariation, of: flag)
+        self.off = off
         if let previous, previous.targeting != nil,
             CompiledTargeting.isSame(for: flag, as: previous.flag)
         {
@@ -47,7 +47,7 @@ public final class CompiledFlag: Sendable {
         } else {
             self.audience = CompiledAudience(flag.audience)
         }
-        self.otherwise = Fallthrough(flag)
+        self.otherwise = Fallthrough(flag, on: on, off: off)
     }
 
     /// The regular expressions of its rules.

@@ -11,9 +11,7 @@ struct Fallthrough: ~Copyable, Sendable {
     private let inside: Distribution
     private let outside: Served
 
-    init(_ flag: Flag) {
-        let on = Served(flag.onVariation, of: flag)
-        let off = Served(flag.offVariation, of: flag)
+    init(_ flag: Flag, on: Served, off: Served) {
         let weights = flag.targeting.weights.filter { $0.weight > 0 }
         let isAlwaysOff =
             flag.rollout == .none

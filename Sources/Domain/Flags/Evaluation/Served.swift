@@ -20,6 +20,8 @@ struct Served: Sendable {
         self.errorCode = error
     }
 
+    var isError: Bool { self.errorCode != nil }
+
     /// The variation, given for `reason`.
     func evaluation(_ reason: EvaluationReason) -> Evaluation {
         Evaluation(

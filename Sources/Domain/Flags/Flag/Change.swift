@@ -69,7 +69,7 @@ public struct Change: Hashable, Sendable {
         /// A changed flag, which is also delivered when archived (`isArchived`) so that watchers
         /// remove it.
         case flag(Flag)
-        case segment(Segment)
+        indirect case segment(Segment)
         /// The key of a removed segment.
         case segmentRemoved(String)
     }
@@ -85,7 +85,9 @@ public struct Change: Hashable, Sendable {
     /// Emergency rollbacks and restores of an earlier revision are urgent.
     public let isUrgent: Bool
     /// The change of a segment's long lists; on the wire, the segment then comes without them.
-    package let edit: SegmentEdit?
+    package var edit: SegmentEdit? { self.editIfAny?.wrappedValue }
+    /// Indirect, like a segment: every client loop keeps thousands of changes, and most are of flags.
+    private let editIfAny: Indirect<SegmentEdit>?
 
     /// Creates a change.
     public init(
@@ -114,7 +116,7 @@ public struct Change: Hashable, Sendable {
         self.environment = environment
         self.item = item
         self.isUrgent = isUrgent
-        self.edit = edit
+        self.editIfAny = edit.map { Indirect(wrappedValue: $0) }
     }
 
     /// Creates a change of a flag.

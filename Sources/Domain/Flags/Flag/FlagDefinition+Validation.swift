@@ -58,8 +58,9 @@ extension FlagDefinition {
     /// Checks the named fields of a new flag or of a patch, each by itself.
     func check(_ fields: FieldSet<Flag.Field>) throws(FlagsError) {
         try self.labels.check(fields)
-        try self.targeting.hashing.validate(as: "hashing")
-        try self.targeting.weightsHashing.validate(as: "weights_hashing")
+        let targeting = self.targeting
+        try targeting.hashing.validate(as: "hashing")
+        try targeting.weightsHashing.validate(as: "weights_hashing")
     }
 
     private func checkVariations() throws(FlagsError) {

@@ -140,7 +140,7 @@ public struct FlagDefinition: Hashable, Sendable {
         @safe @exclusivity(unchecked) var key: FlagKey
 
         /// `nil` while it is empty, which saves its memory.
-        @safe @exclusivity(unchecked) private var targetingIfAny: Indirect<Targeting>?
+        @safe @exclusivity(unchecked) var targetingIfAny: Indirect<Targeting>?
         var targeting: Targeting {
             get { self.targetingIfAny?.wrappedValue ?? Targeting() }
             set {
@@ -150,7 +150,7 @@ public struct FlagDefinition: Hashable, Sendable {
         }
 
         /// `nil` while it is empty, which saves its memory.
-        @safe @exclusivity(unchecked) private var labelsIfAny: Indirect<FlagLabels>?
+        @safe @exclusivity(unchecked) var labelsIfAny: Indirect<FlagLabels>?
         var labels: FlagLabels {
             get { self.labelsIfAny?.wrappedValue ?? FlagLabels() }
             set {
@@ -159,7 +159,7 @@ public struct FlagDefinition: Hashable, Sendable {
         }
 
         /// `nil` while it is empty, which saves its memory.
-        @safe @exclusivity(unchecked) private var audienceIfAny: Indirect<Audience>?
+        @safe @exclusivity(unchecked) var audienceIfAny: Indirect<Audience>?
         var audience: Audience {
             get { self.audienceIfAny?.wrappedValue ?? Audience() }
             set {
@@ -206,6 +206,27 @@ public struct FlagDefinition: Hashable, Sendable {
             self.labels = labels
             self.audience = audience
         }
+
+        init(copying other: Parts) {
+            self.numberType = other.numberType
+            self.clientSide = other.clientSide
+            self.targetingIfAny = other.targetingIfAny
+            self.labelsIfAny = other.labelsIfAny
+            self.bucketBy = other.bucketBy
+            self.salt = other.salt
+            self.offVariation = other.offVariation
+            self.onVariation = other.onVariation
+            self.variations = other.variations
+            self.end = other.end
+            self.start = other.start
+            self.audienceIfAny = other.audienceIfAny
+            self.rollout = other.rollout
+            self.status = other.status
+            self.enabled = other.enabled
+            self.description = other.description
+            self.name = other.name
+            self.key = other.key
+        }
     }
 
     private var parts: Parts
@@ -213,26 +234,7 @@ public struct FlagDefinition: Hashable, Sendable {
     /// Has parts of its own from here on.
     private mutating func own() {
         if isKnownUniquelyReferenced(&self.parts) { return }
-        self.parts = Parts(
-            numberType: self.parts.numberType,
-            clientSide: self.parts.clientSide,
-            targeting: self.parts.targeting,
-            labels: self.parts.labels,
-            bucketBy: self.parts.bucketBy,
-            salt: self.parts.salt,
-            offVariation: self.parts.offVariation,
-            onVariation: self.parts.onVariation,
-            variations: self.parts.variations,
-            end: self.parts.end,
-            start: self.parts.start,
-            audience: self.parts.audience,
-            rollout: self.parts.rollout,
-            status: self.parts.status,
-            enabled: self.parts.enabled,
-            description: self.parts.description,
-            name: self.parts.name,
-            key: self.parts.key
-        )
+        self.parts = Parts(copying: self.parts)
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -240,13 +242,15 @@ public struct FlagDefinition: Hashable, Sendable {
         if lhs.parts === rhs.parts { return true }
         return lhs.parts.numberType.isSame(as: rhs.parts.numberType)
             && lhs.parts.clientSide == rhs.parts.clientSide
-            && lhs.parts.targeting == rhs.parts.targeting && lhs.parts.labels == rhs.parts.labels
+            && lhs.parts.targetingIfAny == rhs.parts.targetingIfAny
+            && lhs.parts.labelsIfAny == rhs.parts.labelsIfAny
             && lhs.parts.bucketBy.isSame(as: rhs.parts.bucketBy)
             && lhs.parts.salt.isSame(as: rhs.parts.salt)
             && lhs.parts.offVariation.isSame(as: rhs.parts.offVariation)
             && lhs.parts.onVariation.isSame(as: rhs.parts.onVariation)
             && lhs.parts.variations == rhs.parts.variations && lhs.parts.end == rhs.parts.end
-            && lhs.parts.start == rhs.parts.start && lhs.parts.audience == rhs.parts.audience
+            && lhs.parts.start == rhs.parts.start
+            && lhs.parts.audienceIfAny == rhs.parts.audienceIfAny
             && lhs.parts.rollout == rhs.parts.rollout && lhs.parts.status == rhs.parts.status
             && lhs.parts.enabled == rhs.parts.enabled
             && lhs.parts.description.isSame(as: rhs.parts.description)
@@ -537,10 +541,18 @@ extension FlagDefinition: Fielded {
         case .enabled: json.member("enabled", self.enabled, isSparse)
         case .status: json.member("status", self.status.rawValue, isSparse)
         case .rollout: json.member("rollout_percentage", self.rollout.percent, isSparse)
-        case .plans: json.member("target_plans", self.audience.plans, isSparse)
-        case .roles: json.member("target_roles", self.audience.roles, isSparse)
-        case .companies: json.member("target_companies", self.audience.companies, isSparse)
-        case .regions: json.member("target_regions", self.audience.regions, isSparse)
+        case .plans:
+            if isSparse, self.parts.audienceIfAny == nil { return }
+            json.member("target_plans", self.audience.plans, isSparse)
+        case .roles:
+            if isSparse, self.parts.audienceIfAny == nil { return }
+            json.member("target_roles", self.audience.roles, isSparse)
+        case .companies:
+            if isSparse, self.parts.audienceIfAny == nil { return }
+            json.member("target_companies", self.audience.companies, isSparse)
+        case .regions:
+            if isSparse, self.parts.audienceIfAny == nil { return }
+            json.member("target_regions", self.audience.regions, isSparse)
         case .start: json.member("start_date", self.start, isSparse)
         case .end: json.member("end_date", self.end, isSparse)
         case .variations: json.member("variations", self.variations, isSparse)
@@ -548,17 +560,38 @@ extension FlagDefinition: Fielded {
         case .offVariation: json.member("off_variation", self.offVariation, isSparse)
         case .salt: json.member("salt", self.salt, isSparse)
         case .bucketBy: json.member("bucket_by", self.bucketBy, isSparse)
-        case .tags: json.member("tags", self.labels.tags, isSparse)
-        case .owner: json.member("owner", self.labels.owner, isSparse)
-        case .schema: json.member("schema", self.labels.schema, isSparse)
-        case .temporaryUntil: json.member("temporary_until", self.labels.temporaryUntil, isSparse)
-        case .prerequisites: json.member("prerequisites", self.targeting.prerequisites, isSparse)
-        case .overrides: json.member("overrides", self.targeting.overrides, isSparse)
-        case .targets: json.member("targets", self.targeting.targets, isSparse)
-        case .rules: json.member("rules", self.targeting.rules, isSparse)
-        case .weights: json.member("weights", self.targeting.weights, isSparse)
-        case .hashing: json.member("hashing", self.targeting.hashing, isSparse)
+        case .tags:
+            if isSparse, self.parts.labelsIfAny == nil { return }
+            json.member("tags", self.labels.tags, isSparse)
+        case .owner:
+            if isSparse, self.parts.labelsIfAny == nil { return }
+            json.member("owner", self.labels.owner, isSparse)
+        case .schema:
+            if isSparse, self.parts.labelsIfAny == nil { return }
+            json.member("schema", self.labels.schema, isSparse)
+        case .temporaryUntil:
+            if isSparse, self.parts.labelsIfAny == nil { return }
+            json.member("temporary_until", self.labels.temporaryUntil, isSparse)
+        case .prerequisites:
+            if isSparse, self.parts.targetingIfAny == nil { return }
+            json.member("prerequisites", self.targeting.prerequisites, isSparse)
+        case .overrides:
+            if isSparse, self.parts.targetingIfAny == nil { return }
+            json.member("overrides", self.targeting.overrides, isSparse)
+        case .targets:
+            if isSparse, self.parts.targetingIfAny == nil { return }
+            json.member("targets", self.targeting.targets, isSparse)
+        case .rules:
+            if isSparse, self.parts.targetingIfAny == nil { return }
+            json.member("rules", self.targeting.rules, isSparse)
+        case .weights:
+            if isSparse, self.parts.targetingIfAny == nil { return }
+            json.member("weights", self.targeting.weights, isSparse)
+        case .hashing:
+            if isSparse, self.parts.targetingIfAny == nil { return }
+            json.member("hashing", self.targeting.hashing, isSparse)
         case .weightsHashing:
+            if isSparse, self.parts.targetingIfAny == nil { return }
             json.member("weights_hashing", self.targeting.weightsHashing, isSparse)
         case .clientSide: json.member("client_side", Value.ifFalse(self.clientSide), isSparse)
         case .numberType: json.member("number_type", self.numberType, isSparse)
@@ -578,7 +611,7 @@ extension FlagDefinition: Fielded {
         if self.parts.enabled != other.parts.enabled { fields.insert(.enabled) }
         if self.parts.status != other.parts.status { fields.insert(.status) }
         if self.parts.rollout != other.parts.rollout { fields.insert(.rollout) }
-        if self.parts.audience != other.parts.audience {
+        if self.parts.audienceIfAny != other.parts.audienceIfAny {
             if !self.parts.audience.plans.isSame(as: other.parts.audience.plans) {
                 fields.insert(.plans)
             }
@@ -603,7 +636,7 @@ extension FlagDefinition: Fielded {
         }
         if !self.parts.salt.isSame(as: other.parts.salt) { fields.insert(.salt) }
         if !self.parts.bucketBy.isSame(as: other.parts.bucketBy) { fields.insert(.bucketBy) }
-        if self.parts.labels != other.parts.labels {
+        if self.parts.labelsIfAny != other.parts.labelsIfAny {
             if !self.parts.labels.tags.isSame(as: other.parts.labels.tags) { fields.insert(.tags) }
             if !self.parts.labels.owner.isSame(as: other.parts.labels.owner) {
                 fields.insert(.owner)
@@ -613,7 +646,7 @@ extension FlagDefinition: Fielded {
                 fields.insert(.temporaryUntil)
             }
         }
-        if self.parts.targeting != other.parts.targeting {
+        if self.parts.targetingIfAny != other.parts.targetingIfAny {
             if self.parts.targeting.prerequisites != other.parts.targeting.prerequisites {
                 fields.insert(.prerequisites)
             }
@@ -793,6 +826,21 @@ public struct Flag: Hashable, Sendable {
             self.isArchived = isArchived
             self.definition = definition
         }
+
+        init(copying other: Parts) {
+            self.phase = other.phase
+            self.release = other.release
+            self.recordedEnd = other.recordedEnd
+            self.recordedStart = other.recordedStart
+            self.createdRevision = other.createdRevision
+            self.revision = other.revision
+            self.updatedBy = other.updatedBy
+            self.updatedAt = other.updatedAt
+            self.createdBy = other.createdBy
+            self.createdAt = other.createdAt
+            self.isArchived = other.isArchived
+            self.definition = other.definition
+        }
     }
 
     private var parts: Parts
@@ -800,20 +848,7 @@ public struct Flag: Hashable, Sendable {
     /// Has parts of its own from here on.
     private mutating func own() {
         if isKnownUniquelyReferenced(&self.parts) { return }
-        self.parts = Parts(
-            phase: self.parts.phase,
-            release: self.parts.release,
-            recordedEnd: self.parts.recordedEnd,
-            recordedStart: self.parts.recordedStart,
-            createdRevision: self.parts.createdRevision,
-            revision: self.parts.revision,
-            updatedBy: self.parts.updatedBy,
-            updatedAt: self.parts.updatedAt,
-            createdBy: self.parts.createdBy,
-            createdAt: self.parts.createdAt,
-            isArchived: self.parts.isArchived,
-            definition: self.parts.definition
-        )
+        self.parts = Parts(copying: self.parts)
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
