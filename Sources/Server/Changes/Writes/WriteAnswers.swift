@@ -19,22 +19,19 @@ extension ChangesFeature {
         }
         guard !write.isDryRun, write.command.queries.isEmpty,
             context.store.changeSet(approvedBy: write.command) == nil,
-            !write.needsForecast(in: context.store), !write.command.hasCostlyWarnings
+            !write.hasCostlyPlan(in: context.store)
         else { return nil }
         let work = context.store.work(applying: write.command)
         guard work <= FlagsLimits.loopWorkMax else { return nil }
         try self.validate(write, in: context.store)
         let completed = try write.completed(on: context.store, node: context.node)
         let logged = completed ?? write
-        try logged.checkGuards(in: context.store, by: context.caller, at: context.now)
-        try logged.checkQuota(in: context.store, now: context.now)
+        try logged.check(in: context)
         let growth = logged.growth(of: context.store)
         let reservation = try context.node.admission.admit(growth, in: context.store)
-        var context = context
-        context.signals = self.measurement.signals
+        let planning = self.addingSignals(to: context)
         return PreparedWrite(completed: completed, work: work, reservation: reservation) {
-            [context] in
-            PlannedAnswer(to: logged, growth: growth, in: context)
+            PlannedAnswer(to: logged, growth: growth, in: planning)
         }
     }
 
@@ -60,9 +57,7 @@ extension ChangesFeature {
         // Trying a change set can take long.
         if let set = store.changeSet(approvedBy: write.command) {
             planned = try await context.compute(for: set.organization, plan)
-        } else if write.needsForecast(in: store) || work > FlagsLimits.loopWorkMax
-            || write.command.hasCostlyWarnings
-        {
+        } else if write.hasCostlyPlan(in: store) || work > FlagsLimits.loopWorkMax {
             planned = try await context.host.compute(write.workload, plan)
         } else {
             planned = try plan()
@@ -111,19 +106,25 @@ extension ChangesFeature {
         queryWarnings: [Phrase],
         in context: PlanningContext
     ) throws(Status) -> PlannedAnswer {
-        try write.checkGuards(in: context.store, by: context.caller, at: context.now)
+        try write.check(in: context)
         var previews: [WritePreview] = []
         if write.isDryRun {
             previews = try write.previews(on: context.store, by: context.caller, at: context.now)
-        } else {
-            try write.checkQuota(in: context.store, now: context.now)
         }
-        var context = context
-        context.signals = self.measurement.signals
-        var planned = PlannedAnswer(to: write, growth: write.growth(of: context.store), in: context)
+        var planned = PlannedAnswer(
+            to: write,
+            growth: write.growth(of: context.store),
+            in: self.addingSignals(to: context)
+        )
         planned.response.previews = previews
         planned.response.warnings += queryWarnings.map(\.english)
         return planned
+    }
+
+    private func addingSignals(to context: PlanningContext) -> PlanningContext {
+        var context = context
+        context.signals = self.measurement.signals
+        return context
     }
 }
 
@@ -160,6 +161,17 @@ extension Command {
 }
 
 extension WriteRequest {
+    /// Checks a completed write against the guards and, unless it is a dry run, the quota.
+    fileprivate func check(in context: PlanningContext) throws(Status) {
+        try self.checkGuards(in: context.store, by: context.caller, at: context.now)
+        if !self.isDryRun { try self.checkQuota(in: context.store, now: context.now) }
+    }
+
+    /// Whether its plan takes too long for an event loop, however little work the command is.
+    fileprivate func hasCostlyPlan(in store: FlagStore) -> Bool {
+        self.needsForecast(in: store) || self.command.hasCostlyWarnings
+    }
+
     fileprivate func growth(of store: FlagStore) -> Growth {
         var growth = store.growth(by: self.command)
         growth.waits = self.isProposal
@@ -179,7 +191,7 @@ extension WriteRequest {
     /// Whether its plan tries the changes that wait, which takes too long for an event loop.
     ///
     /// An emergency waits for no thread.
-    fileprivate func needsForecast(in store: FlagStore) -> Bool {
+    private func needsForecast(in store: FlagStore) -> Bool {
         store.hasWaitingChanges(in: self.command.organization) && !self.command.isUrgent
             && (self.command.mayAffectUsers || self.needsPlan(in: store))
     }
@@ -191,9 +203,6 @@ extension WriteRequest {
         try self.checkFormat(format)
     }
 
-}
-
-extension WriteRequest {
     /// The threads on which it is prepared, if not on the event loop.
     ///
     /// An organization's writes are prepared there one after the other.
