@@ -64,7 +64,7 @@ extension Replica {
 
     private mutating func prepare(_ announcement: Announcement, at revision: Revision) {
         self.store.skip(to: revision)
-        let format = self.store.format
+        let format = self.store.cluster.format
         guard let write = LoggedWrite(announcement.write, format: format, using: self.arena),
             write.raisedFormat == nil
         else { return }
@@ -73,7 +73,7 @@ extension Replica {
     }
 
     private mutating func applyCommand(_ payload: [UInt8], at revision: Revision) {
-        guard let write = LoggedWrite(payload, format: self.store.format, using: self.arena)
+        guard let write = LoggedWrite(payload, format: self.store.cluster.format, using: self.arena)
         else {
             // Every node reads the same bytes and comes to the same conclusion: nothing changes.
             // What this level does not have the nodes of earlier releases pass over, too.

@@ -9,7 +9,7 @@ extension Replica {
     ///
     /// A member that is down may come back with an older build, so it is waited for.
     func formatCommand(at time: Timestamp) -> Command? {
-        let next = self.store.format + 1
+        let next = self.store.cluster.format + 1
         guard next <= self.configuration.formatMax else { return nil }
         let members = self.raft.membership.configuration.members
         let isSupported = members.allSatisfy { self.knows(next, $0) }
@@ -44,21 +44,22 @@ extension Replica {
     /// One that is added with an older build would pass over what it does not know, and hold
     /// something else than the others for good. So it is sent nothing.
     func canFollow(_ node: NodeID) -> Bool {
-        guard self.store.format > FormatLevel.first, let index = self.links.index(of: node) else {
+        guard self.store.cluster.format > FormatLevel.first, let index = self.links.index(of: node)
+        else {
             return true
         }
-        return (self.links.links[index].format ?? 0) >= self.store.format
+        return (self.links.links[index].format ?? 0) >= self.store.cluster.format
     }
 
     /// Whether a node said that its build is older than what the log holds.
     func isOlderBuild(_ node: NodeID) -> Bool {
-        self.links[node]?.format.map { $0 < self.store.format } ?? false
+        self.links[node]?.format.map { $0 < self.store.cluster.format } ?? false
     }
 
     /// From level 2 on a leader's first entry names its process.
     mutating func followFormat() {
         self.outboxes.clusterID = self.store.cluster.id
-        guard self.store.format >= FormatLevel.epochs else { return }
+        guard self.store.cluster.format >= FormatLevel.epochs else { return }
         self.raft.leadershipMark = unsafe withUnsafeBytes(
             of: self.configuration.incarnation.littleEndian
         ) { unsafe Array($0) }

@@ -147,7 +147,9 @@ package struct Turn: Sendable {
 }
 
 /// An applied command with its position, for the record store.
-package struct AppliedRecord: Sendable {
+///
+/// A class, because it passes through several lists on its way to the record store.
+package final class AppliedRecord: Sendable {
     package let revision: Revision
     package let applied: Applied
     /// The number of revisions before it that were reserved for it.

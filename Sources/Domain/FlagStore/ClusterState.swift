@@ -26,7 +26,7 @@ package struct ClusterState: Documented, Hashable {
     /// The last epochs, in order; none before format level 2.
     package var epochs: [Epoch]
     /// Empty before format level 2.
-    package var notifications = NotificationState()
+    @Indirect package var notifications = NotificationState()
     /// The certificates that are no longer accepted, oldest revocation first; none before format
     /// level 2.
     package var revocations: [CertificateRevocation]

@@ -10,7 +10,7 @@ package struct EnvironmentView: Sendable, EvaluationScope {
     private let segmentKeys: SortedChunks<String>
     private let storedSegments: WeighedDictionary<String, FlagStore.StoredSegment>
 
-    init(_ state: FlagStore.EnvironmentState) {
+    init(_ state: borrowing FlagStore.EnvironmentState) {
         self.stored = state.flags
         self.keys = state.keys
         self.unarchivedCount = state.unarchivedCount

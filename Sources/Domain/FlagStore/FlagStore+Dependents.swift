@@ -29,22 +29,22 @@ extension FlagStore {
         reachedFrom changed: [SegmentUser],
         in environment: EnvironmentID
     ) -> [FlagKey] {
-        guard let state = self.states[environment] else { return [] }
-        var reached: Set<SegmentUser> = []
-        var open = changed
-        // Ends: nothing is followed twice.
-        while let next = open.popLast() {
-            guard reached.insert(next).inserted else { continue }
-            switch next {
-            case .flag(let key):
-                let users = state.dependents.users(of: FlagKey(key))
-                open.append(contentsOf: users.map { .flag($0.rawValue) })
+        let indexes = self.states.read(environment) { ($0.dependents, $0.segmentUsers) }
+        guard let (dependents, segmentUsers) = indexes else { return [] }
+        var reached = IndexedSet(changed)
+        var keys: [FlagKey] = []
+        var next = 0
+        // Ends: nothing is inserted twice.
+        while next < reached.elements.count {
+            switch reached.elements[next] {
+            case .flag(let name):
+                let key = FlagKey(name)
+                keys.append(key)
+                for user in dependents.users(of: key) { reached.insert(.flag(user.rawValue)) }
             case .segment(let key):
-                open.append(contentsOf: state.segmentUsers.users(of: key))
+                for user in segmentUsers.users(of: key) { reached.insert(user) }
             }
-        }
-        let keys = reached.compactMap { user in
-            if case .flag(let key) = user { FlagKey(key) } else { nil }
+            next += 1
         }
         return keys.sorted()
     }

@@ -19,7 +19,7 @@ extension FlagStore {
 
     /// One environment as it is now; `nil` when there is no such.
     package func view(of environment: EnvironmentID) -> EnvironmentView? {
-        self.states[environment].map { EnvironmentView($0) }
+        self.states.read(environment) { EnvironmentView($0) }
     }
 
     /// What the flag named `key` is for `context` at `now`.

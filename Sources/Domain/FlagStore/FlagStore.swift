@@ -171,9 +171,6 @@ package struct FlagStore: Sendable {
         self.sessions = SessionTable()
     }
 
-    /// The cluster's format level; through `cluster`, other modules would copy all of that.
-    package var format: UInt32 { self.cluster.format }
-
     /// Notes that the log entries up to `revision` were not commands.
     package mutating func skip(to revision: Revision) {
         precondition(revision >= self.applied, "skipping back to \(revision) from \(self.applied)")

@@ -21,11 +21,11 @@ extension Database {
     /// Writes the flags that the rows numbered `flags` left.
     func write(flags: [Int], of history: [LedgerBatch.History]) throws {
         guard !flags.isEmpty else { return }
-        let changes = flags.lazy.compactMap { index -> HistoryRow? in
+        let placed = flags.compactMap { index -> FlagStoreContents.EnvironmentFlag? in
             guard case .flag(let change, _) = history[index] else { return nil }
-            return change
+            return .init(environment: change.environment, flag: change.after)
         }
-        try self.write(flags: changes.map { .init(environment: $0.environment, flag: $0.after) })
+        try self.write(flags: placed)
     }
 
     /// Writes flags in the place of those with the same keys.

@@ -7,7 +7,7 @@ struct LedgerBatch {
     /// A row of history and its id.
     enum History {
         case flag(HistoryRow, id: UInt64)
-        case object(ObjectHistoryRow, id: UInt64)
+        indirect case object(ObjectHistoryRow, id: UInt64)
     }
 
     /// Things that have a table of their own, as they became or that they are gone, in order.

@@ -40,10 +40,7 @@ package struct ChangeImpact: Hashable, Sendable {
     package init() {}
 
     /// The impact of an edit that concerns one flag, and opens none of its targeting.
-    init(_ impact: FlagImpact) {
-        self.impacts = [impact]
-        self.allNotes = impact.notes(through: nil)
-    }
+    init(_ impact: FlagImpact) { self.add([impact], through: nil) }
 
     /// Compares the edited flags and their dependents, up to `limit` in all.
     package init(
@@ -68,28 +65,32 @@ package struct ChangeImpact: Hashable, Sendable {
             return new != old
         }
         guard !flags.isEmpty || !segments.isEmpty else { return }
-        let edited = Set(flags)
-        let all = flags + dependents.filter { !edited.contains($0) }
-        let keys = all.prefix(limit)
-        self.skippedCount = all.count - keys.count
-        // Dependents share the work on what they depend on; an edited flag has the steps to itself.
-        let parts =
-            keys.prefix(flags.count).map { [$0] }
-            + stride(from: flags.count, to: keys.count, by: Self.flagsMax).map {
-                Array(keys[$0...].prefix(Self.flagsMax))
-            }
-        self.impacts = parts.flatMap {
-            FlagImpact.all(of: $0, from: before, to: after, steps: Self.stepsMax)
+        let edited = IndexedSet(flags)
+        let others = dependents.filter { !edited.contains($0) }
+        let count = flags.count + others.count
+        self.skippedCount = max(0, count - limit)
+        func analyze(_ keys: [FlagKey]) -> [FlagImpact] {
+            FlagImpact.all(of: keys, from: before, to: after, steps: Self.stepsMax)
         }
-        let lists = Set(segments.map { (after.segment($0) ?? before.segment($0))?.wholeKey ?? $0 })
-            .sorted()
-        let causes = flags.map { Phrase.flag($0) } + lists.map { Phrase.segment($0) }
-        self.allNotes = self.impacts.flatMap {
-            $0.notes(through: edited.contains($0.flag) || causes.count > 1 ? nil : causes[0])
+        // An edited flag has the steps to itself; dependents share the work on what they depend on.
+        var unaffected: [FlagKey] = []
+        for key in flags.prefix(limit) {
+            let impacts = analyze([key])
+            if impacts.isEmpty { unaffected.append(key) }
+            self.add(impacts, through: nil)
+        }
+        let wholeKeys = segments.map { (after.segment($0) ?? before.segment($0))?.wholeKey ?? $0 }
+        let lists = IndexedSet(wholeKeys).elements
+        let analyzed = others.prefix(max(0, limit - flags.count))
+        for start in stride(from: 0, to: analyzed.count, by: Self.flagsMax) {
+            let cause = flags.first.map { Phrase.flag($0) } ?? Phrase.segment(lists[0])
+            self.add(
+                analyze(Array(analyzed[start...].prefix(Self.flagsMax))),
+                through: flags.count + lists.count > 1 ? nil : cause
+            )
         }
         self.addTargeting(openedBy: self.impacts, in: after)
-        let affected = Set(self.impacts.map(\.flag))
-        for key in flags.prefix(limit) where !affected.contains(key) {
+        for key in unaffected {
             var reasons = after.flag(key)?.obstacles(since: before.flag(key), in: after) ?? []
             let switched: [Phrase] = [
                 .mustBeActivated, .mustBeActivatedDespiteDate, .mustBeEnabled, .mustBeRolledOut,
@@ -105,12 +106,17 @@ package struct ChangeImpact: Hashable, Sendable {
             let kind: Note.Kind = reasons.isEmpty ? .unchanged : .pending
             self.allNotes.append(Note(kind: kind, flag: key.rawValue, text: text))
         }
-        if flags.isEmpty, !self.affectsUsers, let key = lists.first, after.segment(key) != nil {
-            let text: Phrase = all.isEmpty ? .unusedSegment(key) : .sameValuesOfSegment(key)
+        if flags.isEmpty, !self.affectsUsers, let key = lists.min(), after.segment(key) != nil {
+            let text: Phrase = count == 0 ? .unusedSegment(key) : .sameValuesOfSegment(key)
             self.allNotes.append(
-                Note(kind: all.isEmpty ? .pending : .unchanged, flag: "", text: text)
+                Note(kind: count == 0 ? .pending : .unchanged, flag: "", text: text)
             )
         }
+    }
+
+    private mutating func add(_ impacts: [FlagImpact], through cause: Phrase?) {
+        self.impacts += impacts
+        for impact in impacts { self.allNotes += impact.notes(through: cause) }
     }
 
     /// Adds the impact in another environment; its sentences name that, if it is given.

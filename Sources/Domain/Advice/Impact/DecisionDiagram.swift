@@ -34,18 +34,10 @@ struct DecisionDiagram {
     /// Variables along one path, which bounds the recursion.
     private static let depthMax = 200
 
-    /// The first branches are searched one by one: most diagrams have no more, and hashing costs more than that.
-    private static let searchedMax = 16
-
-    private var branches: [Branch] = []
-    /// Of the branches after those that are searched.
-    private var positions: [Branch: Int] = [:]
+    private var branches = IndexedSet<Branch>()
     private var steps: Int
 
-    init(steps: Int) {
-        self.steps = steps
-        self.branches.reserveCapacity(Self.searchedMax)
-    }
+    init(steps: Int) { self.steps = steps }
 
     var isExhausted: Bool { self.steps < 0 }
 
@@ -67,12 +59,7 @@ struct DecisionDiagram {
         }
         guard count > 1 else { return edges[0].node }
         edges.removeLast(edges.count - count)
-        let branch = Branch(variable: variable, edges: edges)
-        let searched = self.branches.prefix(Self.searchedMax).firstIndex(of: branch)
-        if let position = searched ?? self.positions[branch] { return .branch(position) }
-        if self.branches.count >= Self.searchedMax { self.positions[branch] = self.branches.count }
-        self.branches.append(branch)
-        return .branch(self.branches.count - 1)
+        return .branch(self.branches.insert(Branch(variable: variable, edges: edges)))
     }
 
     /// `result` where `condition` holds, and 0 elsewhere; for two conditions, their conjunction.
@@ -115,9 +102,9 @@ struct DecisionDiagram {
 
     /// The results that a function can have, sorted.
     func results(of node: Node) -> [Int] {
-        var results: Set<Int> = []
+        var results = IndexedSet<Int>()
         self.fold(node, leaf: { _ = results.insert($0) }, branch: { _, _ in })
-        return results.sorted()
+        return results.elements.sorted()
     }
 
     /// Summarizes a function from its leaves upward, and visits each node once.
@@ -132,10 +119,10 @@ struct DecisionDiagram {
             case .leaf(let result): return leaf(result)
             case .branch(let position):
                 if let summary = known[position] { return summary }
-                let edges = self.branches[position].edges.map {
+                let edges = self.branches.elements[position].edges.map {
                     (end: $0.end, summary: visit($0.node))
                 }
-                let summary = branch(self.branches[position].variable, edges)
+                let summary = branch(self.branches.elements[position].variable, edges)
                 if node != root { known[position] = summary }
                 return summary
             }
@@ -153,20 +140,24 @@ struct DecisionDiagram {
         func visit(_ pair: Pair, depth: Int) -> Node {
             if let node = result(pair.left, pair.right) ?? known[pair] { return node }
             let variable = min(self.variable(of: pair.left), self.variable(of: pair.right))
-            var lefts = self.edges(of: pair.left, on: variable)[...]
-            var rights = self.edges(of: pair.right, on: variable)[...]
+            let lefts = self.edges(of: pair.left, on: variable)
+            let rights = self.edges(of: pair.right, on: variable)
+            let count = (lefts?.count ?? 1) + (rights?.count ?? 1)
             if depth == Self.depthMax { self.steps = -1 }
-            guard self.spend(lefts.count + rights.count) else { return .no }
+            guard self.spend(count) else { return .no }
             var edges: [Edge] = []
-            edges.reserveCapacity(lefts.count + rights.count)
-            while let left = lefts.first, let right = rights.first {
-                let end = min(left.end, right.end)
+            edges.reserveCapacity(count)
+            var (leftIndex, rightIndex, end) = (0, 0, 0)
+            while end < .max {
+                let left = lefts?[leftIndex] ?? Edge(end: .max, node: pair.left)
+                let right = rights?[rightIndex] ?? Edge(end: .max, node: pair.right)
+                end = min(left.end, right.end)
                 let node = visit(Pair(left: left.node, right: right.node), depth: depth + 1)
                 edges.append(Edge(end: end, node: node))
-                if left.end == end { lefts.removeFirst() }
-                if right.end == end { rights.removeFirst() }
+                if left.end == end { leftIndex += 1 }
+                if right.end == end { rightIndex += 1 }
             }
-            let node = self.branch(on: variable, edges)
+            let node = self.branch(on: variable, consume edges)
             if depth > 0 { known[pair] = node }
             return node
         }
@@ -174,12 +165,18 @@ struct DecisionDiagram {
     }
 
     private func variable(of node: Node) -> Int {
-        if case .branch(let position) = node { self.branches[position].variable } else { .max }
+        if case .branch(let position) = node {
+            self.branches.elements[position].variable
+        } else {
+            .max
+        }
     }
 
-    private func edges(of node: Node, on variable: Int) -> [Edge] {
-        guard case .branch(let position) = node, self.branches[position].variable == variable
-        else { return [Edge(end: .max, node: node)] }
-        return self.branches[position].edges
+    /// `nil` if the node does not branch on the variable.
+    private func edges(of node: Node, on variable: Int) -> [Edge]? {
+        guard case .branch(let position) = node,
+            self.branches.elements[position].variable == variable
+        else { return nil }
+        return self.branches.elements[position].edges
     }
 }

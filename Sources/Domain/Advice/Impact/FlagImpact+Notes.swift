@@ -29,7 +29,7 @@ extension FlagImpact {
     private var lossText: Phrase? {
         guard self.loss != .nobody else { return nil }
         let loss = self.loss.users.map { Phrase.usersLose($0, self.flag) }
-        let text = self.naming(.loss, .andGetValue, in: loss ?? .usersMayLose(self.flag))
+        let text = self.naming(self.values.loss, .andGetValue, in: loss ?? .usersMayLose(self.flag))
         switch self.reach?.kept {
         case .nobody where self.loss != .percentage(.all): return .nobodyKeeps(text)
         case .percentage(let part): return .shareKeeps(text, part)
@@ -41,11 +41,11 @@ extension FlagImpact {
     private var gainText: Phrase? {
         guard self.gain != .nobody else { return nil }
         guard self.gain != .possibly else {
-            return self.naming(.gain, .withValue, in: .usersMayGain(self.flag))
+            return self.naming(self.values.gain, .withValue, in: .usersMayGain(self.flag))
         }
         let result = self.reach?.after ?? (self.gain == .percentage(.all) ? self.gain : .some)
         let text = self.naming(
-            .gain,
+            self.values.gain,
             .withValue,
             in: .usersGain(result.users ?? .someUsers, self.flag)
         )
@@ -69,22 +69,24 @@ extension FlagImpact {
 
     private var changeText: Phrase? {
         guard self.change != .nobody else { return nil }
-        if self.values[.change]?.isEmpty == true, let users = self.change.users {
+        if self.values.change?.isEmpty == true, let users = self.change.users {
             return .usersGetCodeDefault(users, self.flag)
         }
         let text = self.change.users.map { Phrase.usersGetOtherValue($0, self.flag) }
-        return self.naming(.change, .namelyValue, in: text ?? .usersMayGetOtherValue(self.flag))
+        return self.naming(
+            self.values.change,
+            .namelyValue,
+            in: text ?? .usersMayGetOtherValue(self.flag)
+        )
     }
 
-    private func naming(_ group: ServedChange, _ entry: Phrase, in text: Phrase) -> Phrase {
-        guard let values = self.values[group], !values.isEmpty else { return text }
-        let texts =
-            values.prefix(Self.valuesMax).map(\.excerpt)
-            + (values.count > Self.valuesMax ? ["…"] : [])
-        return entry(
-            text,
-            texts.dropFirst().reduce(Phrase.verbatim(texts[0])) { .eitherOf($0, $1) }
-        )
+    private func naming(_ values: [Value]?, _ entry: Phrase, in text: Phrase) -> Phrase {
+        guard let values, let first = values.first else { return text }
+        let list = values.prefix(Self.valuesMax).dropFirst().reduce(Phrase.verbatim(first.excerpt))
+        {
+            .eitherOf($0, $1.excerpt)
+        }
+        return entry(text, values.count > Self.valuesMax ? Phrase.eitherOf(list, "…") : list)
     }
 }
 

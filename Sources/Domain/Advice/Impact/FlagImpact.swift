@@ -17,11 +17,17 @@ package struct FlagImpact: Hashable, Sendable {
     /// The users who have the feature before and after the change; `nil` if that would mislead.
     var reach: Reach?
     /// The values that each group gets, unless these are the usual `true` and `false`.
-    var values: [ServedChange: [Value]] = [:]
+    var values = Values()
     /// Whether the overrides, targets and rules of an existing flag decided for nobody before, and do now.
     var opensTargeting = false
     /// The rollout of a flag that is on, before and after; empty if it stays.
     var rollouts: [RolloutPercentage] = []
+
+    struct Values: Hashable, Sendable {
+        var loss: [Value]?
+        var gain: [Value]?
+        var change: [Value]?
+    }
 
     struct Reach: Hashable, Sendable {
         let before: UserShare
@@ -30,7 +36,7 @@ package struct FlagImpact: Hashable, Sendable {
         let kept: UserShare
     }
 
-    private var shares: [UserShare] { [self.loss, self.gain, self.change] }
+    private var shares: (UserShare, UserShare, UserShare) { (self.loss, self.gain, self.change) }
 }
 
 extension FlagImpact {
@@ -50,8 +56,6 @@ extension FlagImpact {
         var before = before
         var after = after
         var impacts: [FlagImpact] = []
-        // The positions of the impacts of the previous period.
-        var open: [FlagKey: Int] = [:]
         for period in 0..<Self.periodsMax {
             let (found, next) = space.settled { () -> ([FlagImpact], Timestamp?) in
                 let old = FlagOutcomes(of: before, in: space, comparedWith: after)
@@ -65,14 +69,13 @@ extension FlagImpact {
                 return keys.compactMap { FlagImpact(guessing: $0, from: before, to: after) }
             }
             for var impact in found {
-                if let position = open[impact.flag] {
+                let open = impacts.lastIndex { $0.until == nil && $0.flag == impact.flag }
+                if let position = open {
                     guard impacts[position].shares != impact.shares else { continue }
                     impacts[position].until = after.now
-                    open[impact.flag] = nil
                 }
-                guard impact.shares.contains(where: { $0 != .nobody }) else { continue }
+                guard impact.shares != (.nobody, .nobody, .nobody) else { continue }
                 if period > 0 { impact.from = after.now }
-                open[impact.flag] = impacts.count
                 impacts.append(impact)
             }
             // Different times compare the two sides of a date that has come.
@@ -94,7 +97,7 @@ extension FlagImpact {
             let off = variations.first(where: { $0.name == flag.offVariation })?.value,
             new != old, new != off, old != flag.offValue, new.kind != .bool
         else { return nil }
-        self.init(flag: flag.key, change: .percentage(.all), values: [.change: [new]])
+        self.init(flag: flag.key, change: .percentage(.all), values: Values(change: [new]))
     }
 
     private static func value(_ outcome: Int, _ flag: Flag?) -> Value? {
@@ -139,23 +142,33 @@ extension FlagImpact {
             ).rawValue
         }
         let isPlain = after.flag?.offValue == false
-        var values: [ServedChange: [Value]] = [:]
-        func served(to users: DecisionDiagram.Node) -> [Value] {
-            let outcomes = space.diagram.when(users, new)
-            return space.diagram.results(of: outcomes)
-                .compactMap { Self.value($0, after.flag) }
-                .reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
-        }
-        func share(_ difference: ServedChange) -> UserShare {
+        // A group's size, and its outcomes if a sentence names their values.
+        func group(_ difference: ServedChange) -> (UserShare, DecisionDiagram.Node?) {
             let users = space.diagram.test(differences) { $0 == difference.rawValue }
-            guard users != .no else { return .nobody }
-            if !isPlain || difference == .change { values[difference] = served(to: users) }
-            return space.share(of: users)
+            guard users != .no else { return (.nobody, nil) }
+            let isNamed = !isPlain || difference == .change
+            return (space.share(of: users), isNamed ? space.diagram.when(users, new) : nil)
         }
-        self.loss = share(.loss)
-        self.gain = share(.gain)
-        self.change = share(.change)
-        self.values = values
+        func values(of outcomes: DecisionDiagram.Node) -> [Value] {
+            space.diagram.results(of: outcomes).reduce(into: []) {
+                if let value = Self.value($1, after.flag), !$0.contains(value) { $0.append(value) }
+            }
+        }
+        var named:
+            (
+                loss: DecisionDiagram.Node?, gain: DecisionDiagram.Node?,
+                change: DecisionDiagram.Node?
+            )
+        (self.loss, named.loss) = group(.loss)
+        (self.gain, named.gain) = group(.gain)
+        (self.change, named.change) = group(.change)
+        defer {
+            self.values = Values(
+                loss: named.loss.map(values),
+                gain: named.gain.map(values),
+                change: named.change.map(values)
+            )
+        }
         if before.flag == nil {
             self.reach = Reach(before: .nobody, after: self.gain, kept: .nobody)
         }
@@ -169,7 +182,7 @@ extension FlagImpact {
         let had = space.diagram.test(old) { first.givesFeature(Self.value($0, first)) }
         let has = space.diagram.test(new) { last.givesFeature(Self.value($0, last)) }
         // The sentence about a gain is about all who then have the feature.
-        if values[.gain] != nil { self.values[.gain] = served(to: has) }
+        if named.gain != nil { named.gain = space.diagram.when(has, new) }
         self.reach = Reach(
             before: space.share(of: had),
             after: space.share(of: has),

@@ -146,7 +146,7 @@ final class FlagOutcomes {
     }
 
     private func users(outside audience: Audience) -> Node {
-        guard audience != Audience() else { return .no }
+        guard !audience.isEverybody else { return .no }
         let lists = Audience.fields.map { ($0.attribute, audience[keyPath: $0.list]) }
         let admitted = lists.filter { !$1.isEmpty }.map {
             self.space.users($0, in: $1, isEdited: true)

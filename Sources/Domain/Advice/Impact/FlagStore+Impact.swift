@@ -4,7 +4,8 @@ package import Flags
 
 /// The objects of one environment that a change wrote.
 private struct Edits {
-    var flags: Set<FlagKey> = []
+    let environment: EnvironmentID
+    var flags = IndexedSet<FlagKey>()
     var segments: Set<String> = []
     var releases: [Release] = []
     /// The flags of the releases that go on at once.
@@ -24,39 +25,47 @@ extension FlagStore {
         at now: Timestamp,
         limit: Int = ChangeImpact.flagsMax
     ) -> ChangeImpact {
-        var edits: [EnvironmentID: Edits] = [:]
-        if case .updateFlag(let place, let key, _) = command { edits[place] = Edits(flags: [key]) }
+        var places = IndexedSet<EnvironmentID>()
+        var edits: [Edits] = []
+        func edit(_ place: EnvironmentID, _ change: (inout Edits) -> Void) {
+            let index = places.insert(place)
+            if index == edits.count { edits.append(Edits(environment: place)) }
+            change(&edits[index])
+        }
+        if case .updateFlag(let place, let key, _) = command {
+            edit(place) { $0.flags.insert(key) }
+        }
         var settled = self
         for case .flag(let row) in settled.takeDueSteps(after: effects, since: before)
         where row.after.definition != row.before?.definition {
-            edits[row.environment, default: Edits()].advanced.insert(row.after.key)
+            edit(row.environment) {
+                $0.flags.insert(row.after.key)
+                $0.advanced.insert(row.after.key)
+            }
         }
         var seen: Set<Revision> = []
         for effect in effects {
             switch effect {
             case .flag(let row):
-                edits[row.environment, default: Edits()].flags.insert(row.after.key)
+                edit(row.environment) { $0.flags.insert(row.after.key) }
             case .segment(let place, let segment):
-                edits[place, default: Edits()].segments.insert(segment.key)
+                edit(place) { $0.segments.insert(segment.key) }
             case .release(let written) where seen.insert(written.id).inserted:
                 guard
                     let release = settled.release(written.id, of: written.environment.organization),
                     settled.canGoOn(release, since: before)
                 else { continue }
-                edits[release.environment, default: Edits()].releases.append(release)
+                edit(release.environment) { $0.releases.append(release) }
             default: continue
             }
         }
+        edits.sort { $0.environment < $1.environment }
         var impact = ChangeImpact()
-        for (environment, edit) in edits.sorted(by: { $0.key < $1.key }) {
-            let own = settled.impact(
-                of: edit,
-                in: environment,
-                from: before.source(of: environment, at: now),
-                through: self.source(of: environment, at: now),
-                limit: limit
-            )
-            impact.add(own, in: edits.count > 1 ? environment : nil)
+        for edit in edits {
+            let old = before.source(of: edit.environment, at: now)
+            let own = settled.impact(of: edit, from: old, through: self, limit: limit)
+            guard edits.count > 1 else { return own }
+            impact.add(own, in: edit.environment)
         }
         return impact
     }
@@ -105,17 +114,21 @@ extension FlagStore {
 
     private func impact(
         of edit: Edits,
-        in environment: EnvironmentID,
         from old: FlagSource,
-        through written: FlagSource,
+        through written: FlagStore,
         limit: Int
     ) -> ChangeImpact {
+        let environment = edit.environment
         let new = self.source(of: environment, at: old.now)
         // Only the first flags are analyzed: those that users already have can lose something.
-        let flags = edit.flags.union(edit.advanced).sorted()
-        let isServed = { (key: FlagKey) in old.flag(key)?.isServing == true }
+        var flags = edit.flags.elements
+        if flags.count > 1 {
+            let isServed = { (key: FlagKey) in old.flag(key)?.isServing == true }
+            flags.sort()
+            flags = flags.filter(isServed) + flags.filter { !isServed($0) }
+        }
         var impact = self.impact(
-            flags: flags.filter(isServed) + flags.filter { !isServed($0) },
+            flags: flags,
             segments: edit.segments.sorted(),
             in: environment,
             from: old,
@@ -128,7 +141,7 @@ extension FlagStore {
             _ = impact.addPassingLosses(
                 of: edit.advanced.sorted().filter { !losing.contains($0) },
                 from: old,
-                to: written
+                to: written.source(of: environment, at: old.now)
             )
         }
         for release in edit.releases.prefix(limit) {

@@ -59,9 +59,9 @@ final class UserSpace {
     /// The comparison of targets and segments, which also matches numbers by their digits.
     private static let isUnit = ClauseOperator("")
 
-    var diagram: DecisionDiagram
-    private var variables: [Variable] = []
-    private var numbers: [Variable: Int] = [:]
+    /// The closures that its operations call must not use it.
+    @safe @exclusivity(unchecked) var diagram: DecisionDiagram
+    private var variables = IndexedSet<Variable>()
     /// For each attribute and comparison, the class of each value: no list tells its members apart.
     private var classes: [[String]: [Value: Int]] = [:]
     /// By class; class 0 has the values that no list contains.
@@ -158,7 +158,7 @@ final class UserSpace {
     private func isInhabited(_ users: Node) -> Bool {
         var units: Set<String> = []
         var tests: [String: Int] = [:]
-        for variable in self.variables {
+        for variable in self.variables.elements {
             if case .bucket = variable {
                 units.insert(variable.attribute)
             } else {
@@ -170,7 +170,7 @@ final class UserSpace {
         } branch: { number, edges in
             let some = edges.map(\.summary.inSomeBucket)
             let every = edges.map(\.summary.inEveryBucket)
-            switch self.variables[number % Self.firstBucket] {
+            switch self.variables.elements[number % Self.firstBucket] {
             case .bucket: return (some.contains(true), !every.contains(false))
             case .clause(let opaque) where tests[opaque.clause.attribute] != 1:
                 return (!some.contains(false), !every.contains(false))
@@ -253,12 +253,8 @@ final class UserSpace {
     }
 
     private func number(_ variable: Variable) -> Int {
-        if let number = self.numbers[variable] { return number }
-        var number = self.variables.count
-        if case .bucket = variable { number += Self.firstBucket }
-        self.numbers[variable] = number
-        self.variables.append(variable)
-        return number
+        let index = self.variables.insert(variable)
+        return if case .bucket = variable { index + Self.firstBucket } else { index }
     }
 
     /// Whether a value is a number so long that it also matches strings.

@@ -93,7 +93,7 @@ extension FlagStore {
         of organization: String,
         after effects: [Effect]
     ) -> [Effect] {
-        guard self.tenants[organization]?.proposals.hasUnended == true,
+        guard self.tenants.read(organization, { $0.proposals.hasUnended }) == true,
             let proposals = self.tenants[organization]?.proposals
         else { return [] }
         var rows: [Revision: [HistoryRow]] = [:]

@@ -4,17 +4,25 @@ package import Flags
 /// The state that a schedule starts from: a flag that is activated on Monday can be paused on Tuesday.
 package struct Outlook: Sendable {
     /// A copy of the state after the earlier schedules, as if they were approved.
-    package private(set) var store: FlagStore
+    package private(set) var shared: SharedStore
     /// Those schedules in the order in which they run, each with the first object that it contributes.
     package private(set) var sets: [(set: ChangeSet, object: ChangedObject)] = []
     /// A warning for each one that is left out because it would fail: it can become possible again.
     package private(set) var warnings: [Phrase] = []
-    private let present: FlagStore
+    private let origin: SharedStore
     /// The parts that have run; each needs a revision of its own, which is also the ID of a release.
     private var count: UInt64 = 0
 
     /// The present state.
-    package init(_ present: FlagStore) { (self.present, self.store) = (present, present) }
+    package init(_ present: SharedStore) { (self.origin, self.shared) = (present, present) }
+
+    /// The present state, which is copied once.
+    package init(_ present: FlagStore) { self.init(SharedStore(present)) }
+
+    /// The state in `shared`.
+    package var store: FlagStore { self.shared.store }
+
+    private var present: FlagStore { self.origin.store }
 
     /// Runs the parts of waiting sets that others depend on.
     ///
@@ -70,7 +78,7 @@ package struct Outlook: Sendable {
             }
             all += effects
         }
-        self.store = run.store
+        self.shared = SharedStore(run.store)
         self.count += UInt64(parts.count)
         return all
     }

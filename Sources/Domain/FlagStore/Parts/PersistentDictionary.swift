@@ -49,6 +49,12 @@ package struct PersistentDictionary<Key: Hashable & Sendable, Value: Sendable>: 
         }
     }
 
+    /// Reads a value in place; the subscript copies all of it to pass it to a function.
+    @inline(__always) func read<Part>(_ key: Key, _ part: (borrowing Value) -> Part) -> Part? {
+        guard let box = self.tree.box(for: key) else { return nil }
+        return unsafe Self.typed(box).withUnsafeMutablePointerToElements { unsafe part($0.pointee) }
+    }
+
     @discardableResult
     package mutating func removeValue(forKey key: Key) -> Value? {
         defer { self[key] = nil }

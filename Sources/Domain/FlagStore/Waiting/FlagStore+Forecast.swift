@@ -6,7 +6,7 @@ extension FlagStore {
     /// Whether an organization has a proposal, a schedule or an unfinished release.
     package func hasWaitingChanges(in organization: String) -> Bool {
         self.changeSets.claims[organization] != nil
-            || self.tenants[organization].map { $0.proposals.hasUnended || $0.releases.hasUnended }
+            || self.tenants.read(organization) { $0.proposals.hasUnended || $0.releases.hasUnended }
                 == true
     }
 

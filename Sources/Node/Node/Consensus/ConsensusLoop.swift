@@ -135,7 +135,7 @@ package final class ConsensusLoop {
     init(eventLoop: any EventLoop, replica: Replica, time: NodeTime, logger: Logger) {
         self.eventLoop = eventLoop
         self.replica = replica
-        self.format = replica.store.format
+        self.format = replica.store.cluster.format
         self.time = time
         self.logger = logger
     }
@@ -258,7 +258,7 @@ extension ConsensusLoop {
 extension ConsensusLoop {
     /// Tells the operator when the level has risen.
     func followFormat() {
-        let format = self.replica.store.format
+        let format = self.replica.store.cluster.format
         guard format != self.format else { return }
         self.logger.notice(
             "format level raised",

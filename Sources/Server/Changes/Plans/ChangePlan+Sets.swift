@@ -35,7 +35,7 @@ extension ChangePlan {
             of: organization,
             in: context
         )
-        self.init(of: organization, from: outlook ?? Outlook(context.store))
+        self.init(of: organization, from: outlook ?? Outlook(context.shared))
         self.isAtomic = true
         self.source = draft.source
         self.undoes = draft.undoes

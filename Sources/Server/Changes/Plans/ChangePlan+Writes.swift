@@ -11,7 +11,7 @@ extension ChangePlan {
     ///
     /// The writes must be completed.
     package init(writes: [WriteRequest], in context: PlanningContext) throws(Status) {
-        self.init(of: writes.first?.command.organization ?? "", from: Outlook(context.store))
+        self.init(of: writes.first?.command.organization ?? "", from: Outlook(context.shared))
         var store = context.store
         for var write in writes {
             let rights = self.inspect(write, on: store, isOneOfMany: false, in: context)

@@ -24,8 +24,7 @@ package struct ChangePlan: Sendable {
     package internal(set) var at: Timestamp?
     /// The state that the plan starts from; for a schedule, that after the earlier ones that it depends on.
     package let outlook: Outlook
-    /// The state after all changes.
-    package private(set) var after: FlagStore
+    private var result: SharedStore
     /// The writes to commit; a single write that needs approvals is a proposal.
     package private(set) var writes: [WriteRequest] = []
     package private(set) var objects = ChangedObjects()
@@ -55,11 +54,15 @@ package struct ChangePlan: Sendable {
     init(of organization: String, from outlook: Outlook) {
         self.organization = organization
         self.outlook = outlook
-        self.after = outlook.store
+        self.result = outlook.shared
         self.added = Growth(of: organization)
     }
 
-    package var before: FlagStore { self.outlook.store }
+    /// The state before the changes.
+    package var before: FlagStore { _read { yield self.outlook.shared.store } }
+
+    /// The state after all changes.
+    package var after: FlagStore { _read { yield self.result.store } }
 
     /// All warnings, as answers list them.
     package var warnings: [Phrase] {
@@ -139,7 +142,9 @@ extension ChangePlan {
     {
         var rights = rights
         for case .flag(let row) in effects {
-            if self.before.changesServedValues(row) {
+            if rights.contains(where: { $0.action == .prepare }),
+                self.before.changesServedValues(row)
+            {
                 rights = rights.map {
                     $0.action == .prepare ? AccessQuestion(.release, row.environment) : $0
                 }
@@ -173,7 +178,7 @@ extension ChangePlan {
         flagsMax: Int = ChangeImpact.flagsMax,
         in context: PlanningContext
     ) {
-        self.after = after
+        self.result = SharedStore(after)
         self.impact = after.impact(
             of: self.effects,
             causedBy: !self.isAtomic && asked.count == 1 ? asked[0].command : nil,

@@ -16,7 +16,7 @@ package struct ChangedObjects: Sendable {
     }
 
     package private(set) var items: [Item] = []
-    private var positions: [[String]: Int] = [:]
+    private var names = IndexedSet<[String]>()
 
     package init() {}
 
@@ -24,12 +24,12 @@ package struct ChangedObjects: Sendable {
     package mutating func add(_ effects: [Effect], ofPart part: Int) {
         for effect in effects {
             guard let (kind, environment, subject) = Self.name(of: effect) else { continue }
-            if let position = self.positions[[kind, environment, subject]] {
+            let position = self.names.insert([kind, environment, subject])
+            if position < self.items.count {
                 self.items[position].last = effect
                 self.items[position].part = part
                 continue
             }
-            self.positions[[kind, environment, subject]] = self.items.count
             self.items.append(
                 Item(
                     kind: kind,
@@ -45,7 +45,7 @@ package struct ChangedObjects: Sendable {
 
     /// Whether effects change one of the objects again.
     func containsAny(of effects: [Effect]) -> Bool {
-        effects.compactMap(Self.name).contains { self.positions[[$0, $1, $2]] != nil }
+        effects.compactMap(Self.name).contains { self.names.contains([$0, $1, $2]) }
     }
 
     private static func name(

@@ -9,7 +9,7 @@ package import TimeZones
 
 /// The inputs of a plan, which any thread can use.
 package struct PlanningContext: Sendable {
-    private var shared: SharedStore
+    private(set) var shared: SharedStore
     package let caller: Caller
     /// The cluster's time.
     package let now: Timestamp
