@@ -29,6 +29,12 @@ import Testing
         #expect(count > 1_000)
     }
 
+    @Test func optionsThatOnlyShareAnInitialNeedNoDeclaration() {
+        #expect(!RepeatedOptions.mayRepeat(["--ca", "a", "--certificate=b", "--cluster", "c"]))
+        #expect(RepeatedOptions.mayRepeat(["--ca=a", "--ca=b"]))
+        #expect(RepeatedOptions.mayRepeat(["--output=json", "-o", "table"]))
+    }
+
     @Test func onlyATerminalRefuses() throws {
         func check(_ line: String, isInteractive: Bool) throws -> [String] {
             let arguments = line.split(separator: " ").map(String.init)

@@ -42,12 +42,19 @@ enum RepeatedOptions {
 
     /// A quick test that spares most commands the export of their declaration.
     ///
-    /// All spellings of an option begin with the same letter.
+    /// An option with one value has one long spelling, and at most its initial as a short one.
     static func mayRepeat(_ arguments: [String]) -> Bool {
-        let initials = arguments.filter { $0.hasPrefix("-") }.map { option in
-            option.trimmingPrefix("--no-").first { $0 != "-" }
+        var names: [Substring] = []
+        for option in arguments where option.hasPrefix("-") {
+            let name = option.dropFirst(option.hasPrefix("--no-") ? 5 : 0)
+                .drop { $0 == "-" }.prefix { $0 != "=" }
+            if names.contains(where: { $0 == name || $0 == name.prefix(1) || $0.prefix(1) == name })
+            {
+                return true
+            }
+            names.append(name)
         }
-        return Set(initials).count < initials.count
+        return false
     }
 
     /// The long names of the options with different values, in the order of the command's help.
