@@ -88,8 +88,11 @@ struct SecureStream: ~Copyable {
     /// Its identity was taken during the handshake, and neither resumption nor another
     /// verification will ask for the rest: key, extensions and names are 3.3 KB of 5.6.
     /// The connection is the only owner of this object, so nobody else sees it change.
+    /// A client has few connections, and saves the time instead.
     func forgetPeerCertificate() {
-        guard let certificate = SSL_get0_peer_certificate(self.ssl) else { return }
+        guard self.context.configuration.role == .server,
+            let certificate = SSL_get0_peer_certificate(self.ssl)
+        else { return }
         OpenSSLFailure.clear()
         _ = X509_set_pubkey(certificate, self.context.placeholderKey.raw)
         while X509_get_ext_count(certificate) > 0 {

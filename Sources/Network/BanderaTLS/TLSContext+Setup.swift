@@ -49,12 +49,12 @@ extension TLSContext {
     private static let olderCiphers = "ECDHE+AESGCM:ECDHE+CHACHA20"
     private static let publicSignatures = signatures + ":rsa_pss_rsae_sha384:rsa_pkcs1_sha256"
 
-    /// Trusts the certificates of `authority` and no others.
+    /// Trusts the certificates of the configured authority and no others.
     ///
     /// An intermediate is trusted without its issuer: an organization's root may have issued
     /// certificates for other purposes, too.
-    func trust(_ authority: TLSConfiguration.PEM) throws(TLSError) {
-        let certificates = try PEMReader.certificates(authority, what: "authority")
+    func trust(_ certificates: borrowing CertificateChain) throws(TLSError) {
+        let authority = self.configuration.authority
         let store = SSL_CTX_get_cert_store(self.handle)
         _ = X509_STORE_set_flags(store, UInt(X509_V_FLAG_PARTIAL_CHAIN))
         var count = 0

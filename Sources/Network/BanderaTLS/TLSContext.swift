@@ -16,7 +16,7 @@ package final class TLSContext: @unchecked Sendable {
     package let authorities: TrustedAuthorities
 
     let handle: OpaquePointer
-    /// Stands in for the keys of peers that have been verified, see `forgetPeerCertificate`.
+    /// Stands in for the keys of the clients that a server has verified, see `forgetPeerCertificate`.
     let placeholderKey: PrivateKey
     /// The protocol name as it is sent: its length in one byte, then its bytes.
     let alpn: UnsafeMutableBufferPointer<UInt8>
@@ -64,10 +64,11 @@ package final class TLSContext: @unchecked Sendable {
                     + "certificates issue'"
             )
         }
-        let authorities = try TrustedAuthorities.read(configuration.authority)
+        let trusted = try PEMReader.certificates(configuration.authority, what: "authority")
+        let authorities = try TrustedAuthorities(trusted)
+        let isServer = configuration.role == .server
         let placeholderKey = try PrivateKey.makeEd25519()
         OpenSSLFailure.clear()
-        let isServer = configuration.role == .server
         guard let handle = SSL_CTX_new(isServer ? TLS_server_method() : TLS_client_method()) else {
             throw TLSError(
                 .allocation,
@@ -85,7 +86,7 @@ package final class TLSContext: @unchecked Sendable {
         )
         try context.restrictProtocol()
         if !configuration.isPublic || configuration.acceptsMembers {
-            try context.trust(configuration.authority)
+            try context.trust(trusted)
         }
         if let own { try context.use(own) }
         context.verifyPeers()

@@ -9,14 +9,17 @@ package struct TrustedAuthorities: Hashable, Sendable {
     package static func read(
         _ authority: TLSConfiguration.PEM
     ) throws(TLSError) -> TrustedAuthorities {
-        let certificates = try PEMReader.certificates(authority, what: "authority")
+        try TrustedAuthorities(PEMReader.certificates(authority, what: "authority"))
+    }
+
+    init(_ certificates: borrowing CertificateChain) throws(TLSError) {
         var last = Int64.min
         var marks: Set<UInt64> = []
         for index in 0..<certificates.count {
             last = max(last, try CertificateValidity.read(certificates[index]).notAfterSeconds)
             marks.insert(Self.mark(of: certificates[index]))
         }
-        return TrustedAuthorities(expiresAt: last, marks: marks)
+        (self.expiresAt, self.marks) = (last, marks)
     }
 
     /// Whether one of them vouched for a certificate.

@@ -48,7 +48,6 @@ private final class NameServer: Sendable {
 
     func withLookup(_ body: (HostLookup) async throws -> Void) async throws {
         let threads = NIOThreadPool(numberOfThreads: 2)
-        threads.start()
         try await body(HostLookup(threads: threads) { try self.addresses(of: $0) })
         self.answer.succeed()
         try await threads.shutdownGracefully()

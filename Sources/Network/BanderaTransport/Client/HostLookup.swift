@@ -20,11 +20,10 @@ package final class HostLookup: Sendable {
     }
 
     /// Asks the system, on threads that last as long as the process.
-    static let system: HostLookup = {
-        let threads = NIOThreadPool(numberOfThreads: 4)
-        threads.start()
-        return HostLookup(threads: threads, ask: SystemHosts.addresses)
-    }()
+    static let system = HostLookup(
+        threads: NIOThreadPool(numberOfThreads: 4),
+        ask: SystemHosts.addresses
+    )
 
     /// Longer than a dial and the wait for the next one: that one finds a late answer.
     private static let answerLifetime = TimeAmount.seconds(10)
@@ -33,7 +32,7 @@ package final class HostLookup: Sendable {
     private let ask: @Sendable (String) throws -> [SocketAddress]
     private let state = Mutex(State())
 
-    /// Has `ask` called on `threads`, which MUST run for as long as names are looked up.
+    /// Has `ask` called on `threads`, which the first name starts; they MUST NOT be shut down before the last.
     package init(
         threads: NIOThreadPool,
         ask: @escaping @Sendable (String) throws -> [SocketAddress]
@@ -59,7 +58,10 @@ package final class HostLookup: Sendable {
             return (nil, state.waiting[host]?.count == 1)
         }
         if let answer { promise.succeed(answer.addresses) }
-        if isFirst { self.threads.submit { _ in self.look(up: host) } }
+        if isFirst {
+            self.threads.start()
+            self.threads.submit { _ in self.look(up: host) }
+        }
         return promise.futureResult
     }
 
