@@ -39,6 +39,9 @@ package enum DrillFault: String, CaseIterable, Codable, Sendable {
     /// Whether it affects links, which have a node at the other end.
     package var concernsLinks: Bool { self == .cutLink || self == .delay || self == .loss }
 
+    /// Whether the node's process ends, and with it every connection.
+    var endsProcess: Bool { self == .kill || self == .restart || self == .corruptLog }
+
     /// Whether a node with this fault has no part in the cluster.
     package var removesNode: Bool {
         switch self {

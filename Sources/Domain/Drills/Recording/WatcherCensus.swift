@@ -23,6 +23,15 @@ package struct WatcherCensus: Sendable {
     /// back before the others notice the loss, so ``backAt`` does not tell that a failover is over.
     package var movedAt: UInt64? { self.unmoved.isEmpty ? self.backAt : nil }
 
+    /// The time from the first loss until all were back, or until `UInt64.max`; `nil` without a loss.
+    ///
+    /// - Parameter faults: those of the node where all began. Only one that ends its process makes
+    ///   every subscriber move.
+    package func outage(after faults: [DrillFault]) -> Range<UInt64>? {
+        let end = faults.contains(where: \.endsProcess) ? self.movedAt : self.backAt
+        return self.lostAt.map { $0..<(end ?? .max) }
+    }
+
     /// Notes that a subscriber has begun to watch.
     package mutating func began(at time: UInt64) {
         self.missing -= 1

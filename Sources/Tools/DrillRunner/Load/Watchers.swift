@@ -16,7 +16,7 @@ final class Watchers {
     private let dialer: LoadDialer
     private let eventLoop: any EventLoop
     /// The node where all begin, by its index.
-    private let first: Int
+    let first: Int
     private var waiting: [Int] = []
     private var dials = 0
     private var connections: [TransportConnection?]

@@ -39,12 +39,8 @@ struct DrillVerification {
         let (nodes, complete) = try await self.compare(writes, last, &result.findings)
         try await self.inquire(&result)
         let journeys = self.course.clients.applications.journeys
-        let watchers = try await self.course.clients.use { loop in
-            loop.watchers.flatMap { watchers in
-                watchers.census.lostAt.map { lost in (watchers.census.backAt ?? .max, lost) }
-            }
-        }
-        let back = (journeys.map(\.reconnectedAt) + [watchers?.0]).compactMap(\.self).max()
+        let watchers = try await self.outageOfWatchers(after: result.faults)
+        let back = (journeys.map(\.reconnectedAt) + [watchers?.upperBound]).compactMap(\.self).max()
         self.course.recorder.record { recording, _ in
             if let back, back != .max { recording.note(.clientsBack, at: back) }
             recording.missedPushes(missing + slow)
@@ -52,7 +48,7 @@ struct DrillVerification {
         }
         let recording = self.course.recorder.current
         var downtime = journeys.map { $0.longestDowntime(until: result.endedAt) }.max() ?? 0
-        if let (back, lost) = watchers { downtime = max(downtime, back - lost) }
+        if let watchers { downtime = max(downtime, watchers.upperBound - watchers.lowerBound) }
         result.findings.clientsBack = DrillRecording.milliseconds(downtime)
         let gap = recording.longestGap(until: result.endedAt)
         result.findings.withoutWrites = DrillRecording.milliseconds(gap)
@@ -154,6 +150,26 @@ struct DrillVerification {
         defer { client.shutdown() }
         let answer = try await client.listFlags(in: self.course.tenant.environment, atLeast: last)
         return Dictionary(answer.flags.map { ($0.key, $0.revision) }, uniquingKeysWith: max)
+    }
+
+    /// Waits for the watchers that are still on their way to another node.
+    private func outageOfWatchers(
+        after faults: [FaultSchedule.Active]
+    ) async throws -> Range<UInt64>? {
+        guard let first = try await self.course.clients.use({ $0.watchers?.first }) else {
+            return nil
+        }
+        let node = self.course.run.site.nodes[first].id
+        let suffered = faults.filter { $0.nodes.map(\.id).contains(node) }.map(\.step.fault)
+        let deadline = ContinuousClock.now + DrillRunLimits.returnTimeout
+        while true {
+            let outage = try await self.course.clients.use {
+                $0.watchers?.census.outage(after: suffered)
+            }
+            guard outage?.upperBound == .max, .now < deadline, !self.course.run.isInterrupted()
+            else { return outage }
+            try await Task.sleep(for: DrillRunLimits.watchInterval)
+        }
     }
 
     /// Lets the slow watchers take everything; says how many do not get as far as the others.
