@@ -11,6 +11,9 @@ final class VirtualRuntime: NodeRuntime, TaskExecutor {
     /// The time between two looks at a condition.
     private static let step = Duration.milliseconds(10)
 
+    /// Sets its clock to the deadline of each task, so a deadline MUST NOT be in the past.
+    ///
+    /// A wrapper cannot prevent that: embedded channels need this class, and hand it to their handlers.
     let loop = EmbeddedEventLoop()
     private let thread = pthread_self()
     /// Jobs from other threads, which must not touch the loop.
