@@ -27,8 +27,12 @@ package struct SystemRuntime: NodeRuntime {
 
     /// Ends at a multiple of the interval, so that periodic tasks share their wake-ups.
     package func pause(every interval: Duration) -> Duration {
-        interval
-            - Duration(attoseconds: (self.uptime + Self.phase).attoseconds % interval.attoseconds)
+        Self.pause(every: interval, at: self.uptime)
+    }
+
+    /// The pause that begins at `uptime`.
+    package static func pause(every interval: Duration, at uptime: Duration) -> Duration {
+        interval - Duration(attoseconds: (uptime + Self.phase).attoseconds % interval.attoseconds)
     }
 
     package func makePool(threads: Int) -> any ThreadPool { SystemThreadPool(threads: threads) }

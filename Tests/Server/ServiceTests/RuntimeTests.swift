@@ -38,6 +38,19 @@ struct RuntimeTests {
         }
     }
 
+    @Test func periodicTasksShareTheirWakeUps() {
+        func end(every seconds: Int, from start: Duration) -> Duration {
+            start + SystemRuntime.pause(every: .seconds(seconds), at: start)
+        }
+        let shared = end(every: 60, from: .seconds(1_000))
+        for seconds in [1, 5, 60] {
+            for lead in [Duration.nanoseconds(1), .milliseconds(333), .seconds(seconds)] {
+                #expect(end(every: seconds, from: shared - lead) == shared)
+            }
+            #expect(end(every: seconds, from: shared) == shared + .seconds(seconds))
+        }
+    }
+
     @Test func aTimeoutCancelsTheWork() async {
         await #expect(throws: Status(code: .deadlineExceeded)) {
             try await self.runtime.within(.milliseconds(1)) {
