@@ -332,9 +332,9 @@ let layers: KeyValuePairs<String, [Target]> = [
             "bandera-fuzz",
             """
             Accounts Advice Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire
-            Declarative Events Experiments FlagStore Flags GRPCProtocol Gateway Importing Ledger
-            Linearizability MCP Measurement Panel PeerProtocol Raft RaftStorage Replica Simulation
-            Spreadsheets
+            Declarative Events Experiments FlagStore Flags GRPCProtocol Gateway HTTP2 Importing Ledger
+            Linearizability MCP Measurement NIOCore Panel PeerProtocol Raft RaftStorage Replica
+            Simulation Spreadsheets
             """
         ),
     ],

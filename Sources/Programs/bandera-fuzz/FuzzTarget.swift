@@ -45,6 +45,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("backup") { BackupFuzz.run($0) },
         FuzzTarget("history") { HistoryFuzz.run($0) },
         FuzzTarget("web-request") { WebFuzz.run($0) },
+        FuzzTarget("http2") { HTTP2Fuzz.run($0) },
         FuzzTarget("grpc") { GRPCFuzz.run($0) },
         FuzzTarget("traces") { TraceFuzz.run($0) },
         FuzzTarget("report", bytesMax: 8 << 10) { ReportFuzz.run($0) },
