@@ -36,6 +36,14 @@ private struct Rows: JSONRowVisitor {
         }
     }
 
+    @Test(arguments: [#"{"a":1,}"#, #"{"a":1 "b":2}"#, #"{"a" 1}"#, "{,}", #"{"a":1]"#, "{},"])
+    func aBrokenRowHasTheErrorOfAnyObject(row: String) {
+        let text = #"{"rows":[\#(row)]}"#
+        let expected = #expect(throws: FlagsError.self) { try JSONReader.value(text) }
+        let found = #expect(throws: FlagsError.self) { try self.read(text) }
+        #expect(found?.message == expected?.message)
+    }
+
     @Test func aRowIsReadOrRefusedLikeAnyObject() {
         var random = SeededGenerator(seed: 1)
         let pieces = [

@@ -184,29 +184,23 @@ public struct JSONReader {
         try self.enter(depth)
         var elements: [Value] = []
         if self.skip("]") { return .array(elements) }
-        while true {
+        repeat {
             elements.append(try self.value(depth: depth))
-            self.skipSpace()
-            if self.skip("]") { return .array(elements) }
-            try self.comma(or: "]")
-            if self.source == .settings, self.skip("]") { return .array(elements) }
-        }
+        } while try self.hasMore(before: "]")
+        return .array(elements)
     }
 
     private mutating func rows(_ visitor: inout some JSONRowVisitor) throws(FlagsError) {
         try self.enter(2)
-        var isDone = self.skip("]")
-        while !isDone {
+        if self.skip("]") { return }
+        repeat {
             if self.next == UInt8(ascii: "{") {
                 try self.row(&visitor)
             } else {
                 _ = try self.value(depth: 2)
             }
             visitor.endRow()
-            self.skipSpace()
-            isDone = self.skip("]")
-            if !isDone { try self.comma(or: "]") }
-        }
+        } while try self.hasMore(before: "]")
     }
 
     private mutating func row(_ visitor: inout some JSONRowVisitor) throws(FlagsError) {
@@ -214,8 +208,8 @@ public struct JSONReader {
         if self.skip("}") { return }
         let text = self.bytes
         let bytes = text.span
-        while true {
-            guard self.next == UInt8(ascii: "\"") else { throw self.failure(.expectedMemberName) }
+        repeat {
+            try self.expectName()
             if let name = self.plainString(in: bytes) {
                 visitor.begin(member: bytes.extracting(name))
             } else {
@@ -227,10 +221,11 @@ public struct JSONReader {
             } else {
                 visitor.take(try self.value(depth: 3))
             }
-            self.skipSpace()
-            if self.skip("}") { return }
-            try self.comma(or: "}")
-        }
+        } while try self.hasMore(before: "}")
+    }
+
+    private func expectName() throws(FlagsError) {
+        guard self.next == UInt8(ascii: "\"") else { throw self.failure(.expectedMemberName) }
     }
 
     private mutating func colon() throws(FlagsError) {
@@ -246,8 +241,8 @@ public struct JSONReader {
         if depth == 1 || depth == 2 && self.source == .context {
             fields.reserveCapacity(min(self.bytes.count / 20, 32))
         }
-        while true {
-            guard self.next == UInt8(ascii: "\"") else { throw self.failure(.expectedMemberName) }
+        repeat {
+            try self.expectName()
             let name = try self.string()
             try self.colon()
             if depth == 1, let table = self.table, table.name == name,
@@ -258,11 +253,7 @@ public struct JSONReader {
             } else {
                 fields.append(Value.Field(name: name, value: try self.value(depth: depth)))
             }
-            self.skipSpace()
-            if self.skip("}") { return }
-            try self.comma(or: "}")
-            if self.source == .settings, self.skip("}") { return }
-        }
+        } while try self.hasMore(before: "}")
     }
 
     private mutating func object(depth: Int) throws(FlagsError) -> Value {
@@ -294,9 +285,14 @@ public struct JSONReader {
         self.skipSpace()
     }
 
-    private mutating func comma(or bracket: Unicode.Scalar) throws(FlagsError) {
+    /// Reads the comma or the closing bracket after an element, and returns whether another element follows.
+    @inline(__always)
+    private mutating func hasMore(before bracket: Unicode.Scalar) throws(FlagsError) -> Bool {
+        self.skipSpace()
+        if self.skip(bracket) { return false }
         guard self.skip(",") else { throw self.failure(.expectedComma(bracket)) }
         self.skipSpace()
+        return self.source != .settings || !self.skip(bracket)
     }
 
     private mutating func word(_ word: String, _ value: Value) throws(FlagsError) -> Value {
