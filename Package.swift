@@ -122,8 +122,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Events",
             """
-            BanderaChecksum BanderaClientProtocol BanderaCrypto CPostgres Experiments FlagStore Flags
-            SQLite WebClient
+            BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaWire CPostgres Experiments
+            FlagStore Flags SQLite WebClient
             """,
             safe: false
         ),

@@ -1,5 +1,6 @@
 internal import BanderaChecksum
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Experiments
 
 /// The sums of the events that each unit has in each segment; texts appear as their hashes.
@@ -86,13 +87,10 @@ struct UnitTally: Sendable {
         while bytes.count < room, let cell = self.cells.popLast() {
             var count = 0
             func put(_ number: Int64) {
-                var rest = UInt64(bitPattern: number)
-                while rest >= 0x80 {
-                    row[count] = UInt8(truncatingIfNeeded: rest) | 0x80
-                    (count, rest) = (count + 1, rest >> 7)
+                Varint.write(UInt64(bitPattern: number)) {
+                    row[count] = $0
+                    count += 1
                 }
-                row[count] = UInt8(rest)
-                count += 1
             }
             put(cell.unit)
             put(position(cell.segment))
@@ -112,20 +110,11 @@ struct UnitTally: Sendable {
             Array(text.utf8).withUnsafeBufferPointer { self.label($0) }
         }
         var cells: [Cell] = []
-        let bytes = page.tallies
-        var next = 0
-        func take() -> Int64 {
-            var (number, shift) = (Int64(0), Int64(0))
-            while next < bytes.count {
-                let byte = bytes[next]
-                number |= Int64(byte & 0x7F) &<< shift
-                (next, shift) = (next + 1, shift &+ 7)
-                if byte < 0x80 { break }
-            }
-            return number
-        }
-        while next < bytes.count {
-            let (unit, segment, variation, joined) = (take(), Int(take()), Int(take()), take())
+        var bytes = page.tallies.makeIterator()
+        func next() -> Int64? { Varint.read { bytes.next() }.map(Int64.init(bitPattern:)) }
+        func take() -> Int64 { next() ?? 0 }
+        while let unit = next() {
+            let (segment, variation, joined) = (Int(take()), Int(take()), take())
             let totals = SIMD4(take(), take(), take(), take())
             guard labels.indices.contains(segment), labels.indices.contains(variation) else {
                 continue

@@ -62,6 +62,8 @@ package enum OTLPEncoding: String, CaseIterable, WebDialect {
     }
 
     private static func varint(_ value: UInt64) -> [UInt8] {
-        value < 0x80 ? [UInt8(value)] : [UInt8(value & 0x7F) | 0x80] + self.varint(value >> 7)
+        var bytes: [UInt8] = []
+        Varint.write(value) { bytes.append($0) }
+        return bytes
     }
 }

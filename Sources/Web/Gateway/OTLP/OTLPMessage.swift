@@ -105,12 +105,7 @@ extension ArraySlice<UInt8> {
     }
 
     private mutating func popVarint() throws(Status) -> UInt64 {
-        var value: UInt64 = 0
-        for shift in stride(from: 0, to: 64, by: 7) {
-            guard let byte = self.popFirst() else { break }
-            value |= UInt64(byte & 0x7F) << shift
-            if byte < 0x80 { return value }
-        }
+        if let value = Varint.read(from: { self.popFirst() }) { return value }
         throw .badTraces("a number has no end")
     }
 
