@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import FlagStore
 package import Flags
 internal import SQLite
 
@@ -55,7 +56,8 @@ package struct EventRow: Sendable {
         bind(.role)
         bind(.region)
         insert.bind(Int64(bitPattern: self.total.count))
-        insert.bind(EventTotal(value: Double(self.total.sum) / Double(EventTotal.scale))?.sum ?? 0)
+        // The intake can replace the total of a finished row.
+        insert.bind(self.total.sum.magnitude <= MetricReader.limit ? self.total.sum : 0)
         insert.bind(size)
         bind(.metadata)
         return size

@@ -7,6 +7,24 @@ import PropertyTestKit
 import Testing
 
 struct EventFileTests {
+    @Test func aSumIsStoredExactlyUpToItsLimit() throws {
+        let node = try EventNode()
+        let (stream, limit) = (try node.keep(), MetricReader.limit)
+        let rows = [limit - 1, -limit, limit + 1, Int64.min].map { sum in
+            var row = EventRow(node.click(by: "ana"))
+            row.total.sum = sum
+            return row
+        }
+        try node.file.apply([.append(stream, rows)], node.policies, hasRoom: true, now: node.now)
+        let request = LocalEventsRequest(
+            selection: node.all(of: stream),
+            reading: .oldest,
+            limit: 10
+        )
+        let values = try node.pages(request).flatMap(\.events).map(\.value)
+        #expect(values == [999_999_999_999.999, -1e12, 0, 0])
+    }
+
     @Test(arguments: 0..<4 as Range<UInt64>)
     func pagesHaveEachEventOnceWithItsTexts(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
