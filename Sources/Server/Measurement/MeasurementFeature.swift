@@ -52,6 +52,7 @@ package final class MeasurementFeature: Feature {
         methods.add(HandoverRequest.self, readsState: false) {
             try await self.events.answer($0, in: $1)
         }
+        methods.add(CheckRemovalRequest.self)
         methods.add(EventSettingsRequest.self) { try $0.answer(in: $1, storage: self.storage) }
         methods.add(PutEventSettingsRequest.self)
         methods.add(SavedMetricsRequest.self)

@@ -190,6 +190,7 @@ def visit_cluster(call):
     addresses = {"peer_address": f"{HOST}:{PORT_BASE + 162}", "client_address": f"{HOST}:{PORT_BASE + 62}"}
     call("addNode", {"id": 2, "name": "second", "region": "MX", "zone": "a", "priority": 1} | addresses)
     call.read("status", "topology", "clusterHealth", "relays")
+    call("checkRemoval", id=2)
     call("removeNode", id=2)
     call("setRetention", call("retention")["retention"] | {"history_days": 400})
     call("finalizeUpgrade", {"dry_run": True})

@@ -39,12 +39,14 @@ LEAST = {
     "Events/PutSettings": "organization_admin",
     "Events/Erase": "organization_admin",
     "Channels/List": "organization_admin",
+    "Cluster/CheckRemoval": None,
     "Cluster/Revocations": None,
     "Events/ReadLocal": None,
     "Events/HandOver": None,
 }
-# Addresses that the method itself does not declare.
+# Addresses that the method itself does not declare, or that need a number.
 ADDRESSES = {
+    "Cluster/CheckRemoval": "GET /cluster/nodes/1/removal",
     "Flags/Write": "POST /environments/{environment}/flags/a/emergency-rollback",
     "Flags/Watch": "GET /environments/{environment}/events",
 }

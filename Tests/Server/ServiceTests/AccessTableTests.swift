@@ -341,6 +341,7 @@ struct AccessTableTests {
         case .administer: AdministerRequest(command: .transfer(to: nil)).encode()
         case .startBackup: StartBackupRequest().encode()
         case .readBackup: ReadBackupRequest(id: 1, offset: 0).encode()
+        case .checkRemoval: CheckRemovalRequest(id: 1).encode()
         case .stateHash: StateHashRequest.hold.encode()
         case .revocations: RevocationsRequest().encode()
         case .finalizeUpgrade: FinalizeUpgradeRequest().encode()

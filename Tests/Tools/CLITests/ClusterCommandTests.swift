@@ -91,7 +91,7 @@ import Testing
             (.transfer(to: nil), true),
         ]
         for (action, isNew) in expected {
-            #expect(try action.isNew(to: Self.status, doing: "try") == isNew, "\(action)")
+            #expect(try Self.status.check(action, doing: "try").isNew == isNew, "\(action)")
         }
         let refused: [ClusterAction] = [
             Self.member(4, port: 7_009), .promote(9), .remove(9), .replace(9, with: 4),
@@ -99,14 +99,21 @@ import Testing
         ]
         for action in refused {
             #expect(throws: CommandFailure.self, "\(action)") {
-                try action.isNew(to: Self.status, doing: "try")
+                try Self.status.check(action, doing: "try")
             }
         }
         var alone = Self.status
         alone.nodes.removeAll { $0.id == 2 }
         #expect(throws: CommandFailure.self) {
-            try ClusterAction.remove(1).isNew(to: alone, doing: "try")
+            try alone.check(.remove(1), doing: "try")
         }
+    }
+
+    @Test func aDryRunAtAnEarlierReleaseWarnsOfAnUnreachableNode() throws {
+        var status = Self.status
+        status.nodes[1].health = .unreachable
+        #expect(try status.check(.remove(2), doing: "try").warnings.count == 1)
+        #expect(try status.check(.remove(4), doing: "try").warnings.isEmpty)
     }
 
     @Test(arguments: [

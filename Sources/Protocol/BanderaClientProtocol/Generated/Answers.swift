@@ -287,6 +287,14 @@ extension RegionMapping: JSONAnswer {
     }
 }
 
+extension CheckRemovalResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("warnings", self.warnings)
+        json.endObject()
+    }
+}
+
 extension RevocationsResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

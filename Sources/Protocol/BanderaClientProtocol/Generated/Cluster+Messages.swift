@@ -431,8 +431,8 @@ package struct NodeEvents: Hashable, Sendable {
     package var isFileFailing: Bool
     /// Whether its last call of the engine failed.
     package var isEngineFailing: Bool
-    /// What else needs an operator in the engine: `replicas`, `deletions`, `encoding` or
-    /// `unknown_events`.
+    /// What else needs an operator in the engine: `replicas`, `deletions`, `encoding`,
+    /// `unknown_events` or `lost_events`.
     ///
     /// Empty = nothing.
     package var engineWarning: String
@@ -1049,6 +1049,102 @@ extension AdministerResponse: WireMessage {
     ) throws(WireError) -> AdministerResponse {
         try arena.unpack(bytes, with: bandera__v1__administer_response__unpack) {
             (message) throws(WireError) -> AdministerResponse in try AdministerResponse(message)
+        }
+    }
+}
+
+/// Requests a dry run of the removal of a node.
+package struct CheckRemovalRequest: Hashable, Sendable {
+    /// The ID of the node to remove.
+    package var id: UInt64
+    /// The ID of the learner that would replace it.
+    ///
+    /// 0 = none.
+    package var successor: UInt64
+
+    package init(id: UInt64, successor: UInt64 = 0) {
+        self.id = id
+        self.successor = successor
+    }
+}
+
+extension CheckRemovalRequest: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__V1__CheckRemovalRequest>?
+    ) {
+        bandera__v1__check_removal_request__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__CheckRemovalRequest, in arena: Arena) {
+        message.id = self.id
+        message.successor = self.successor
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__CheckRemovalRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(id: raw.id, successor: raw.successor)
+    }
+}
+
+extension CheckRemovalRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> CheckRemovalRequest {
+        try arena.unpack(bytes, with: bandera__v1__check_removal_request__unpack) {
+            (message) throws(WireError) -> CheckRemovalRequest in try CheckRemovalRequest(message)
+        }
+    }
+}
+
+/// The result of a dry run that found no obstacle to a removal.
+package struct CheckRemovalResponse: Hashable, Sendable {
+    /// The side effects, such as raw events that the node could not hand over.
+    package var warnings: [String]
+
+    package init(warnings: [String]) {
+        self.warnings = warnings
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.warnings.isSame(as: rhs.warnings)
+    }
+}
+
+extension CheckRemovalResponse: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__V1__CheckRemovalResponse>?
+    ) {
+        bandera__v1__check_removal_response__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__CheckRemovalResponse, in arena: Arena) {
+        message.n_warnings = self.warnings.count
+        message.warnings = arena.strings(self.warnings)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__CheckRemovalResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(warnings: try readTexts(raw.n_warnings, raw.warnings, max: 64, "warnings"))
+    }
+}
+
+extension CheckRemovalResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> CheckRemovalResponse {
+        try arena.unpack(bytes, with: bandera__v1__check_removal_response__unpack) {
+            (message) throws(WireError) -> CheckRemovalResponse in try CheckRemovalResponse(message)
         }
     }
 }

@@ -35,6 +35,7 @@ extension ClientMethod {
         case .diagnose: DiagnoseRequest.self
         case .topology: TopologyRequest.self
         case .administer: AdministerRequest.self
+        case .checkRemoval: CheckRemovalRequest.self
         case .stateHash: StateHashRequest.self
         case .revocations: RevocationsRequest.self
         case .finalizeUpgrade: FinalizeUpgradeRequest.self
@@ -201,6 +202,11 @@ package indirect enum MethodCall: Hashable, Sendable {
     ///
     /// For operators. Any node accepts the request, and it is idempotent.
     case administer(AdministerRequest)
+    /// Check the removal or replacement of a node, and change nothing.
+    ///
+    /// For operators. The leader can still reject the change, for example to protect the
+    /// quorum.
+    case checkRemoval(CheckRemovalRequest)
     /// Get a digest of the state of the node that answers, to compare nodes.
     ///
     /// For operators.
@@ -424,6 +430,7 @@ package indirect enum MethodCall: Hashable, Sendable {
         case .diagnose: self = .diagnose(try DiagnoseRequest.decode(body))
         case .topology: self = .topology(try TopologyRequest.decode(body))
         case .administer: self = .administer(try AdministerRequest.decode(body))
+        case .checkRemoval: self = .checkRemoval(try CheckRemovalRequest.decode(body))
         case .stateHash: self = .stateHash(try StateHashRequest.decode(body))
         case .revocations: self = .revocations(try RevocationsRequest.decode(body))
         case .finalizeUpgrade: self = .finalizeUpgrade(try FinalizeUpgradeRequest.decode(body))
@@ -526,6 +533,7 @@ package indirect enum MethodCall: Hashable, Sendable {
         case .diagnose(let request): request
         case .topology(let request): request
         case .administer(let request): request
+        case .checkRemoval(let request): request
         case .stateHash(let request): request
         case .revocations(let request): request
         case .finalizeUpgrade(let request): request
@@ -625,6 +633,7 @@ package indirect enum MethodCall: Hashable, Sendable {
         case .diagnose(let request): request.question(own: own)
         case .topology(let request): request.question(own: own)
         case .administer(let request): request.question(own: own)
+        case .checkRemoval(let request): request.question(own: own)
         case .stateHash(let request): request.question(own: own)
         case .revocations(let request): request.question(own: own)
         case .finalizeUpgrade(let request): request.question(own: own)
@@ -1127,6 +1136,17 @@ extension AdministerRequest: MethodRequest {
 }
 
 extension AdministerRequest: JSONRequest {}
+
+extension CheckRemovalRequest: MethodRequest {
+    package typealias Answer = CheckRemovalResponse
+    package static let method = ClientMethod.checkRemoval
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension CheckRemovalRequest: JSONRequest {}
 
 extension StateHashRequest: MethodRequest {
     package typealias Answer = StateHashResponse

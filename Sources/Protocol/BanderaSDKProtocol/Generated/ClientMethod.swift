@@ -29,6 +29,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     case diagnose = "bandera.v1.Cluster/Diagnose"
     case topology = "bandera.v1.Cluster/Topology"
     case administer = "bandera.v1.Cluster/Administer"
+    case checkRemoval = "bandera.v1.Cluster/CheckRemoval"
     case stateHash = "bandera.v1.Cluster/StateHash"
     case revocations = "bandera.v1.Cluster/Revocations"
     case finalizeUpgrade = "bandera.v1.Cluster/FinalizeUpgrade"

@@ -27,19 +27,16 @@ extension EventService {
         while true {
             let store = try await host.state()
             let report = try await host.nodes()
+            if store.losesEvents(without: node, of: report) { return .eventsLeftBehind(node) }
             // Without such a node, the leader refuses the change.
             let others = report.nodes.filter(\.isReachable).map(\.member.id.rawValue).filter {
                 $0 != node
             }
-            guard store.hasEventCustody,
-                !store.organizations(withResources: EventKind.settings).isEmpty,
+            guard store.hasEventCustody, store.keepsEvents,
                 successor.map(others.contains) ?? !others.isEmpty,
-                let view = report.nodes.first(where: { $0.member.id.rawValue == node })
+                let view = report.nodes.first(where: { $0.member.id.rawValue == node }),
+                view.isReachable
             else { return nil }
-            guard view.isReachable else {
-                return EventCustody(in: store).holdings[node]?.isHandedOver == false
-                    ? .eventsLeftBehind(node) : nil
-            }
             let response =
                 node == host.node.id
                 ? self.leave(node, store)
@@ -92,5 +89,18 @@ extension EventService {
             throw Status(code: .unavailable)
         }
         return try HandoverResponse.decode(end.body)
+    }
+}
+
+extension FlagStore {
+    fileprivate var keepsEvents: Bool {
+        !self.organizations(withResources: EventKind.settings).isEmpty
+    }
+
+    /// Whether a member may have raw events that it cannot hand over; a new file is not in the custody's list yet.
+    func losesEvents(without node: UInt64, of report: NodesReport) -> Bool {
+        self.keepsEvents
+            && report.nodes.contains { $0.member.id.rawValue == node && !$0.isReachable }
+            && EventCustody(in: self).holdings[node]?.isHandedOver != true
     }
 }

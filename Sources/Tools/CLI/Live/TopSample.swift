@@ -37,7 +37,7 @@ struct TopSample {
     }
 
     private var quorum: String {
-        let voters = self.status.voters
+        let voters = self.status.nodes.voters
         let reachable = voters.count { $0.isReporting }
         let spare = reachable - (voters.count / 2 + 1)
         let count = "\(reachable) of \(voters.count) voters reachable"

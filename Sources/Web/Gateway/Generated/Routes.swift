@@ -8,23 +8,23 @@ extension APIRoute {
         .rankOrganizations, .budget, .getFlag, .listFlags, .history, .evaluate, .evaluateAll,
         .segments, .getSegment, .rules, .staleFlags, .scanKeys, .codeScans, .codeReferences,
         .removalList, .audit, .auditPlatform, .callCounts, .callCountsPlatform, .verifyHistory,
-        .verifyHistoryPlatform, .retention, .status, .clusterHealth, .topology, .revocations,
-        .finalizeUpgrade, .listOrganizations, .getOrganization, .listEnvironments, .listPlans,
-        .getPlan, .getCompany, .getMember, .getToken, .listCompanies, .listMembers, .listTokens,
-        .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .experiments, .proposals, .alerts,
-        .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform, .changeSets, .inbox,
-        .notifications, .channels, .putChannel, .removeChannel, .testChannel, .rawEvents,
-        .exportEvents, .breakdown, .eventSettings, .putEventSettings, .eraseEvents, .savedMetrics,
-        .saveMetric, .removeMetric, .invite, .withdrawInvitation, .accounts, .subscribers,
-        .flagReads, .relays, .releasePlans, .fitReleasePlan, .previewRelease, .saveReleasePlan,
-        .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
-        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
-        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
-        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
-        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .signOutMember,
-        .putCodeScan, .removeCodeScan, .setRetention, .startExperiment, .stopExperiment,
-        .changeGuardrails, .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode,
-        .removeNode, .replaceNode, .transferNode,
+        .verifyHistoryPlatform, .retention, .status, .clusterHealth, .topology, .checkRemoval,
+        .revocations, .finalizeUpgrade, .listOrganizations, .getOrganization, .listEnvironments,
+        .listPlans, .getPlan, .getCompany, .getMember, .getToken, .listCompanies, .listMembers,
+        .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .experiments,
+        .proposals, .alerts, .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform,
+        .changeSets, .inbox, .notifications, .channels, .putChannel, .removeChannel, .testChannel,
+        .rawEvents, .exportEvents, .breakdown, .eventSettings, .putEventSettings, .eraseEvents,
+        .savedMetrics, .saveMetric, .removeMetric, .invite, .withdrawInvitation, .accounts,
+        .subscribers, .flagReads, .relays, .releasePlans, .fitReleasePlan, .previewRelease,
+        .saveReleasePlan, .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan,
+        .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember, .removeMember,
+        .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
+        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
+        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
+        .erasePerson, .signOutMember, .putCodeScan, .removeCodeScan, .setRetention,
+        .startExperiment, .stopExperiment, .changeGuardrails, .cancelChangeSet, .commentOnProposal,
+        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -499,6 +499,21 @@ extension APIRoute {
                 region: try reader.text("region", default: "")
             ),
             MethodCall.topology
+        )
+    }
+
+    private static let checkRemoval = APIRoute(
+        .get,
+        [.word("cluster"), .word("nodes"), .name("id"), .word("removal")],
+        body: .none,
+        names: ["id", "successor"]
+    ) { reader throws(FlagsError) in
+        .read(
+            CheckRemovalRequest(
+                id: try reader.whole("id"),
+                successor: try reader.whole("successor", default: 0)
+            ),
+            MethodCall.checkRemoval
         )
     }
 

@@ -148,6 +148,7 @@ enum EveryMethod {
         case .administer: _ = try await client.administer(.transfer(to: nil))
         case .startBackup: _ = try await client.call(StartBackupRequest())
         case .readBackup: _ = try await client.call(ReadBackupRequest(id: 1, offset: 0))
+        case .checkRemoval: _ = try await client.call(CheckRemovalRequest(id: 1))
         case .stateHash: _ = try await client.stateHash(StateHashRequest.hold)
         case .revocations: _ = try await client.call(RevocationsRequest())
         case .finalizeUpgrade: _ = try await client.call(FinalizeUpgradeRequest(isDryRun: true))
@@ -328,7 +329,7 @@ enum EveryMethod {
         .retention, .oldRows, .oldUsage, .diskUse, .diagnose, .rankOrganizations,
         .notifications, .testNotification,
         .whoAmI, .topology, .status, .clusterHealth, .administer, .stateHash, .revocations, .inject,
-        .finalizeUpgrade,
+        .finalizeUpgrade, .checkRemoval,
         .signInLink,
         .startBackup, .readBackup, .transfer, .localEvents, .handOverEvents, .exchangeRosters,
     ]

@@ -1,6 +1,7 @@
 internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Flags
 
 /// Runs a command that changes the cluster's members.
@@ -21,20 +22,11 @@ enum ClusterChange {
             limiting: limit == nil ? .command : .request
         ) { session in
             guard !trial.isDryRun else {
-                try await session.require(.manageCluster)
-                let status = try await session.client.status()
-                let isNew = try command.isNew(to: status, doing: doing)
+                let (isNew, warnings) = try await session.client.check(command, doing: doing)
                 session.answer(
                     ClusterRendering.document(trialOf: action, what, command, isNew: isNew)
                 )
-                if let node = status.nodes.first(where: { $0.id == command.leavingNode }),
-                    node.health == .unreachable, await session.client.mayKeepEvents(status)
-                {
-                    StandardStreams.warn(
-                        "node \(node.id) cannot be reached, so any raw events that only it has would be lost"
-                    )
-                }
-                return
+                return warnings.forEach(StandardStreams.warn)
             }
             let wait = limit.map {
                 ClusterWait(action: command, cluster: FailoverSession(session), deadline: .now + $0)
@@ -83,19 +75,49 @@ enum ClusterChange {
 }
 
 extension AdministrationClient {
-    /// Each environment costs a request.
-    private static let askedEnvironmentsMax = 20
-
-    /// False only if the cluster quickly confirms that no environment keeps raw events.
-    fileprivate func mayKeepEvents(_ status: StatusResponse) async -> Bool {
-        guard status.leader != nil,
-            let all = try? await self.call(TenancyRequest(wantsCompanies: false)).environments,
-            all.count <= Self.askedEnvironmentsMax
-        else { return true }
-        for environment in all {
-            let settings = try? await self.call(EventSettingsRequest(environment: environment.id))
-            guard settings?.days == 0 else { return true }
+    /// Makes a dry run; the node checks a removal, unless it runs an earlier release.
+    fileprivate func check(
+        _ command: ClusterAction,
+        doing: String
+    ) async throws -> (isNew: Bool, warnings: [String]) {
+        try await self.require(.manageCluster)
+        if let request = CheckRemovalRequest(command) {
+            do throws(BanderaError) {
+                return (true, try await self.call(request).warnings)
+            } catch {
+                if let status = error.status,
+                    [.notFound, .failedPrecondition].contains(status.code)
+                {
+                    throw CommandFailure(ofCheck: status, doing: doing)
+                }
+                guard error.status?.code == .unimplemented else { throw error }
+            }
         }
-        return false
+        return try await self.status().check(command, doing: doing)
+    }
+}
+
+extension StatusResponse {
+    /// Makes a dry run from the status alone, which does not show whether any environment keeps raw events.
+    func check(
+        _ command: ClusterAction,
+        doing: String
+    ) throws(CommandFailure) -> (isNew: Bool, warnings: [String]) {
+        let silent = self.nodes.filter { $0.id == command.leavingNode && $0.health == .unreachable }
+        do {
+            let isNew = try command.isNew(to: self.nodes, leader: self.leader)
+            return (isNew, silent.map { CheckRemovalResponse.warning(ofEventsOn: $0.id) })
+        } catch { throw CommandFailure(ofCheck: error, doing: doing) }
+    }
+}
+
+extension CommandFailure {
+    fileprivate init(ofCheck refusal: Status, doing: String) {
+        self.init(
+            .failed,
+            code: refusal.code == .notFound ? .notFound : nil,
+            "\(doing): \(refusal.message)",
+            next: Texts.nextNodeNotFound
+        )
     }
 }

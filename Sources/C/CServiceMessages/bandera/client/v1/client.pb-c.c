@@ -230,7 +230,7 @@ void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
                                      &bandera__v1__flags__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }
-static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[9] =
+static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[10] =
 {
   { "Status", &bandera__v1__status_request__descriptor, &bandera__v1__status_response__descriptor },
   { "Health", &bandera__v1__cluster_health_request__descriptor, &bandera__v1__cluster_health_response__descriptor },
@@ -238,18 +238,20 @@ static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[
   { "Diagnose", &bandera__v1__diagnose_request__descriptor, &bandera__v1__diagnose_response__descriptor },
   { "Topology", &bandera__v1__topology_request__descriptor, &bandera__v1__topology_response__descriptor },
   { "Administer", &bandera__v1__administer_request__descriptor, &bandera__v1__administer_response__descriptor },
+  { "CheckRemoval", &bandera__v1__check_removal_request__descriptor, &bandera__v1__check_removal_response__descriptor },
   { "StateHash", &bandera__v1__state_hash_request__descriptor, &bandera__v1__state_hash_response__descriptor },
   { "Revocations", &bandera__v1__revocations_request__descriptor, &bandera__v1__revocations_response__descriptor },
   { "FinalizeUpgrade", &bandera__v1__finalize_upgrade_request__descriptor, &bandera__v1__finalize_upgrade_response__descriptor },
 };
 const unsigned bandera__v1__cluster__method_indices_by_name[] = {
   5,        /* Administer */
+  6,        /* CheckRemoval */
   3,        /* Diagnose */
   2,        /* DiskUse */
-  8,        /* FinalizeUpgrade */
+  9,        /* FinalizeUpgrade */
   1,        /* Health */
-  7,        /* Revocations */
-  6,        /* StateHash */
+  8,        /* Revocations */
+  7,        /* StateHash */
   0,        /* Status */
   4         /* Topology */
 };
@@ -260,7 +262,7 @@ const ProtobufCServiceDescriptor bandera__v1__cluster__descriptor =
   "Cluster",
   "Bandera__V1__Cluster",
   "bandera.v1",
-  9,
+  10,
   bandera__v1__cluster__method_descriptors,
   bandera__v1__cluster__method_indices_by_name
 };
@@ -312,13 +314,21 @@ void bandera__v1__cluster__administer(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
   service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__cluster__check_removal(ProtobufCService *service,
+                                         const Bandera__V1__CheckRemovalRequest *input,
+                                         Bandera__V1__CheckRemovalResponse_Closure closure,
+                                         void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__cluster__descriptor);
+  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__cluster__state_hash(ProtobufCService *service,
                                       const Bandera__V1__StateHashRequest *input,
                                       Bandera__V1__StateHashResponse_Closure closure,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__revocations(ProtobufCService *service,
                                        const Bandera__V1__RevocationsRequest *input,
@@ -326,7 +336,7 @@ void bandera__v1__cluster__revocations(ProtobufCService *service,
                                        void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__finalize_upgrade(ProtobufCService *service,
                                             const Bandera__V1__FinalizeUpgradeRequest *input,
@@ -334,7 +344,7 @@ void bandera__v1__cluster__finalize_upgrade(ProtobufCService *service,
                                             void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
                                  Bandera__V1__Cluster_ServiceDestroy destroy)

@@ -817,6 +817,96 @@ void   bandera__v1__administer_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__administer_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__check_removal_request__init
+                     (Bandera__V1__CheckRemovalRequest         *message)
+{
+  static const Bandera__V1__CheckRemovalRequest init_value = BANDERA__V1__CHECK_REMOVAL_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__check_removal_request__get_packed_size
+                     (const Bandera__V1__CheckRemovalRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__check_removal_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__check_removal_request__pack
+                     (const Bandera__V1__CheckRemovalRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__check_removal_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__check_removal_request__pack_to_buffer
+                     (const Bandera__V1__CheckRemovalRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__check_removal_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__CheckRemovalRequest *
+       bandera__v1__check_removal_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__CheckRemovalRequest *)
+     protobuf_c_message_unpack (&bandera__v1__check_removal_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__check_removal_request__free_unpacked
+                     (Bandera__V1__CheckRemovalRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__check_removal_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__check_removal_response__init
+                     (Bandera__V1__CheckRemovalResponse         *message)
+{
+  static const Bandera__V1__CheckRemovalResponse init_value = BANDERA__V1__CHECK_REMOVAL_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__check_removal_response__get_packed_size
+                     (const Bandera__V1__CheckRemovalResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__check_removal_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__check_removal_response__pack
+                     (const Bandera__V1__CheckRemovalResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__check_removal_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__check_removal_response__pack_to_buffer
+                     (const Bandera__V1__CheckRemovalResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__check_removal_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__CheckRemovalResponse *
+       bandera__v1__check_removal_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__CheckRemovalResponse *)
+     protobuf_c_message_unpack (&bandera__v1__check_removal_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__check_removal_response__free_unpacked
+                     (Bandera__V1__CheckRemovalResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__check_removal_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__finalize_upgrade_request__init
                      (Bandera__V1__FinalizeUpgradeRequest         *message)
 {
@@ -2628,6 +2718,95 @@ const ProtobufCMessageDescriptor bandera__v1__administer_response__descriptor =
   bandera__v1__administer_response__field_indices_by_name,
   1,  bandera__v1__administer_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__administer_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__check_removal_request__field_descriptors[2] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CheckRemovalRequest, id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "successor",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CheckRemovalRequest, successor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__check_removal_request__field_indices_by_name[] = {
+  0,   /* field[0] = id */
+  1,   /* field[1] = successor */
+};
+static const ProtobufCIntRange bandera__v1__check_removal_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__check_removal_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.CheckRemovalRequest",
+  "CheckRemovalRequest",
+  "Bandera__V1__CheckRemovalRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__CheckRemovalRequest),
+  2,
+  bandera__v1__check_removal_request__field_descriptors,
+  bandera__v1__check_removal_request__field_indices_by_name,
+  1,  bandera__v1__check_removal_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__check_removal_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__check_removal_response__field_descriptors[1] =
+{
+  {
+    "warnings",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__CheckRemovalResponse, n_warnings),
+    offsetof(Bandera__V1__CheckRemovalResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__check_removal_response__field_indices_by_name[] = {
+  0,   /* field[0] = warnings */
+};
+static const ProtobufCIntRange bandera__v1__check_removal_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor bandera__v1__check_removal_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.CheckRemovalResponse",
+  "CheckRemovalResponse",
+  "Bandera__V1__CheckRemovalResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__CheckRemovalResponse),
+  1,
+  bandera__v1__check_removal_response__field_descriptors,
+  bandera__v1__check_removal_response__field_indices_by_name,
+  1,  bandera__v1__check_removal_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__check_removal_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__finalize_upgrade_request__field_descriptors[1] =

@@ -257,6 +257,10 @@ struct Bandera__V1__Cluster_Service
                      const Bandera__V1__AdministerRequest *input,
                      Bandera__V1__AdministerResponse_Closure closure,
                      void *closure_data);
+  void (*check_removal)(Bandera__V1__Cluster_Service *service,
+                        const Bandera__V1__CheckRemovalRequest *input,
+                        Bandera__V1__CheckRemovalResponse_Closure closure,
+                        void *closure_data);
   void (*state_hash)(Bandera__V1__Cluster_Service *service,
                      const Bandera__V1__StateHashRequest *input,
                      Bandera__V1__StateHashResponse_Closure closure,
@@ -283,6 +287,7 @@ void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
       function_prefix__ ## diagnose,\
       function_prefix__ ## topology,\
       function_prefix__ ## administer,\
+      function_prefix__ ## check_removal,\
       function_prefix__ ## state_hash,\
       function_prefix__ ## revocations,\
       function_prefix__ ## finalize_upgrade  }
@@ -310,6 +315,10 @@ void bandera__v1__cluster__administer(ProtobufCService *service,
                                       const Bandera__V1__AdministerRequest *input,
                                       Bandera__V1__AdministerResponse_Closure closure,
                                       void *closure_data);
+void bandera__v1__cluster__check_removal(ProtobufCService *service,
+                                         const Bandera__V1__CheckRemovalRequest *input,
+                                         Bandera__V1__CheckRemovalResponse_Closure closure,
+                                         void *closure_data);
 void bandera__v1__cluster__state_hash(ProtobufCService *service,
                                       const Bandera__V1__StateHashRequest *input,
                                       Bandera__V1__StateHashResponse_Closure closure,

@@ -35,6 +35,8 @@ typedef struct Bandera__V1__NodeReference Bandera__V1__NodeReference;
 typedef struct Bandera__V1__ReplaceNode Bandera__V1__ReplaceNode;
 typedef struct Bandera__V1__TransferLeadership Bandera__V1__TransferLeadership;
 typedef struct Bandera__V1__AdministerResponse Bandera__V1__AdministerResponse;
+typedef struct Bandera__V1__CheckRemovalRequest Bandera__V1__CheckRemovalRequest;
+typedef struct Bandera__V1__CheckRemovalResponse Bandera__V1__CheckRemovalResponse;
 typedef struct Bandera__V1__FinalizeUpgradeRequest Bandera__V1__FinalizeUpgradeRequest;
 typedef struct Bandera__V1__FinalizeUpgradeResponse Bandera__V1__FinalizeUpgradeResponse;
 typedef struct Bandera__V1__StateHashRequest Bandera__V1__StateHashRequest;
@@ -292,7 +294,8 @@ struct  Bandera__V1__NodeEvents
    */
   protobuf_c_boolean engine_failing;
   /*
-   * What else needs an operator in the engine: `replicas`, `deletions`, `encoding` or `unknown_events`. Empty = nothing.
+   * What else needs an operator in the engine: `replicas`, `deletions`, `encoding`, `unknown_events` or `lost_events`.
+   * Empty = nothing.
    */
   ProtobufCBinaryData engine_warning;
 };
@@ -645,6 +648,43 @@ struct  Bandera__V1__AdministerResponse
 #define BANDERA__V1__ADMINISTER_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__administer_response__descriptor) \
     , 0, 0, 0,NULL }
+
+
+/*
+ * Requests a dry run of the removal of a node.
+ */
+struct  Bandera__V1__CheckRemovalRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The ID of the node to remove.
+   */
+  uint64_t id;
+  /*
+   * The ID of the learner that would replace it. 0 = none.
+   */
+  uint64_t successor;
+};
+#define BANDERA__V1__CHECK_REMOVAL_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__check_removal_request__descriptor) \
+    , 0, 0 }
+
+
+/*
+ * The result of a dry run that found no obstacle to a removal.
+ */
+struct  Bandera__V1__CheckRemovalResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The side effects, such as raw events that the node could not hand over.
+   */
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define BANDERA__V1__CHECK_REMOVAL_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__check_removal_response__descriptor) \
+    , 0,NULL }
 
 
 /*
@@ -1154,6 +1194,44 @@ Bandera__V1__AdministerResponse *
 void   bandera__v1__administer_response__free_unpacked
                      (Bandera__V1__AdministerResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__CheckRemovalRequest methods */
+void   bandera__v1__check_removal_request__init
+                     (Bandera__V1__CheckRemovalRequest         *message);
+size_t bandera__v1__check_removal_request__get_packed_size
+                     (const Bandera__V1__CheckRemovalRequest   *message);
+size_t bandera__v1__check_removal_request__pack
+                     (const Bandera__V1__CheckRemovalRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__check_removal_request__pack_to_buffer
+                     (const Bandera__V1__CheckRemovalRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__CheckRemovalRequest *
+       bandera__v1__check_removal_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__check_removal_request__free_unpacked
+                     (Bandera__V1__CheckRemovalRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__CheckRemovalResponse methods */
+void   bandera__v1__check_removal_response__init
+                     (Bandera__V1__CheckRemovalResponse         *message);
+size_t bandera__v1__check_removal_response__get_packed_size
+                     (const Bandera__V1__CheckRemovalResponse   *message);
+size_t bandera__v1__check_removal_response__pack
+                     (const Bandera__V1__CheckRemovalResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__check_removal_response__pack_to_buffer
+                     (const Bandera__V1__CheckRemovalResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__CheckRemovalResponse *
+       bandera__v1__check_removal_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__check_removal_response__free_unpacked
+                     (Bandera__V1__CheckRemovalResponse *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__FinalizeUpgradeRequest methods */
 void   bandera__v1__finalize_upgrade_request__init
                      (Bandera__V1__FinalizeUpgradeRequest         *message);
@@ -1343,6 +1421,12 @@ typedef void (*Bandera__V1__TransferLeadership_Closure)
 typedef void (*Bandera__V1__AdministerResponse_Closure)
                  (const Bandera__V1__AdministerResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__CheckRemovalRequest_Closure)
+                 (const Bandera__V1__CheckRemovalRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__CheckRemovalResponse_Closure)
+                 (const Bandera__V1__CheckRemovalResponse *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__FinalizeUpgradeRequest_Closure)
                  (const Bandera__V1__FinalizeUpgradeRequest *message,
                   void *closure_data);
@@ -1390,6 +1474,8 @@ extern const ProtobufCMessageDescriptor bandera__v1__node_reference__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__replace_node__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__transfer_leadership__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__administer_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__check_removal_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__check_removal_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__finalize_upgrade_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__finalize_upgrade_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__state_hash_request__descriptor;
