@@ -3,6 +3,15 @@ import Testing
 import VirtualCluster
 
 struct RemovalTests {
+    @Test func anUnconfirmedReportIsHandedOver() throws {
+        let shop = try Shop(nodes: 3)
+        let report: JSON = ["events": [["name": "click", "user": "ana"]]]
+        _ = try shop.app.at(node: 3).request("POST", "\(Acme.production)/reports", report)
+        try shop.admin.send("DELETE", "/api/v1/cluster/nodes/3")
+        shop.admin.cluster.advance(by: .seconds(5))
+        #expect(try shop.list().users == ["ana"])
+    }
+
     @Test func aDryRunRemovesNothingAndWarnsOnlyOfALoss() throws {
         let shop = try Shop(nodes: 3)
         func warns() throws -> Bool {

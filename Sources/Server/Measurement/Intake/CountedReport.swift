@@ -64,6 +64,8 @@ package struct CountedReport: Sendable {
     var rowBytes = 0
     /// The number of the ticket under which the raw events are on the disk already; 0 if they are not.
     var ticket: UInt64 = 0
+    /// Delays the node's handover while the raw events wait for the commit.
+    package var admission: Departure.Admission?
     /// The answer to the sender.
     package internal(set) var receipt = UsageReceipt(dropped: 0)
     /// Receives the answer after the commit; `nil` if the sender does not wait.

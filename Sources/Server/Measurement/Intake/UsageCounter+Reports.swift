@@ -109,7 +109,10 @@ extension UsageCounter {
         else {
             throw .noEnvironment(report.environment)
         }
-        guard counted.rowBytes == 0 || !self.keeper.isLeaving else { throw .nodeIsLeaving }
+        if counted.rowBytes > 0 {
+            guard let admission = self.keeper.admitReport() else { throw .nodeIsLeaving }
+            counted.admission = admission
+        }
         counted.completion = completion
         if let completion, let (change, undo) = counted.stage() {
             // The sender relies on the answer, so the raw events reach the disk before the log.

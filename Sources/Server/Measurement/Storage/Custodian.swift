@@ -29,6 +29,8 @@ struct Custodian {
     private mutating func step(_ store: FlagStore) async throws {
         let keeper = self.events.keeper
         let (custody, id, now) = (EventCustody(in: store), self.host.node.id, self.host.now)
+        // Read before the file, so that its end includes the last report.
+        let hasSettled = keeper.hasSettledForLeaving
         let file = try? await keeper.withFile(following: store) { file, _ in
             (origin: file.origin, end: file.last, heir: try file.heir)
         }
@@ -41,7 +43,7 @@ struct Custodian {
                 origin: file.origin,
                 storage: self.events.storage.rawValue
             )
-            self.end = keeper.hasSettledForLeaving ? self.end ?? file.end : nil
+            self.end = hasSettled ? self.end ?? file.end : nil
             if self.end != nil || file.heir != nil {
                 holding.isHandedOver = try await self.handOver(
                     to: report.nodes.filter { $0.member.id.rawValue != id },

@@ -28,21 +28,17 @@ package final class EventKeeper: Sendable {
         var uncounted: [UInt64: (stream: KeptStream, lost: UInt64)] = [:]
     }
 
-    /// How long a node goes on with a handover that nobody asks about.
-    private static let leaveTime = Duration.seconds(20)
-
     let settings: EventSettings
     let folder: String
     let metrics: Mutex<EventMetrics>
     /// A revision of the list of event files that has this node.
     let listedAt = Mutex<Revision?>(nil)
+    let departure = Departure()
     private let runtime: any Runtime
     private let now: @Sendable () -> Timestamp
     private let freeBytes: @Sendable () -> UInt64
     private let logger: Logger
     private let disk = Mutex(Disk())
-    /// The uptimes between which the node is being removed.
-    private let leaving = Mutex(Duration.zero..<Duration.zero)
     /// By ticket, the events that are not on the disk, until their sender is told.
     private let dropped = Mutex([UInt64: UInt64]())
     private let queuedBytes = Atomic(0)
@@ -98,21 +94,13 @@ package final class EventKeeper: Sendable {
     var hasSpace: Bool { self.freeBytes() >= EventLimits.freeBytesMin }
 
     /// Whether the node is being removed, and takes no reports with raw events.
-    var isLeaving: Bool { self.leaving.withLock { $0 }.contains(self.runtime.uptime) }
+    var isLeaving: Bool { self.departure.isUnderWay(at: self.runtime.uptime) }
 
-    /// Whether it has been leaving for so long that the reports from before are on the disk.
-    var hasSettledForLeaving: Bool {
-        self.isLeaving
-            && self.runtime.uptime - self.leaving.withLock { $0.lowerBound } >= .seconds(1)
-    }
+    var hasSettledForLeaving: Bool { self.departure.hasSettled(at: self.runtime.uptime) }
 
-    /// Starts or prolongs the handover.
-    func leave() {
-        let now = self.runtime.uptime
-        self.leaving.withLock {
-            $0 = ($0.contains(now) ? $0.lowerBound : now)..<now + Self.leaveTime
-        }
-    }
+    func leave() { self.departure.begin(at: self.runtime.uptime) }
+
+    func admitReport() -> Departure.Admission? { self.departure.admit(at: self.runtime.uptime) }
 
     /// The events of a ticket that did not reach the disk; ask once, after its writes.
     func takeDropped(of ticket: UInt64) -> UInt64 {

@@ -75,7 +75,7 @@ extension EventService {
     private func leave(_ node: UInt64, _ store: FlagStore) -> HandoverResponse {
         self.keeper.leave()
         // A node that has not caught up since it was added has never had a file.
-        let isEmpty = !EventFile.exists(in: self.keeper.folder)
+        let isEmpty = !self.keeper.departure.hasReports && !EventFile.exists(in: self.keeper.folder)
         return HandoverResponse(
             isDone: isEmpty
                 || self.keeper.hasSettledForLeaving
