@@ -181,6 +181,16 @@ import Testing
         #expect(statuses == ["200", "200", "400"])
     }
 
+    @Test func malformedBytesCostAnEarlierWriteNoResponse() throws {
+        let connection = try Connection { _ in }
+        #expect(
+            try connection.send("DELETE /a HTTP/1.1\r\nhost: a\r\n\r\nno request\r\n\r\n") == ""
+        )
+        connection.service.calls[0].respond(.json(200, []))
+        let statuses = try connection.read().split(separator: "HTTP/1.1 ").map { $0.prefix(3) }
+        #expect(statuses == ["200", "400"])
+    }
+
     @Test func eachRequestOfAConnectionHasItsOwnCredentials() throws {
         let connection = try Connection()
         let shown = [

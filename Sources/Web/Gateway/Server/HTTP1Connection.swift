@@ -88,7 +88,9 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
             )
         case .body(let bytes): self.exchange?.received(Array(buffer: bytes), isLast: false)
         case .end: self.exchange?.received([], isLast: true)
-        case .malformed(let status): self.exchange?.refuseMalformed(status)
+        case .malformed(let status):
+            guard self.exchange?.owesResponse != true else { return false }
+            self.exchange?.refuseMalformed(status)
         case .closed: self.endInput()
         }
         return true

@@ -62,6 +62,9 @@ final class WebExchange: Exchange, HTTP2StreamHandler {
 
     var peerAddress: String? { self.writer.peerAddress }
 
+    /// Whether the service works on a request, and its response has yet to begin.
+    var owesResponse: Bool { self.state == .answering && self.call?.isWatching != true }
+
     func closed() {
         self.state = .closed
         self.request = nil
@@ -82,7 +85,7 @@ final class WebExchange: Exchange, HTTP2StreamHandler {
         self.isInputClosed = true
         self.keepsAlive = false
         switch self.state {
-        case .answering where self.call?.isWatching != true: return true
+        case .answering where self.owesResponse: return true
         case .idle, .refused: self.closeWhenSent()
         case .answering, .receiving, .closed: self.cut()
         }
