@@ -8,6 +8,7 @@ struct DepartureTests {
         try self.queueReport(in: cluster, departure)
         departure.begin(at: .seconds(2))
         #expect(departure.admit(at: .seconds(2)) == nil)
+        #expect(departure.admit(at: .seconds(1)) == nil)
         #expect(!departure.hasSettled(at: .seconds(10)))
         _ = cluster.batchers[0].next(cluster.store, now: cluster.now)
         cluster.batchers[0].refused()

@@ -26,7 +26,8 @@ package final class Departure: Sendable {
     /// Accepts a report with raw events; `nil` while the node is being removed.
     package func admit(at now: Duration) -> Admission? {
         self.state.withLock {
-            guard !$0.leaving.contains(now) else { return nil }
+            // The handover may have begun since the caller read the time.
+            guard now >= $0.leaving.upperBound else { return nil }
             $0.admitted += 1
             return Admission(self)
         }

@@ -39,7 +39,7 @@ extension EventService {
             else { return nil }
             let response =
                 node == host.node.id
-                ? self.leave(node, store)
+                ? await self.leave(node, store)
                 : try? await host.runtime.within(limit / 2) {
                     try await self.ask(HandoverRequest(), of: view.member)
                 }
@@ -59,7 +59,9 @@ extension EventService {
         _ request: HandoverRequest,
         in context: ServiceContext
     ) async throws(Status) -> HandoverResponse {
-        guard let parcel = request.parcel else { return self.leave(context.node.id, context.store) }
+        guard let parcel = request.parcel else {
+            return await self.leave(context.node.id, context.store)
+        }
         guard !self.keeper.isLeaving, self.keeper.hasSpace else {
             throw Status(code: .unavailable, message: "this node cannot take events now")
         }
@@ -72,10 +74,16 @@ extension EventService {
         return HandoverResponse(heldBytes: self.keeper.metrics.withLock { $0.bytes })
     }
 
-    private func leave(_ node: UInt64, _ store: FlagStore) -> HandoverResponse {
+    private func leave(_ node: UInt64, _ store: FlagStore) async -> HandoverResponse {
         self.keeper.leave()
         // A node that has not caught up since it was added has never had a file.
-        let isEmpty = !self.keeper.departure.hasReports && !EventFile.exists(in: self.keeper.folder)
+        var isEmpty = !self.keeper.departure.hasReports && !EventFile.exists(in: self.keeper.folder)
+        if isEmpty {
+            // Its first rows may be on their way to the disk.
+            await withCheckedContinuation { written in self.keeper.afterWrites { written.resume() }
+            }
+            isEmpty = !EventFile.exists(in: self.keeper.folder)
+        }
         return HandoverResponse(
             isDone: isEmpty
                 || self.keeper.hasSettledForLeaving

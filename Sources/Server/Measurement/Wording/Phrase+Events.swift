@@ -187,9 +187,9 @@ extension Phrase {
     )
     static let eventsLeftBehind = Phrase(
         en:
-            "node {0} could not be reached, so the raw events that only it had are lost; wipe its data folder, because no erasure reaches it",
+            "node {0} could not be reached, so any raw events that only it had are lost; wipe its data folder, because no erasure reaches it",
         es:
-            "no se pudo alcanzar el nodo {0}, así que se pierden los eventos sin agregar que solo él tenía; borra su carpeta de datos, porque ningún borrado la alcanza"
+            "no se pudo alcanzar el nodo {0}, así que se pierden los eventos sin agregar que solo él tuviera; borra su carpeta de datos, porque ningún borrado la alcanza"
     )
     static let handsOverEvents = Phrase(
         en:
