@@ -41,6 +41,8 @@ def repository(tmp_path_factory):
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / name, folder / name, follow_symlinks=False)
     git = ["git", "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false"]
+    # A commit of so many files can start a repacking in the background, which removes them during a clone.
+    git += ["-c", "gc.auto=0", "-c", "maintenance.auto=false"]
     for command in ("init --initial-branch main", "config core.compression 0", "add --all", "commit --message Snapshot"):
         run(*git, *command.split(), cwd=folder)
     return folder
