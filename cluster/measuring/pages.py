@@ -37,8 +37,11 @@ def write(part: str, run: Result) -> None:
         replace_part(PAGE, part, template.format_map(Result(run.value | {"overview": overview, "earlier": earlier})))
         replace_part(README, part, overview)
         CHART.write_text(chart.svg(rows, run.conditions.value))
+        return
+    replace_part(PAGE, part, template.format_map(run))
+    if part == "operations":
+        replace_result("Roll back after", f"{run.guardrail.rollback_ms.median:s from ms} until the flag is off in all SDKs")
     else:
-        replace_part(PAGE, part, template.format_map(run))
         times = sorted(run.evaluate[f"{kind}_ns"].value for kind in ("static", "targeting", "percentage"))
         simple = f"{Result(times[0])} to {Result(times[-1]):ns}"
         replace_result("Evaluate a flag in", f"{simple}; {run.evaluate.ten_rules_ns:ns} with ten rules")

@@ -36,6 +36,22 @@ PARTS = {
         "reconnects": "reconnects",
         "standby": "reconnects --standby --subscribers 9500",
     },
+    "operations": {
+        "recovery": "recovery",
+        "backup": "backup",
+        "snapshot": "snapshot",
+        "prune": "writes --clients 500 --total 200000 --prune",
+        "metrics": "metrics",
+        "apply": "apply --flags 1000",
+        "apply_large": "apply --companies 12500 --rounds 3",
+        "sdk": "sdk",
+        "streams": "pushes --http --subscribers 1000 --changes 100",
+        "fairness": "fairness",
+        "guardrail": "guardrail --rounds 3 --units 300000",
+        "relays": "relays",
+        "subscribers": "growth subscribers 1000 18000",
+        "flags": "growth flags 100 20000 --turns 5",
+    },
 }
 AGAINST = "writes --clients 500 --total 80000 --change value --against"
 
@@ -68,27 +84,36 @@ def bench(command: str, *more: str) -> dict[str, Any]:
     done = subprocess.run([os.environ["BANDERA_BENCH"], *command.split(), *more], capture_output=True, text=True)
     print(f"{time.monotonic() - start:.0f} s")
     if done.returncode:
-        sys.exit(f"{done.stderr}The benchmark failed, so its part of the pages is unchanged.")
+        sys.exit(f"{done.stderr}The benchmark failed, so its part of the pages is unchanged. Continue with --resume.")
     return dict(json.loads(done.stdout), command=f"`{command}{' …' * len(more)}`")
 
 
-def measure(part: str, against: str | None) -> dict[str, Any]:
+def measure(part: str, path: Path, against: str | None, resumes: bool) -> None:
+    """Saves the results after each benchmark."""
     results: dict[str, Any] = {"conditions": conditions()}
-    if against and part == "comparisons":
+    if resumes and path.exists():
+        saved = json.loads(path.read_text())
+        if saved["conditions"] == results["conditions"]:
+            results = saved
+    if against and part == "comparisons" and "earlier" not in results:
         results["earlier"] = bench(AGAINST, against) | {"version": version(against)}
-    return results | {name: bench(command) for name, command in PARTS[part].items()}
+    for name, command in PARTS[part].items():
+        if name not in results:
+            results[name] = bench(command)
+        path.write_text(json.dumps(results, indent=2))
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="cluster/measure")
     parser.add_argument("parts", nargs="*")
     parser.add_argument("--against", type=os.path.abspath)
+    parser.add_argument("--resume", action="store_true")
     parser.add_argument("--saved", action="store_true")
     # Finds a mistake before the long build.
     parser.add_argument("--check-options", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
     if not set(options.parts) <= set(PARTS):
-        parser.error(f"the parts are {' and '.join(PARTS)}")
+        parser.error(f"the parts are {', '.join(PARTS)}")
     if options.against and not os.access(options.against, os.X_OK):
         parser.error(f"--against names no program: {options.against}")
     if options.check_options:
@@ -97,10 +122,11 @@ def main() -> None:
     for part in options.parts or PARTS:
         path = SAVED / f"{part}.json"
         if not options.saved:
-            path.write_text(json.dumps(measure(part, options.against), indent=2))
-        elif not path.exists():
-            sys.exit(f"{path} is missing: run cluster/measure {part}")
-        pages.write(part, Result(json.loads(path.read_text())))
+            measure(part, path, options.against, options.resume)
+        results = json.loads(path.read_text()) if path.exists() else {}
+        if not results.keys() >= PARTS[part].keys():
+            sys.exit(f"{path} is missing or incomplete: run cluster/measure --resume {part}")
+        pages.write(part, Result(results))
         print(f"Wrote the {part} from {path}")
 
 

@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from typing import Any
 
+DIVISORS = {"kB": 1e3, "MB": 1e6, "s from ms": 1e3}
+
 
 def rounded(number: float) -> str:
     """Three significant digits: no measurement here repeats more exactly."""
@@ -29,4 +31,4 @@ class Result:
             return unit.split("/")[not self.value]
         if unit == "ratio":
             return f"{self.value:.2f}" + (" ({:.2f}–{:.2f})".format(*self.spread) if self.spread else "")
-        return f"{rounded(self.value / {'kB': 1e3, 'MB': 1e6}.get(unit, 1))} {unit}".strip()
+        return f"{rounded(self.value / DIVISORS.get(unit, 1))} {unit.split(' from ')[0]}".strip()

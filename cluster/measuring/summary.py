@@ -38,7 +38,7 @@ def comparisons(run: Result) -> list[Comparison]:
         key = rival.lower().split()[-1]
         return Comparison(label, rival, result.bandera[field], result[key][field], result[f"over_{key}"][ratio or field], unit)
 
-    rate, doors, start = "per_second_and_core", run.grpc.evaluations, run.commands.start
+    rate, doors, start, read = "per_second_and_core", run.grpc.evaluations, run.commands.start, run.commands.read
     own, other, ratio = (run.writes[side].writes_per_second for side in ("values", "etcd", "values_over_etcd"))
     fanout = f"Push to {run.pushes.parameters.subscribers} subscribers, until the last has it"
     dropped = run.http.new_users.dropped_percent
@@ -62,6 +62,7 @@ def comparisons(run: Result) -> list[Comparison]:
             doors.grpc_over_binary[rate],
         ),
         Comparison("Start of the command line", "etcdctl", start.bandera_ms, start.etcdctl_ms, start.over_etcdctl, "ms"),
+        Comparison("A read with the command line", "etcdctl", read.bandera_ms, read.etcdctl_ms, read.over_etcdctl, "ms"),
     ]
 
 
