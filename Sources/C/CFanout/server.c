@@ -10,7 +10,12 @@ enum { subscribersMax = 50000 };
 
 static SSL *accept_one(SSL_CTX *context, int listener) {
     int socket = accept(listener, NULL, NULL);
-    return socket < 0 ? NULL : cfanout_secure(context, socket, SSL_accept);
+    if (socket < 0) return NULL;
+    SSL *connection = cfanout_secure(context, socket, SSL_accept);
+    // The publisher may pause for as long as it likes, also before its first command.
+    struct timeval never = {0};
+    if (connection) setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &never, sizeof never);
+    return connection;
 }
 
 void cfanout_serve(uint16_t port, const char *authority, const char *certificate, const char *key) {
@@ -34,9 +39,6 @@ void cfanout_serve(uint16_t port, const char *authority, const char *certificate
     }
     if (!connection) return;
 
-    // The publisher may pause for as long as it likes.
-    struct timeval never = {0};
-    setsockopt(SSL_get_fd(connection), SOL_SOCKET, SO_RCVTIMEO, &never, sizeof never);
     char message[messageBytesMax], answer[16];
     int answerLength = snprintf(answer, sizeof answer, ":%d\r\n", count);
     while (length == sizeof PUBLISH - 1 + payloadBytes + 2) {
