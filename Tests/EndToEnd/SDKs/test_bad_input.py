@@ -122,11 +122,10 @@ def test_half_surrogates(sdk, node):
 
 
 def test_a_huge_context(fresh_sdk, node):
-    # Only the rule gives the value. The reason can be STALE: encoding the context holds up the node's heartbeats.
-    node.serve(fresh_sdk, by_email("a") | {"rollout_percentage": 0})
+    node.serve(fresh_sdk, by_email("a"))
     context = dict.fromkeys(map(str, range(1_000_000)), 0)
     context |= {"targetingKey": "k" * 100_000, "company": "c" * 100_000, "email": "e" * MIB + "@acme.example"}
-    assert fresh_sdk.value("a", context) == "kept"
+    assert fresh_sdk.details("a", context)["reason"] == "TARGETING_MATCH"
     fresh_sdk.call("flush")
     (report,) = eventually(node.accepted_reports)
     assert [row["company"] for row in report["usage"]] == ["(others)"]
