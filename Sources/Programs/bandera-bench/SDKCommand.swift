@@ -10,8 +10,8 @@ struct SDKCommand: AsyncParsableCommand {
         commandName: "sdk",
         abstract: "Measures evaluations in an application, and how soon they follow a change.",
         discussion: """
-            Evaluates with counting, with hooks and without either. Then changes a flag --changes \
-            times: first while the application is idle, then while --threads threads evaluate \
+            Evaluates alone, with counting, with hooks and with raw events. Then changes a flag \
+            --changes times: first while the application is idle, then while --threads threads evaluate \
             without a pause.
             """
     )
@@ -68,13 +68,20 @@ struct SDKCommand: AsyncParsableCommand {
         let created = try await administration.write(.createFlag(environment, flag))
         var report = Report()
         report.add("bench", "sdk")
+        // A client collects raw events until its first receipt shows that the environment keeps none.
+        let collecting = UsageReporting.on(interval: .seconds(60))
         let kinds: [(String, UsageReporting, [any EvaluationHook])] = [
             ("evaluate_ns", .off, []), ("evaluate_counted_ns", .standard, []),
             ("evaluate_counted_hooked_ns", .standard, [EmptyHook()]),
+            ("evaluate_raw_events_ns", collecting, []),
         ]
         for (name, usage, hooks) in kinds {
             let client = try self.client(cluster, environment, usage: usage, hooks: hooks)
             try await client.waitForRevision(created)
+            if usage == .standard {
+                _ = Self.round(client, flag.key, 1)
+                try await client.flush()
+            }
             report.add(name, self.evaluationNanoseconds(client, flag.key), digits: 1)
             await client.shutdown()
         }
