@@ -23,6 +23,11 @@ def comparable(value):
     return (value,) if isinstance(value, bool) else value
 
 
+def encoded(do, **members):
+    """A command as a line of a driver's input."""
+    return json.dumps({"do": do} | members).encode() + b"\n"
+
+
 def of_kind(kind, events):
     return [event for event in events if event["kind"] == kind]
 
@@ -80,7 +85,7 @@ class Driver(Program):
 
     def send(self, do, **members):
         self.unanswered += 1
-        self.socket.sendall(json.dumps({"do": do} | members).encode() + b"\n")
+        self.socket.sendall(encoded(do, **members))
 
     def receive(self, may_fail=False):
         line = self.output.readline()

@@ -10,7 +10,7 @@ from statistics import median
 
 import pytest
 
-from drivers import Driver, Program
+from drivers import Driver, Program, encoded
 from nodes import Organization, settings
 from programs import LANGUAGES, PATIENCE, run
 from test_conformance import EVALUATIONS, STREAMS
@@ -175,7 +175,7 @@ def start(language, settings, keys):
         sdk.start(**settings)
         assert sdk.ready() == "live" and sdk.value(keys[-1]) is not None
         milliseconds, ready = (time.perf_counter() - started) * 1000, sdk.memory("VmRSS")
-        sdk.call_many([json.dumps({"do": "details", "flag": key, "context": context(1)}).encode() + b"\n" for key in keys])
+        sdk.call_many([encoded("details", flag=key, context=context(1)) for key in keys])
         return milliseconds, ready - before, sdk.memory("VmRSS") - before
 
 

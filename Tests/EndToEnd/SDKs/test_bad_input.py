@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from drivers import ANA
+from drivers import ANA, encoded
 from programs import eventually
 from scripted import TOKEN, ScriptedNode, change, event, flag, hello
 
@@ -122,10 +122,12 @@ def test_half_surrogates(sdk, node):
 
 
 def test_a_huge_context(fresh_sdk, node):
-    node.serve(fresh_sdk, by_email("a"))
     context = dict.fromkeys(map(str, range(1_000_000)), 0)
     context |= {"targetingKey": "k" * 100_000, "company": "c" * 100_000, "email": "e" * MIB + "@acme.example"}
-    assert fresh_sdk.details("a", context)["reason"] == "TARGETING_MATCH"
+    # Encoding holds Python's lock, which the node needs for its heartbeats.
+    line = encoded("details", flag="a", context=context)
+    node.serve(fresh_sdk, by_email("a"))
+    assert fresh_sdk.call_many([line])[0]["reason"] == "TARGETING_MATCH"
     fresh_sdk.call("flush")
     (report,) = eventually(node.accepted_reports)
     assert [row["company"] for row in report["usage"]] == ["(others)"]

@@ -1,20 +1,19 @@
 """No evaluation sees a part of a change set, whichever node dies. BANDERA_SETS is the number of sets."""
 
 import collections
-import json
 import os
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import kill_node, start_dead_nodes
-from drivers import ANA
+from drivers import ANA, encoded
 from nodes import URLS, settings
 from programs import eventually
 
 SETS = int(os.environ.get("BANDERA_SETS", 200))
 # More changes than one frame of a watch holds.
 FILLERS = [f"filler-{number}" for number in range(250)]
-EVALUATIONS = [json.dumps({"do": "details", "flag": "dependent", "context": ANA}).encode() + b"\n"] * 200
+EVALUATIONS = [encoded("details", flag="dependent", context=ANA)] * 200
 
 
 def flip(organization, number):

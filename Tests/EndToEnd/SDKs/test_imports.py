@@ -9,6 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from drivers import encoded
 from nodes import Organization, settings
 from programs import PATIENCE, ROOT
 from source_flagd import Flagd
@@ -58,7 +59,7 @@ def compare(source, sdks, cases):
     manual = {}
     section = (ROOT / "Sources/Documentation/Reference/Imports.md").read_text().split(f"\n## {source.heading}\n")[1]
     exec(section.split("```python\n")[1].split("```")[0], manual)
-    commands = [(json.dumps({"do": "details", "flag": key, "context": manual["mapped"](context)}) + "\n").encode() for key, context, _ in cases]
+    commands = [encoded("details", flag=key, context=manual["mapped"](context)) for key, context, _ in cases]
     with ThreadPoolExecutor() as pool:
         for sdk, results in zip(sdks, pool.map(lambda sdk: sdk.call_many(commands), sdks)):
             for (key, context, answer), result in zip(cases, results, strict=True):
