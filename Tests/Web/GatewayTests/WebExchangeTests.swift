@@ -191,6 +191,14 @@ import Testing
         #expect(statuses == ["200", "400"])
     }
 
+    @Test(arguments: [false, true]) func malformedBytesEndAStream(hasBegun: Bool) throws {
+        let connection = try Connection { if hasBegun { $0.beginStream([]) } }
+        _ = try connection.send("GET /events HTTP/1.1\r\nhost: a\r\n\r\nno request\r\n\r\n")
+        if !hasBegun { connection.service.calls[0].beginStream([]) }
+        _ = try connection.read()
+        #expect(!connection.channel.isActive && connection.service.cancelled == 1)
+    }
+
     @Test func eachRequestOfAConnectionHasItsOwnCredentials() throws {
         let connection = try Connection()
         let shown = [

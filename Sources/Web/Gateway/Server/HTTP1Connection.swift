@@ -135,7 +135,7 @@ final class HTTP1Connection: ChannelDuplexHandler, RemovableChannelHandler, Flus
 
     func flush() { self.outlet.flush() }
 
-    /// Lets in the next request, in a later turn: the service may be in the middle of the answer.
+    /// Lets in what waits, in a later turn: the service may be in the middle of the answer.
     private func releaseHeldSoon() {
         guard !self.held.isEmpty else { return }
         self.loop.eventLoop.assumeIsolated().execute { self.releaseHeld() }
@@ -171,6 +171,7 @@ extension HTTP1Connection: ResponseWriter {
     func begin(_ head: borrowing ResponseHead) {
         self.write(head, body: [])
         self.flush()
+        self.releaseHeldSoon()
     }
 
     func send(_ bytes: ByteBuffer) { self.outlet.send(bytes) }
