@@ -30,10 +30,9 @@ final class WriteBatch {
         var range: Range<Int>
     }
 
-    // No handler is called during an access to these, and each push would pay for the checks.
-    @exclusivity(unchecked) private var parts: [Part] = []
-    @exclusivity(unchecked) private var bytes = ByteBuffer()
-    @exclusivity(unchecked) private var isGathering = false
+    private var parts: [Part] = []
+    private var bytes = ByteBuffer()
+    private var isGathering = false
 
     /// Gathers what `body` writes, and then sends it.
     func gather(for sender: some BatchSender, _ body: () -> Void) {
