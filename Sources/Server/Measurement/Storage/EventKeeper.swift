@@ -127,17 +127,28 @@ package final class EventKeeper: Sendable {
         following store: FlagStore,
         _ use: @escaping @Sendable (EventFile, EventPolicies) throws -> Found
     ) async throws(EventError) -> Found? {
-        try await withCheckedContinuation {
-            (done: CheckedContinuation<Result<Found?, EventError>, Never>) in
-            let job = Job.run { done.resume(returning: self.attempt(following: store, use)) }
-            if !self.submit(job) { done.resume(returning: .failure(EventError("the node stops"))) }
-        }.get()
+        guard let result = await self.result(of: { self.attempt(following: store, use) })
+        else { throw EventError("the node stops") }
+        return try result.get()
+    }
+
+    /// Whether no event has ever been kept here, and none is on its way to the disk.
+    func isUnused() async -> Bool {
+        guard !self.departure.hasReports, !EventFile.exists(in: self.folder) else { return false }
+        return await self.result { EventFile.exists(in: self.folder) } == false
     }
 
     /// Finishes what was queued.
     func stop() async {
         await self.worker.withLock { $0 }?.stop()
         self.disk.withLock { $0.file = nil }
+    }
+
+    /// Runs `job` on the worker after all queued changes; `nil` if the node stops.
+    private func result<Found: Sendable>(of job: @escaping @Sendable () -> Found) async -> Found? {
+        await withCheckedContinuation { (done: CheckedContinuation<Found?, Never>) in
+            if !self.submit(.run { done.resume(returning: job()) }) { done.resume(returning: nil) }
+        }
     }
 
     @discardableResult

@@ -77,15 +77,9 @@ extension EventService {
     private func leave(_ node: UInt64, _ store: FlagStore) async -> HandoverResponse {
         self.keeper.leave()
         // A node that has not caught up since it was added has never had a file.
-        var isEmpty = !self.keeper.departure.hasReports && !EventFile.exists(in: self.keeper.folder)
-        if isEmpty {
-            // Its first rows may be on their way to the disk.
-            await withCheckedContinuation { written in self.keeper.afterWrites { written.resume() }
-            }
-            isEmpty = !EventFile.exists(in: self.keeper.folder)
-        }
+        let isUnused = await self.keeper.isUnused()
         return HandoverResponse(
-            isDone: isEmpty
+            isDone: isUnused
                 || self.keeper.hasSettledForLeaving
                     && EventCustody(in: store).holdings[node]?.isHandedOver == true
         )

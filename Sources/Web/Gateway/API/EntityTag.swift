@@ -1,3 +1,4 @@
+internal import BanderaChecksum
 internal import BanderaCrypto
 
 /// Tags that stay the same exactly while a text does.
@@ -13,6 +14,11 @@ enum EntityTag {
         }
         let digest = SHA256.digest(contents.span)
         return digest.span.extracting(first: 16).hexadecimal
+    }
+
+    /// A cheaper tag for answers that guard no write: a client that forges a collision deceives only itself.
+    static func checksum(of body: [UInt8], with more: [UInt8]) -> String {
+        String(XXH64.hash(body.span, seed: XXH64.hash(more.span)), radix: 16)
     }
 
     private static let revision = Array("{\"revision\":".utf8)

@@ -1,4 +1,3 @@
-internal import BanderaChecksum
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
@@ -56,9 +55,7 @@ struct BulkPacker: AnswerPacker {
         }
         json.endArray()
         // After a 304 a client keeps its stream, so the tag also covers whom that stream is for.
-        // A checksum suffices: the tag guards no write, and a client that forges a collision deceives itself.
-        let stream = self.ticket?.contents ?? []
-        var tag = String(XXH64.hash(json.bytes.span, seed: XXH64.hash(stream.span)), radix: 16)
+        var tag = EntityTag.checksum(of: json.bytes, with: self.ticket?.contents ?? [])
         // It keeps its metadata, too.
         if response.isStale { tag += "-stale" }
         if let ticket { json.eventStream(self.prefix + Self.events + ticket.text) }
