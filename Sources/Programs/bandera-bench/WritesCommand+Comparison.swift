@@ -1,7 +1,7 @@
 extension WritesCommand {
-    private static let turnCount = 16
+    static let turnCount = 16
 
-    private var writesPerTurn: Int { max(1, self.total / Self.turnCount) }
+    private var writesPerTurn: Int { self.total / Self.turnCount }
 
     /// Measures the executable and another one in turns, each with a cluster of its own.
     func compare(with other: String) async throws -> Report {

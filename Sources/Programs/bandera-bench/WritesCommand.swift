@@ -57,7 +57,11 @@ struct WritesCommand: AsyncParsableCommand {
 
     func validate() throws {
         try self.require("--clients", self.clients, in: 1...BenchLimits.clientsMax)
-        try self.require("--total", self.total, in: 1...BenchLimits.writesMax)
+        try self.require(
+            "--total",
+            self.total,
+            in: (self.against == nil ? 1 : Self.turnCount)...BenchLimits.writesMax
+        )
         try self.require("--warmup", self.warmupCount, in: 0...BenchLimits.writesMax)
         try self.require("--value-bytes", self.valueBytes, in: 1...FlagsLimits.valueBytesMax / 2)
         guard (self.connections ?? 1) > 0 else {
