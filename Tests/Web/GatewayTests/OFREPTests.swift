@@ -58,7 +58,7 @@ import Testing
                     )
                 )
         )
-        for body in ["", "{}", #"{"context": null}"#] {
+        for body in ["", "{}", "\u{FEFF}{}", "{\0}\0", #"{"context": null}"#] {
             #expect(throws: Never.self) { try self.read("/ofrep/v1/evaluate/flags", body) }
         }
     }
