@@ -11,7 +11,7 @@ from names import camel, comment, constant, deprecation, lowered
 TYPE, CODEC, CASE, NOTHING = range(4)
 REQUIRED, EMPTY, NIL = range(3)
 PACKAGE, SDK, DEPRECATED = range(3)
-TEXTS = ["identifier", "text", "json"]
+TEXTS = ["identifier", "text", "json", "contextField"]
 NUMBERS = {
     Kind.TYPE_UINT32: "UInt32",
     Kind.TYPE_UINT64: "UInt64",
@@ -251,7 +251,7 @@ class Contract:
         if item.kind == Kind.TYPE_MESSAGE:
             type, build, read = self.swift_type(item.type_name), "messages", "readMessages"
             if item.type_name == VALUE_FIELD:
-                build, read = "fields", "readFields"
+                build, read = "fields", "readAttributes" if item.options.get("text") else "readFields"
         else:
             type, build = "String", "strings"
             read = "readTexts" if item.options.get("text") else "readIdentifiers"

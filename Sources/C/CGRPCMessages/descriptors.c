@@ -1016,14 +1016,14 @@ static const cgrpc_file files[] = {
         "\006scopes\030\015"
         " \003(\011B\000R\006scopes:\000B\011\012"
         "\007expiresB\011\012"
-        "\007revoked\042\324\001\012"
-        "\021EvaluationContext\022#\012"
+        "\007revoked\042\336\001\012"
+        "\021EvaluationContext\022%\012"
         "\015"
-        "targeting_key\030\001 \001(\011R\014targetingKey\022\030\012"
-        "\007company\030\002 \001(\011R\007company\022\022\012"
-        "\004plan\030\003 \001(\011R\004plan\022\022\012"
-        "\004role\030\004 \001(\011R\004role\022\026\012"
-        "\006region\030\005 \001(\011R\006region\022>\012"
+        "targeting_key\030\001 \001(\011B\000R\014targetingKey\022\032\012"
+        "\007company\030\002 \001(\011B\000R\007company\022\024\012"
+        "\004plan\030\003 \001(\011B\000R\004plan\022\024\012"
+        "\004role\030\004 \001(\011B\000R\004role\022\030\012"
+        "\006region\030\005 \001(\011B\000R\006region\022>\012"
         "\012"
         "attributes\030\006 \003(\0132\034.bandera.flags.v1.ValueFieldB\000R\012"
         "attributes:\000\042\334\001\012"
@@ -3172,7 +3172,7 @@ static const cgrpc_file files[] = {
         "$\012"
         "\004\004T\002\003\022\003\000\000\000\032\027 Where the key occurs.\012"
         "b\006proto3",
-        67892,
+        67902,
     },
     {
         "bandera/client/v1/sdk.proto",

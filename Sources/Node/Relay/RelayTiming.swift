@@ -20,4 +20,5 @@ enum RelayTiming {
     /// Different evaluations of one environment that wait for the upstream, and those in one call.
     static let evaluationsPendingMax = 100_000
     static let evaluationsPerCallMax = 1_000
+    static let evaluationBytesPendingMax = 64 << 20
 }

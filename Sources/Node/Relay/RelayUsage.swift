@@ -34,8 +34,9 @@ final class RelayUsage {
     private let environment: EnvironmentID
     private let upstream: Upstream
     private let metrics: Counts
-    private var pending: [Caller: [Key: (time: Timestamp, count: UInt32)]] = [:]
+    private var pending: [Caller: [Key: (time: Timestamp, count: UInt32, bytes: Int)]] = [:]
     private var pendingCount = 0
+    private var pendingBytes = 0
     private var reportsInFlight = 0
     private var isSending = false
 
@@ -97,16 +98,25 @@ final class RelayUsage {
     }
 
     private func add(_ served: ServedEvaluation, of caller: Caller) {
-        let (key, time, count) = (Key(served), served.time, served.count)
-        guard
-            self.pendingCount < RelayTiming.evaluationsPendingMax
-                || self.pending[caller]?[key] != nil
-        else {
-            self.metrics.lost += UInt64(count)
+        let key = Key(served)
+        guard self.pending[caller]?[key] == nil else {
+            self.pending[caller]?[key]?.count &+= served.count
             return
         }
-        if self.pending[caller]?[key] == nil { self.pendingCount += 1 }
-        self.pending[caller, default: [:]][key, default: (time, 0)].count &+= count
+        var alone = RelayedUsage(of: caller, in: self.environment)
+        alone.evaluations = [served]
+        let bytes = alone.encode().count
+        guard self.pendingCount < RelayTiming.evaluationsPendingMax,
+            self.pendingBytes + bytes <= RelayTiming.evaluationBytesPendingMax,
+            bytes <= Self.bytesMax,
+            served.flag.utf8.count <= ClientProtocolLimits.identifierBytesMax
+        else {
+            self.metrics.lost += UInt64(served.count)
+            return
+        }
+        self.pendingCount += 1
+        self.pendingBytes += bytes
+        self.pending[caller, default: [:]][key] = (served.time, served.count, bytes)
     }
 
     /// Sends the evaluations that wait, one call at a time.
@@ -137,19 +147,22 @@ final class RelayUsage {
     private func takeBatch(of caller: Caller) -> RelayedUsage {
         var usage = RelayedUsage(of: caller, in: self.environment)
         var waiting = self.pending.removeValue(forKey: caller) ?? [:]
-        usage.evaluations = waiting.prefix(RelayTiming.evaluationsPerCallMax).map { key, value in
-            ServedEvaluation(
-                context: key.context,
-                flag: key.flag,
-                variation: key.variation,
-                time: value.time,
-                count: value.count,
-                error: key.error
+        var bytes = 0
+        for (key, value) in waiting.prefix(RelayTiming.evaluationsPerCallMax)
+        where bytes + value.bytes <= Self.bytesMax {
+            bytes += value.bytes
+            usage.evaluations.append(
+                ServedEvaluation(
+                    context: key.context,
+                    flag: key.flag,
+                    variation: key.variation,
+                    time: value.time,
+                    count: value.count,
+                    error: key.error
+                )
             )
         }
-        while usage.evaluations.count > 1, usage.encode().count > Self.bytesMax {
-            usage.evaluations.removeLast(usage.evaluations.count / 2)
-        }
+        self.pendingBytes -= bytes
         self.pendingCount -= usage.evaluations.count
         guard usage.evaluations.count < waiting.count else { return usage }
         for served in usage.evaluations {

@@ -14,6 +14,9 @@ package enum ClientProtocolLimits {
     package static let documentElementsMax = 32_768
     /// The longest string inside a value.
     package static let valueStringBytesMax = 64 << 10
+    /// The largest context as JSON, and its most values; it is read between the requests of others.
+    package static let contextBytesMax = 256 << 10
+    package static let contextValuesMax = 16_384
     /// The longest identifier: a key, a name of a tenant, a region.
     package static let identifierBytesMax = 512
     /// The longest text for people: a flag's name or description, a reason.

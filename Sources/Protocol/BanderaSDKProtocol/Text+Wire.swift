@@ -13,6 +13,11 @@ extension ProtobufCBinaryData {
         try self.string(byteCountMax: ClientProtocolLimits.textBytesMax, field)
     }
 
+    /// A field of a context.
+    func contextField(_ field: String) throws(WireError) -> String {
+        try self.string(byteCountMax: ClientProtocolLimits.contextBytesMax, field)
+    }
+
     /// A document in a row of history.
     package func json(_ field: String) throws(WireError) -> String {
         try self.string(byteCountMax: ClientProtocolLimits.auditDocumentBytesMax, field)

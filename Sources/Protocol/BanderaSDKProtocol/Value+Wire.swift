@@ -11,8 +11,17 @@ package struct ValueBounds {
     let depthMax: Int
     /// How many elements an array, or fields an object, may have.
     let elementsMax: Int
+    var stringBytesMax = ClientProtocolLimits.valueStringBytesMax
+    var nameBytesMax = ClientProtocolLimits.identifierBytesMax
 
-    /// What a flag gives, a context has, a clause compares with.
+    /// An attribute of a context.
+    static let context = ValueBounds(
+        depthMax: FlagsLimits.documentDepthMax,
+        elementsMax: ClientProtocolLimits.contextValuesMax,
+        stringBytesMax: ClientProtocolLimits.contextBytesMax,
+        nameBytesMax: ClientProtocolLimits.contextBytesMax
+    )
+    /// What a flag gives, or a clause compares with.
     static let value = ValueBounds(
         depthMax: ClientProtocolLimits.valueDepthMax,
         elementsMax: ClientProtocolLimits.valueElementsMax
@@ -95,7 +104,7 @@ extension Value: OmittedWireStruct {
         case BANDERA__FLAGS__V1__VALUE__KIND_STRING_VALUE:
             self = .string(
                 try message.pointee.string_value.string(
-                    byteCountMax: ClientProtocolLimits.valueStringBytesMax,
+                    byteCountMax: bounds.stringBytesMax,
                     "a string value"
                 )
             )
@@ -141,7 +150,17 @@ extension Arena {
     }
 }
 
-/// Reads the fields of an object or the attributes of a context, sorted by name; no name twice.
+/// Reads the attributes of a context.
+func readAttributes(
+    _ count: Int,
+    _ array: UnsafeMutablePointer<UnsafeMutablePointer<RawField>?>?,
+    max: Int,
+    _ field: String
+) throws(WireError) -> [Value.Field] {
+    try readFields(count, array, max: max, field, .context)
+}
+
+/// Reads the fields of an object, sorted by name; no name twice.
 package func readFields(
     _ count: Int,
     _ array: UnsafeMutablePointer<UnsafeMutablePointer<RawField>?>?,
@@ -169,7 +188,7 @@ func readNotes(
 ) throws(WireError) -> [Value.Field] {
     try readMessages(count, array, max: max, field) { (message) throws(WireError) -> Value.Field in
         Value.Field(
-            name: try message.pointee.name.identifier("name"),
+            name: try message.pointee.name.string(byteCountMax: bounds.nameBytesMax, "name"),
             value: try Value(try require(message.pointee.value, "value"), depth: depth, bounds)
         )
     }

@@ -40,11 +40,28 @@ import WireTestKit
         return value
     }
 
-    @Test func valuesMayNestToTheLimitAndNotDeeper() {
-        let limit = FlagsLimits.valueDepthMax
+    @Test func attributesMayNestToTheLimitAndNotDeeper() {
+        let limit = FlagsLimits.documentDepthMax - 1
         #expect(self.refused(self.evaluate(attribute: self.nested(limit))) == nil)
         #expect(self.refused(self.evaluate(attribute: self.nested(limit + 1))) == .tooDeep)
-        #expect(self.refused(self.evaluate(attribute: self.nested(60))) == .tooDeep)
+    }
+
+    @Test func theValuesOfFlagsHaveTighterLimits() {
+        func refused(_ value: Value) -> WireError.Code? {
+            var flag = FlagDefinition(key: "a")
+            flag.variations = [Variation(name: "on", value: value)]
+            let environment = EnvironmentID(organization: "acme", environment: "production")
+            return refusal(
+                WriteRequest.self,
+                WriteRequest(command: .createFlag(environment, flag)).encode()
+            )
+        }
+        let deepest = (0..<FlagsLimits.valueDepthMax).reduce(Value.null) { inner, _ in
+            .array([inner])
+        }
+        let most = [Value](repeating: .null, count: ClientProtocolLimits.valueElementsMax)
+        #expect(refused(deepest) == nil && refused(.array([deepest])) == .tooDeep)
+        #expect(refused(.array(most)) == nil && refused(.array(most + [.null])) == .tooLarge)
     }
 
     @Test func aHostileNestingIsAbandonedBeforeTheStackEnds() {
@@ -94,7 +111,7 @@ import WireTestKit
         let element = ProtobufBytes.message {
             $0.bytes(1, ProtobufBytes.message { $0.number(2, 1) })
         }
-        let array = (0...ClientProtocolLimits.valueElementsMax).flatMap { _ in element }
+        let array = (0...ClientProtocolLimits.contextValuesMax).flatMap { _ in element }
         let value = ProtobufBytes.message { $0.bytes(5, array) }
         #expect(self.refused(self.evaluate(attribute: value)) == .tooLarge)
         let names = (0...FlagsLimits.contextAttributesMax).map { number in

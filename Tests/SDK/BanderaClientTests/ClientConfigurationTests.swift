@@ -60,7 +60,7 @@ import Testing
 
     @Test func aContextThatNoNodeTakesIsRefused() {
         var configuration = Self.configuration()
-        configuration.context = EvaluationContext(String(repeating: "x", count: 100_000))
+        configuration.context = EvaluationContext(String(repeating: "x", count: 300_000))
         #expect(throws: BanderaError(.invalidConfiguration, "")) { try configuration.validated() }
     }
 

@@ -27,7 +27,7 @@ import TransportTestKit
         let client = try BanderaClient(self.configuration(cluster, node))
         try await client.waitForRevision(revision)
         #expect(client.isEnabled("search"))
-        let endless = EvaluationContext(String(repeating: "x", count: 100_000))
+        let endless = EvaluationContext(String(repeating: "x", count: 300_000))
         await #expect(throws: BanderaError(.invalidContext, "")) {
             try await client.setContext(endless)
         }

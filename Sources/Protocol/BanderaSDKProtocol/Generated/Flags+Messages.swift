@@ -706,12 +706,12 @@ extension EvaluationContext: WireStruct {
     {
         let raw = message.pointee
         self.init(
-            targetingKey: try raw.targeting_key.identifier("targeting key"),
-            company: try raw.company.identifier("company"),
-            plan: try raw.plan.identifier("plan"),
-            role: try raw.role.identifier("role"),
-            region: try raw.region.identifier("region"),
-            attributes: try readFields(raw.n_attributes, raw.attributes, max: 256, "attributes")
+            targetingKey: try raw.targeting_key.contextField("targeting key"),
+            company: try raw.company.contextField("company"),
+            plan: try raw.plan.contextField("plan"),
+            role: try raw.role.contextField("role"),
+            region: try raw.region.contextField("region"),
+            attributes: try readAttributes(raw.n_attributes, raw.attributes, max: 256, "attributes")
         )
     }
 }

@@ -37,7 +37,7 @@ extension APIRouter {
         let isBatch =
             role == .serverSDK
             && [APIRoute.reportObservations, .report].contains { $0.match(Array(path)) != nil }
-        return isBatch ? GatewayLimits.batchBytesMax : GatewayLimits.contextBytesMax
+        return isBatch ? GatewayLimits.batchBytesMax : ClientProtocolLimits.contextBytesMax
     }
 }
 

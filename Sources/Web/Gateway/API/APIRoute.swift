@@ -115,8 +115,8 @@ struct APIRoute: Sendable {
 extension JSONReader.Bounds {
     /// Those of a request that has a context.
     static let context = JSONReader.Bounds(
-        bytesMax: GatewayLimits.contextBytesMax,
-        valuesMax: GatewayLimits.contextValuesMax
+        bytesMax: ClientProtocolLimits.contextBytesMax,
+        valuesMax: ClientProtocolLimits.contextValuesMax
     )
 }
 

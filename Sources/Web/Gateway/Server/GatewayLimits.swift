@@ -6,9 +6,6 @@ package enum GatewayLimits {
     package static let connectionsMax = 50_000
     /// How much a request may have: a flag has at most 256 KiB, a segment some more.
     package static let bodyBytesMax = 4 << 20
-    /// A request to evaluate has much less: it is read in between those of others.
-    package static let contextBytesMax = 256 << 10
-    static let contextValuesMax = 16_384
     /// Bytes and units of a batch of observations.
     static let batchBytesMax = 1 << 20
     static let unitsMax = 5_000
