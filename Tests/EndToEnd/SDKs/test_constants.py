@@ -24,7 +24,7 @@ DEFAULTS = {key: values[-1] for key, values in VALUES.items()}
 def generate(organization, variables):
     for key, values in VALUES.items():
         variations = [{"name": f"v{index}", "value": value} for index, value in enumerate(values)]
-        organization.create_flag(key, name="*/ type: ignore", variations=variations)
+        organization.create_flag(key, name="*/ type: ignore \\u002a/", variations=variations)
     organization.catch_up()
 
     def generate(language, path, *options):
@@ -78,3 +78,19 @@ def test_go(generate, variables, tmp_path):
     assert run("gofmt", "-l", "flags.go", cwd=tmp_path) == ""
     printed = run("bash", "-c", f'source "{ROOT}/Tests/SDK/Go/toolchain.sh"; go run .', cwd=tmp_path)
     check(tmp_path, variables, printed, "main.go")
+
+
+def test_java(generate, variables, tmp_path):
+    source = tmp_path / "source"
+    source.mkdir()
+    names = generate("java", source / "Flags.java", "--package", "com.shop")
+    pairs = ", ".join(f"List.of(Flags.{name}.key(), Flags.{name}.defaultValue())" for name in names)
+    (source / "Main.java").write_text(
+        "import com.shop.Flags;\nimport java.util.List;\nclass Main { public static void main(String[] arguments) {\n"
+        f"System.out.print(bandera.internal.json.Json.write(List.of({pairs}))); }} }}\n"
+    )
+    commands = (
+        f'source "{ROOT}/Tests/SDK/Java/toolchain.sh" && javac -Xlint:all -Werror -encoding ascii -d out source/*.java && '
+        'java -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -cp "$CLASSPATH:out" Main'
+    )
+    check(source, variables, run("bash", "-c", commands, cwd=tmp_path), "Main.java")

@@ -6,10 +6,10 @@ import Testing
 /// The names and literals of `flag types`, whose files the suite `SDKs` compiles.
 @Suite struct ConstantsFileTests {
     @Test(arguments: [
-        ("new_search", "NEW_SEARCH NEW_SEARCH NewSearch newSearch"),
-        ("crm.newUI-v2", "CRM_NEW_UI_V2 CRM_NEW_UI_V2 CrmNewUiV2 crmNewUiV2"),
-        ("2fa", "FLAG_2FA FLAG_2FA Flag2fa flag2fa"), ("_", "FLAG FLAG Flag flag"),
-        ("default", "DEFAULT DEFAULT Default defaultFlag"),
+        ("new_search", "NEW_SEARCH NEW_SEARCH NewSearch NEW_SEARCH newSearch"),
+        ("crm.newUI-v2", "CRM_NEW_UI_V2 CRM_NEW_UI_V2 CrmNewUiV2 CRM_NEW_UI_V2 crmNewUiV2"),
+        ("2fa", "FLAG_2FA FLAG_2FA Flag2fa FLAG_2FA flag2fa"), ("_", "FLAG FLAG Flag FLAG flag"),
+        ("default", "DEFAULT DEFAULT Default DEFAULT defaultFlag"),
     ])
     func namesFollowTheLanguage(key: String, expected: String) {
         let names = SourceLanguage.allCases.map { $0.name(of: FlagKey(key)) }
@@ -19,13 +19,16 @@ import Testing
     @Test(arguments: SourceLanguage.allCases)
     func textCannotEndAComment(language: SourceLanguage) {
         let comment = language.documentation("a\n\r\u{2028}\u{feff}b */\u{301} c")
-        #expect(comment.contains("a b *"))
+        #expect(
+            language == .java ? comment == "/** a b &#42;/&#769; c */" : comment.contains("a b *")
+        )
         #expect(language != .typescript || comment == "/** a b * /\u{301} c */")
     }
 
     @Test func stringsAreEscaped() {
         let text = "ñ\"\\(x)\n\u{202e}"
         #expect(SourceLanguage.swift.quoted(text) == #""ñ\"\\(x)\u{a}\u{202e}""#)
+        #expect(SourceLanguage.java.quoted(text) == #""\u00f1\"\\(x)\012\u202e""#)
         #expect(SourceLanguage.go.quoted(text) == #""ñ\"\\(x)\U0000000a\U0000202e""#)
     }
 

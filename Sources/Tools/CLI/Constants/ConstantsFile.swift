@@ -30,14 +30,20 @@ struct ConstantsFile {
             \(self.language.comment) Commit this file, so that bandera flag references finds the uses of its constants.
             """
         let declarations = self.constants.map(self.declaration)
-        return ([head] + self.preamble + declarations).joined(separator: "\n\n")
+        let end = self.language == .java ? "\n}" : ""
+        return ([head] + self.preamble + declarations).joined(separator: "\n\n") + end
     }
 
     /// Only the imports that are used: Go and linters reject others.
     private var preamble: [String] {
         let types = Set(self.constants.map(\.flag.definition.servedType))
-        guard !types.isEmpty else { return self.language == .go ? ["package \(self.package)"] : [] }
         switch self.language {
+        case .java:
+            return ["package \(self.package);"] + (types.isEmpty ? [] : ["import bandera.Flag;"])
+                + [
+                    "/** The flags of the environment. */\npublic final class Flags {\n    private Flags() {}"
+                ]
+        case _ where types.isEmpty: return self.language == .go ? ["package \(self.package)"] : []
         case .typescript:
             let names = types.contains(.object) ? "Flag, JSONValue" : "Flag"
             return ["import type { \(names) } from \"@bandera/node\";"]
@@ -55,7 +61,9 @@ struct ConstantsFile {
         let off = flag.variation(named: flag.offVariation)?.value ?? .null
         let value =
             switch (flag.definition.servedType, off) {
-            case (.integer, _): off.json
+            case (.integer, _): off.json + (language == .java ? "L" : "")
+            case (.boolean, _) where language == .java: off.json
+            case (.string, .string(let text)): language.quoted(text)
             // In Python, the type of the default selects the getter.
             case (.float, .number(let number)): number.description
             default: language.literal(off)
@@ -68,6 +76,11 @@ struct ConstantsFile {
         case .python:
             "\(comment)\n\(name): Final[bandera.Flag[\(type)]] = bandera.Flag(\(key), \(value))"
         case .go: "\(comment)\nvar \(name) = bandera.\(type){Key: \(key), Default: \(value)}"
+        case .java:
+            """
+                \(comment)
+                public static final Flag<\(type)> \(name) = Flag.of\(type == "Object" ? "Json" : type)(\(key), \(value));
+            """
         case .swift:
             """
             extension TypedFlagKey<\(type)> {
@@ -83,18 +96,19 @@ struct ConstantsFile {
         let values = flag.variations.map { self.language.literal($0.value) }
             .filter { seen.insert(Array($0.utf8)).inserted }
         let (union, list) = (values.joined(separator: " | "), values.joined(separator: ", "))
-        let names: (typescript: String, python: String, go: String, swift: String) =
+        let names: (typescript: String, python: String, go: String, java: String, swift: String) =
             switch flag.definition.servedType {
-            case .boolean: ("boolean", "bool", "BoolFlag", "Bool")
-            case .string: (union, "Literal[\(list)]", "StringFlag", "String")
-            case .integer: ("number", "int", "IntFlag", "Int")
-            case .float: ("number", "float", "FloatFlag", "Double")
-            case .object: ("JSONValue", "bandera.JSON", "ObjectFlag", "Value")
+            case .boolean: ("boolean", "bool", "BoolFlag", "Boolean", "Bool")
+            case .string: (union, "Literal[\(list)]", "StringFlag", "String", "String")
+            case .integer: ("number", "int", "IntFlag", "Long", "Int")
+            case .float: ("number", "float", "FloatFlag", "Double", "Double")
+            case .object: ("JSONValue", "bandera.JSON", "ObjectFlag", "Object", "Value")
             }
         return switch self.language {
         case .typescript: names.typescript
         case .python: names.python
         case .go: names.go
+        case .java: names.java
         case .swift: names.swift
         }
     }

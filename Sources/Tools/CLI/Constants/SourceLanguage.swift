@@ -3,7 +3,7 @@ internal import Flags
 
 /// A language in which `flag types` writes constants, with its rules for names.
 enum SourceLanguage: String, CaseIterable {
-    case typescript, python, go, swift
+    case typescript, python, go, java, swift
 
     private static let swiftKeywords = Set(
         """
@@ -31,13 +31,16 @@ enum SourceLanguage: String, CaseIterable {
     /// The start of a line comment.
     var comment: String { self == .python ? "#" : "//" }
 
+    /// How many constants a file can have: the initializer of a Java class has 64 KiB of bytecode, 12 bytes for each.
+    var constantsMax: Int { self == .java ? 5_000 : .max }
+
     /// The name of a flag's constant, such as `NEW_SEARCH`, `NewSearch` or `newSearch`.
     func name(of key: FlagKey) -> String {
         var words = Self.words(key.rawValue)
         if words.first?.first?.isLetter != true { words.insert("flag", at: 0) }
         let capitalized = words.map { $0.prefix(1).uppercased() + $0.dropFirst() }
         switch self {
-        case .typescript, .python: return words.joined(separator: "_").uppercased()
+        case .typescript, .python, .java: return words.joined(separator: "_").uppercased()
         case .go: return capitalized.joined()
         case .swift:
             let name = words[0] + capitalized.dropFirst().joined()

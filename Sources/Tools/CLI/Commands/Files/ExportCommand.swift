@@ -24,7 +24,7 @@ struct ExportCommand: AsyncParsableCommand {
 
     @ArgumentParser.Flag(
         help:
-            "Add the compiled regular expressions that the Node, Python and Go SDKs need. Prints JSON."
+            "Add the compiled regular expressions that the Node, Python, Go and Java SDKs need. Prints JSON."
     )
     var compiled = false
 

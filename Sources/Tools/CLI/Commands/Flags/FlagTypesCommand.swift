@@ -18,12 +18,14 @@ struct FlagTypesCommand: AsyncParsableCommand {
     )
 
     @Option(
-        help: "The programming language: typescript, python, go or swift.",
+        help: "The programming language: typescript, python, go, java or swift.",
         completion: .list(SourceLanguage.allCases.map(\.rawValue))
     )
     var language: String
 
-    @Option(help: ArgumentHelp("The package of a Go file. Default: flags.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp("The package of a Go or Java file. Default: flags.", valueName: "name")
+    )
     var package: String?
 
     @OptionGroup var search: FlagSearchOptions
@@ -42,6 +44,12 @@ struct FlagTypesCommand: AsyncParsableCommand {
                 in: language,
                 package: self.package ?? "flags"
             )
+            guard file.constants.count <= language.constantsMax else {
+                throw CommandFailure.usage(
+                    "a \(language.rawValue) file holds at most \(language.constantsMax) constants, "
+                        + "not \(file.constants.count): select flags with --tag"
+                )
+            }
             session.answer(Self.document(file), in: session.settings.output ?? .table)
         }
     }
@@ -52,8 +60,13 @@ struct FlagTypesCommand: AsyncParsableCommand {
             throw .usage(Texts.invalidChoice(self.language, option: "--language", all))
         }
         guard let package = self.package else { return language }
-        guard language == .go else { throw .usage("--package applies only to --language go") }
-        guard package.wholeMatch(of: /[A-Za-z][A-Za-z0-9_]*/) != nil else {
+        guard language == .go || language == .java else {
+            throw .usage("--package applies only to --language go or java")
+        }
+        let names =
+            language == .java
+            ? package.split(separator: ".", omittingEmptySubsequences: false) : [package[...]]
+        guard names.allSatisfy({ $0.wholeMatch(of: /[A-Za-z][A-Za-z0-9_]*/) != nil }) else {
             throw .usage("--package must be a letter, followed by letters, digits or underscores")
         }
         return language
