@@ -34,6 +34,9 @@ class Service:
 
     def __init__(self, dialog, environment):
         self.http = Client(dialog.locator(".secret code").inner_text())
+        for tab in dialog.locator(".snippets .tabs label").all():
+            tab.click()
+            expect(dialog.locator("[data-sdk]:visible")).to_have_attribute("data-sdk", tab.locator("input").input_value())
         self.address = re.search("curl '(.*?)'", dialog.locator("[data-sdk=HTTP] pre").text_content())[1]
         self.environment = f"/api/v1/environments/{environment}"
         self.visitor = 1

@@ -30,6 +30,9 @@ def command(language, programs, folder):
         (folder / "node_modules/@bandera/node").symlink_to(SDKS / "Node")
         (folder / "main.mjs").write_text(programs["Node"])
         return ["node", "main.mjs"]
+    if language == "java":
+        (folder / "Main.java").write_text(programs["Java"])
+        return ["bash", "-c", f'source "{ROOT}/Tests/SDK/Java/toolchain.sh"; java -XX:TieredStopAtLevel=1 Main.java']
     (folder / "main.go").write_text(programs["Go"])
     module = "bandera.example/sdk"
     (folder / "go.mod").write_text(f"module shop\ngo 1.19\nrequire {module} v0.4.0\nreplace {module} => {SDKS}/Go\n")

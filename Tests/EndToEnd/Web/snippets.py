@@ -7,7 +7,7 @@ from cluster import WEB_TOKEN, Client
 
 
 def snippets(organization, key):
-    """The text of each program, by its page in the manual: `Node`, `Python`, `Go`, `SDK` and `HTTP`."""
+    """The text of each program, by its page in the manual, such as `Node` or `HTTP`."""
     browser = Client()
     browser.post("/panel/sign-in", data={"token": WEB_TOKEN})
     page = browser.get(f"/panel/{organization.name}/production/flags/{key}/connect").text

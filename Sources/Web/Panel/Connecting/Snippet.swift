@@ -8,6 +8,7 @@ struct Snippet {
         case node = "Node.js"
         case python = "Python"
         case go = "Go"
+        case java = "Java"
         case swift = "Swift"
         case curl
 
@@ -15,9 +16,8 @@ struct Snippet {
         var page: String {
             switch self {
             case .node: "Node"
-            case .swift: "Swift"
             case .curl: "HTTP"
-            case .python, .go: self.rawValue
+            case .python, .go, .java, .swift: self.rawValue
             }
         }
     }
@@ -33,6 +33,7 @@ struct Snippet {
         case .node: self.node
         case .python: self.python
         case .go: self.go
+        case .java: self.java
         case .swift: self.swift
         case .curl: self.curl
         }
@@ -117,6 +118,27 @@ struct Snippet {
             \t\tlog.Fatal(err)
             \t}
             \tfmt.Println(flags.\(type)Value(\(self.key), bandera.EvaluationContext{TargetingKey: "user-1"}, \(fallback)))
+            }
+            """
+    }
+
+    private var java: String {
+        let (type, fallback) = self.getter(
+            ["boolean", "string", "long", "double", "object"],
+            empty: "null"
+        )
+        return """
+            \(Self.use) bandera.BanderaClient;
+            \(Self.use) bandera.EvaluationContext;
+
+            public class Main {
+                public static void main(String[] arguments) {
+                    try (var flags = BanderaClient.builder().fromEnvironment()
+                            .urls(\(self.url)).environment(\(self.place)).build()) {
+                        flags.waitUntilReady();
+                        System.out.println(flags.\(type)Value(\(self.key), EvaluationContext.of("user-1"), \(fallback)));
+                    }
+                }
             }
             """
     }
