@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shlex
 import signal
 import socket
 import subprocess
@@ -12,6 +13,13 @@ from pathlib import Path
 from programs import PATIENCE, eventually, script
 
 ANA = {"targetingKey": "ana"}
+# The command of each driver that is not in Tests/SDK, by language.
+EXTERNAL_COMMANDS = {}
+ANSWER_BYTES_MAX = 256 << 20
+
+
+class DriverError(Exception):
+    """A driver broke the protocol, and cannot be used any more."""
 
 
 def comparable(value):
@@ -74,25 +82,65 @@ class Program:
 
 class Driver(Program):
     def __init__(self, language, log=None, **variables):
-        super().__init__([script(language, "driver")], os.environ | {"GORACE": "halt_on_error=1"} | variables, log)
+        command = EXTERNAL_COMMANDS.get(language) or [str(script(language, "driver"))]
+        try:
+            super().__init__(command, os.environ | {"GORACE": "halt_on_error=1"} | variables, log)
+        except OSError as error:
+            advice = "Check its path, its permission to execute, and the #! line of a script."
+            raise DriverError(f"Cannot start the driver {shlex.join(command)}: {error.strerror}. {advice}") from None
         self.language = language
         self.unanswered = 0
+        self.last_command = None
+        self.is_broken = False
         self.heard = []
-        self.call("load", flags=[], segments=[])
+        if "failure" in (answer := self.call("load", may_fail=True, flags=[], segments=[])):
+            raise self.broken(f"failed with {answer['failure']!r}", "It must accept an empty ruleset.")
 
     def __repr__(self):
         return self.language
 
+    def broken(self, problem, advice):
+        """Kills the driver, and returns the error to raise."""
+        self.is_broken = True
+        self.kill()
+        return DriverError(f'After the command "{self.last_command}", the {self.language} driver {problem}. {advice}')
+
+    def ended(self):
+        """The error for a driver whose output has ended."""
+        try:
+            status = self.process.wait(PATIENCE)
+        except subprocess.TimeoutExpired:
+            return self.broken("closed its standard output", "It must answer until its input ends.")
+        cause = f"exited with status {status}" if status >= 0 else f"was ended by signal {-status}"
+        return self.broken(cause, "See its standard error.")
+
+    def transfer(self, operation, argument):
+        """Reads or writes, and explains why that failed."""
+        try:
+            return operation(argument)
+        except TimeoutError:
+            advice = "It must read line by line, end each answer with a line feed, and flush its output."
+            raise self.broken(f"did not answer in {self.socket.gettimeout():g} s", advice) from None
+        except ConnectionError:
+            raise self.ended() from None
+
     def send(self, do, **members):
         self.unanswered += 1
-        self.socket.sendall(encoded(do, **members))
+        self.last_command = do
+        self.transfer(self.socket.sendall, encoded(do, **members))
 
     def receive(self, may_fail=False):
-        line = self.output.readline()
-        assert line, f"the {self.language} driver ended"
+        if not (line := self.transfer(self.output.readline, ANSWER_BYTES_MAX)):
+            raise self.ended()
         self.unanswered -= 1
-        answer = json.loads(line)
-        assert may_fail or "failure" not in answer, f"{self.language}: {answer['failure']}"
+        try:
+            answer = json.loads(line)
+        except (ValueError, RecursionError):
+            answer = None
+        if not isinstance(answer, dict):
+            text = line[:200].decode(errors="replace").rstrip()
+            raise self.broken(f"printed {text!r}", "An answer is a JSON object on one line. Write logs to standard error.")
+        assert may_fail or "failure" not in answer, f'{self.language}: "{self.last_command}" failed: {answer["failure"]}'
         return answer
 
     def call(self, do, may_fail=False, **members):
@@ -102,6 +150,7 @@ class Driver(Program):
     def call_many(self, lines):
         """Sends encoded commands without waiting for each answer, and returns the answers."""
         self.unanswered += len(lines)
+        self.last_command = "(a batch)"
         with ThreadPoolExecutor(1) as writer:
             writer.submit(self.socket.sendall, b"".join(lines))
             return [self.receive() for _ in lines]
@@ -151,6 +200,8 @@ class Driver(Program):
         self.socket.shutdown(socket.SHUT_WR)
         try:
             return self.process.wait(PATIENCE)
+        except subprocess.TimeoutExpired:
+            raise self.broken("kept running", "It must exit at the end of its input.") from None
         finally:
             self.kill()
 

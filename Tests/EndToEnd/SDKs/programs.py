@@ -1,26 +1,32 @@
-"""Programs that use an SDK: commands, the examples of the manual, and the example services."""
+"""Programs that use an SDK: commands, the examples of the manual, and the example services.
+
+Conformance cases need no cluster and no package but pytest, so only `Service` imports them.
+"""
 
 import itertools
 import os
 import re
 import socket
 import subprocess
+import time
 from pathlib import Path
 
-import requests
-
-from cluster import HOST, PORT_BASE, wait_until
-
+HOST = "127.0.0.1"
 ROOT = Path(__file__).resolve().parents[3]
 LANGUAGES = os.environ.get("BANDERA_LANGUAGES", "node python go").split()
 # The seconds after which a test gives up. Only a test that fails waits so long.
 PATIENCE = int(os.environ.get("BANDERA_PATIENCE", 120))
 # A port that the system chose could go to another program while a service is being built.
-PORTS = itertools.cycle(range(PORT_BASE + 300, PORT_BASE + 400))
+PORT_OFFSETS = itertools.cycle(range(300, 400))
 
 
-def eventually(condition):
-    return wait_until(condition, PATIENCE)
+def eventually(condition, seconds=PATIENCE):
+    """Returns the first result of `condition` that is true."""
+    deadline = time.monotonic() + seconds
+    while not (result := condition()):
+        assert time.monotonic() < deadline, f"timed out after {seconds} s"
+        time.sleep(0.02)
+    return result
 
 
 def script(language, name):
@@ -45,8 +51,10 @@ class Service:
     """The example service of an SDK, on a port of the suite. It listens inside a `with` block."""
 
     def __init__(self, language, variables):
+        from cluster import PORT_BASE
+
         self.language = language
-        self.port = next(PORTS)
+        self.port = PORT_BASE + next(PORT_OFFSETS)
         self.address = f"http://{HOST}:{self.port}"
         self.process = subprocess.Popen([script(language, "service")], env=variables | {"PORT": str(self.port)})
 
@@ -56,6 +64,8 @@ class Service:
             return connection.connect_ex((HOST, self.port)) == 0
 
     def search(self, user):
+        import requests
+
         return requests.get(f"{self.address}/search", params={"user": user}, timeout=PATIENCE)
 
     def stop(self):
@@ -68,7 +78,7 @@ class Service:
 
     def __enter__(self):
         try:
-            wait_until(self.listens, 5 * PATIENCE)
+            eventually(self.listens, 5 * PATIENCE)
         except BaseException:
             self.stop()
             raise

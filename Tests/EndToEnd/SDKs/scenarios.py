@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from drivers import ANA, Driver
+from drivers import ANA, Driver, DriverError
 from modeled import ModeledCluster
 from programs import LANGUAGES, PATIENCE, ROOT, eventually
 from scripted import ENVIRONMENT, TOKEN
@@ -25,15 +25,15 @@ DEFAULT_MEMBERS |= dict.fromkeys(["details", "provider_details"], {"flag": "a", 
 def cases(slow):
     """Values for a test's parameter `scenario`: each language with each case."""
     found = [
-        (f"{path.stem}-{name}", case)
+        (f"{path.stem}-{name}", "slow" if slow else path.stem, case)
         for path in sorted((ROOT / "Tests/SDK/Conformance/scenarios").glob("*.json"))
         for name, case in json.loads(path.read_bytes()).items()
         if case.get("slow", False) == slow
     ]
     assert found
     return [
-        pytest.param((language, case), id=f"{language}-{name}")
-        for name, case in found
+        pytest.param((language, case), id=f"{language}-{name}", marks=pytest.mark.part(part))
+        for name, part, case in found
         for language in LANGUAGES
         if language not in case.get("except", [])
     ]
@@ -69,10 +69,10 @@ class Play:
         for number, step in enumerate(steps, 1):
             try:
                 self.take(step)
-            except (AssertionError, TimeoutError) as error:
+            except (AssertionError, DriverError) as error:
                 requests = "\n".join(str(request)[:700] for request in self.cluster.requests[-8:])
                 story = f"last answer: {self.answer}\nlast requests:\n{requests}\nlog:\n{self.logged()[-2000:]}"
-                raise AssertionError(f"step {number}, {json.dumps(step)}: {error}\n{story}") from None
+                raise type(error)(f"step {number}, {json.dumps(step)}: {error}\n{story}") from None
 
     def take(self, step):
         match step:

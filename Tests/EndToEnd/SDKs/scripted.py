@@ -10,8 +10,7 @@ import time
 import zlib
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from cluster import HOST
-from programs import PATIENCE
+from programs import HOST, PATIENCE
 
 ENVIRONMENT = "acme/production"
 TOKEN = "secret-0123456789abcdef"
@@ -75,7 +74,7 @@ class Stream:
     def open(self, gzip=False):
         headers = ["Content-Type: text/event-stream", "Transfer-Encoding: chunked", "Connection: close"]
         if gzip:
-            assert "gzip" in self.headers["Accept-Encoding"]
+            assert "gzip" in self.headers.get("Accept-Encoding", ""), "the client does not accept gzip"
             self.compressor = zlib.compressobj(wbits=31)
             headers.append("Content-Encoding: gzip")
         self.write("\r\n".join(["HTTP/1.1 200 OK", *headers, "", ""]).encode())
@@ -196,8 +195,11 @@ class ScriptedNode(Listener):
 
     def accept(self):
         """The next request for events whose client still waits."""
-        while (stream := self.streams.get(timeout=PATIENCE)).ended.is_set():
-            pass
+        try:
+            while (stream := self.streams.get(timeout=PATIENCE)).ended.is_set():
+                pass
+        except queue.Empty:
+            raise AssertionError(f"the client opened no stream in {PATIENCE} s") from None
         return stream
 
     def serve(self, sdk, *flags, **settings):

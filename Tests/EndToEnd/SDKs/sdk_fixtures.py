@@ -6,15 +6,21 @@ import shutil
 import pytest
 
 from drivers import Driver, Fleet
-from nodes import Organization
 from programs import LANGUAGES, ROOT, run
 from scenarios import Lane
 from scripted import ScriptedNode
 
 
+def pytest_configure(config):
+    config.addinivalue_line("markers", "part(name): the part of the conformance suite that has this test")
+
+
 @pytest.fixture(scope="module")
 def organization():
     """An organization for the tests of one file."""
+    # This import needs a cluster, and the conformance cases run without one.
+    from nodes import Organization
+
     organization = Organization()
     yield organization
     organization.remove()
@@ -61,7 +67,8 @@ def drivers():
         return running[language]
 
     yield driver
-    assert {language: driver.stop() for language, driver in running.items()} == dict.fromkeys(running, 0)
+    statuses = {language: driver.stop() for language, driver in running.items() if not driver.is_broken}
+    assert not any(statuses.values()), f"A driver must exit with status 0 at the end of its input: {statuses}"
 
 
 @pytest.fixture(scope="session", autouse=True)
