@@ -98,6 +98,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             ServiceLifecycle
             """
         ),
+        library("BanderaApp"),
         library("BanderaTesting", "BanderaClient Flags"),
         library("BanderaHummingbird", "BanderaClient Flags Hummingbird NIOHTTP1"),
     ],
@@ -566,10 +567,12 @@ let testFolders: KeyValuePairs<String, [Target]> = [
 
 let package = Package(
     name: "bandera",
-    platforms: [.macOS(.v15)],
+    // For `BanderaApp`. All other products need Linux, but SwiftPM has one list for a package.
+    platforms: [.iOS(.v17), .macOS(.v14)],
     // Programs have no product here: an application that uses the SDK would fetch what they need.
     products: [
         .library(name: "BanderaClient", targets: ["BanderaClient", "Flags"]),
+        .library(name: "BanderaApp", targets: ["BanderaApp"]),
         .library(name: "BanderaTesting", targets: ["BanderaTesting"]),
         .library(name: "BanderaHummingbird", targets: ["BanderaHummingbird"]),
     ],

@@ -99,6 +99,14 @@ struct ArchitectureTests {
         }
     }
 
+    @Test("The client for apps needs no other target, and no target needs it")
+    func theAppClientStandsAlone() throws {
+        let client = try #require(self.graph.target("BanderaApp"))
+        let importers = self.graph.targets.filter { $0.imports.contains(client.name) }
+        #expect(client.imports.isEmpty)
+        #expect(importers.isEmpty)
+    }
+
     @Test("The state machine compares format levels only in Legacy, and where it sets the level")
     func formatRulesAreInOnePlace() throws {
         let files = try #require(self.graph.target("FlagStore")).files()

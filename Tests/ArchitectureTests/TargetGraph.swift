@@ -90,10 +90,11 @@ struct TargetGraph: Decodable, Sendable {
 
     /// The modules that a target's files may import: its dependencies, and some of the toolchain.
     ///
-    /// Never Foundation, which brings 40 MB of ICU.
+    /// Foundation brings 40 MB of ICU, so only the client for apps may import it.
     func permittedImports(of target: Target) -> Set<String> {
         let toolchain: Set<String> =
             switch target.name {
+            case "BanderaApp": ["Foundation", "FoundationNetworking", "Observation", "SwiftUI"]
             case "BanderaPlatform": ["Darwin", "Glibc", "Musl"]
             // Only behind its protocol `FileSystem`.
             case "RaftStorage": ["Glibc"]
