@@ -10,8 +10,37 @@ private let sharedSession: URLSession = {
     configuration.httpShouldSetCookies = false
     // Each client holds one connection open.
     configuration.httpMaximumConnectionsPerHost = 64
+    #if canImport(FoundationNetworking)
+    return URLSession(configuration: configuration, delegate: Forwarder(), delegateQueue: nil)
+    #else
     return URLSession(configuration: configuration)
+    #endif
 }()
+
+#if canImport(FoundationNetworking)
+/// Passes data and completions to the delegate of their task, which Linux does not call itself.
+private final class Forwarder: NSObject, URLSessionDataDelegate {
+    func urlSession(_ session: URLSession, dataTask: URLSessionDataTask, didReceive data: Data) {
+        (dataTask.delegate as? any URLSessionDataDelegate)?.urlSession(
+            session,
+            dataTask: dataTask,
+            didReceive: data
+        )
+    }
+
+    func urlSession(
+        _ session: URLSession,
+        task: URLSessionTask,
+        didCompleteWithError error: (any Error)?
+    ) {
+        (task.delegate as? any URLSessionDataDelegate)?.urlSession(
+            session,
+            task: task,
+            didCompleteWithError: error
+        )
+    }
+}
+#endif
 
 /// One HTTP request, whose response is parsed off the main thread.
 ///

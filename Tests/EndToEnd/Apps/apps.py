@@ -1,6 +1,7 @@
 """A driven client, and a node that sends what a test says."""
 
 import json
+import os
 import queue
 import select
 import subprocess
@@ -9,7 +10,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from cluster import wait_until
 
-PATIENCE = 60
+PATIENCE = float(os.environ.get("BANDERA_PATIENCE", 60))
 ANA = {"targetingKey": "ana", "plan": "PREMIUM"}
 LUIS = {"targetingKey": "luis", "plan": "BASIC"}
 
@@ -33,7 +34,7 @@ class App:
 
     def kill(self):
         self.process.kill()
-        self.process.communicate()
+        self.process.wait()
 
 
 class Handler(BaseHTTPRequestHandler):

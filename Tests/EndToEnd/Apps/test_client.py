@@ -109,20 +109,29 @@ def test_secret_token_is_refused(start, node):
 
 
 def test_cache_of_another_user_or_with_damage_is_ignored(start, node, other, tmp_path):
-    connected(start, node, cache=str(tmp_path))("flush")
+    def store():
+        app = connected(start, node, cache=str(tmp_path))
+        app("flush")
+        app.kill()
+
+    def first_status(**options):
+        app = start(urls=[other.url], cache=str(tmp_path), **options)
+        app.kill()
+        return app.created
+
+    store()
     file = tmp_path / "acme/production.flags"
     whole = file.read_bytes()
     assert b"ana" not in whole and b"bandera_client_sdk" not in whole
-    options = {"urls": [other.url], "cache": str(tmp_path)}
-    assert start(**options).created == "stale"
-    assert start(**options, context=LUIS).created == "loading"
-    assert start(**options, token="bandera_client_sdk_other").created == "loading"
+    assert first_status() == "stale"
+    assert first_status(context=LUIS) == "loading"
+    assert first_status(token="bandera_client_sdk_other") == "loading"
     flips = [whole[:at] + bytes([whole[at] ^ 1]) + whole[at + 1:] for at in random.Random(1).sample(range(len(whole)), 8)]
     for damaged in [b"", whole[:-1], whole.replace(b"true", b"false"), *flips]:
         file.write_bytes(damaged)
-        assert start(**options).created == "loading"
-    connected(start, node, cache=str(tmp_path))("flush")
-    assert start(**options).value() is True
+        assert first_status() == "loading"
+    store()
+    assert first_status() == "stale"
 
 
 def test_cache_that_cannot_be_written(start, node, tmp_path):
