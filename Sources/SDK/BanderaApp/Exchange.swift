@@ -52,6 +52,7 @@ final class Exchange<Reader: BodyReader>: NSObject, URLSessionDataDelegate, @unc
     /// `nil` after a failure.
     private var reader: Reader?
     private var problem = Data()
+    private var bytesRead: Int64 = 0
 
     private init(_ reader: Reader, _ outputs: Outputs.Continuation) {
         self.reader = reader
@@ -99,6 +100,14 @@ final class Exchange<Reader: BodyReader>: NSObject, URLSessionDataDelegate, @unc
     }
 
     func urlSession(_ session: URLSession, dataTask: URLSessionDataTask, didReceive data: Data) {
+        guard self.reader != nil else { return }
+        // The session queues data without a limit. Linux counts no bytes, but has small chunks.
+        self.bytesRead += Int64(data.count)
+        guard dataTask.countOfBytesReceived - self.bytesRead <= Limits.unreadBytesMax,
+            session.delegateQueue.operationCount <= Limits.unreadChunksMax
+        else {
+            return self.advance { throw AppFlagsError.tooLarge }
+        }
         guard self.failureStatus(of: dataTask) == nil else {
             return self.problem.append(data.prefix(Limits.problemBytesMax - self.problem.count))
         }

@@ -4,6 +4,8 @@ enum Limits {
     static let messageBytesMax = 16 << 20
     /// The estimated memory of one user's values.
     static let valuesBytesMax = 32 << 20
+    static let unreadBytesMax = 32 << 20
+    static let unreadChunksMax = 2048
     static let problemBytesMax = 16 << 10
     static let depthMax = 80
 

@@ -67,6 +67,15 @@ def test_endless_input(start, node, endless):
     assert "more than the client can hold" in app("error")
 
 
+def test_events_faster_than_the_client_reads(start, node):
+    app = connected(start, node)
+    with pytest.raises(ConnectionError):
+        for _ in range(2000):
+            node.write("event: bookmark\ndata: {}\n\n" * 20_000)
+    app.until("stale", True)
+    assert "more than the client can hold" in app("error")
+
+
 @pytest.mark.parametrize("depth", [400, 100000])
 def test_deep_value(start, node, depth):
     app = connected(start, node)
