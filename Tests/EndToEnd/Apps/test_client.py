@@ -1,5 +1,6 @@
 """The Swift client's limits, files and choice of node, against scripted nodes."""
 
+import contextlib
 import random
 import subprocess
 
@@ -69,9 +70,11 @@ def test_endless_input(start, node, endless):
 
 def test_events_faster_than_the_client_reads(start, node):
     app = connected(start, node)
-    with pytest.raises(ConnectionError):
-        for _ in range(2000):
+    # On Linux, a cancelled request may keep its socket until the data pauses.
+    with contextlib.suppress(ConnectionError):
+        for _ in range(500):
             node.write("event: bookmark\ndata: {}\n\n" * 20_000)
+    node.left()
     app.until("stale", True)
     assert "more than the client can hold" in app("error")
 
