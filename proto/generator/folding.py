@@ -30,6 +30,13 @@ FORMS = {
         "\t{{{}}},",
         "}",
     ),
+    "folding.java": (
+        "//",
+        "package bandera.internal.evaluation;\n\nfinal class CaseFoldingTable {\n"
+        f"    /** {ROWS}. */\n    static final int[][] ROWS = {{",
+        "        {{{}}},",
+        "    };\n\n    private CaseFoldingTable() {}\n}",
+    ),
     "folding.swift": (
         "//",
         f"/// {ROWS}.\nlet caseFoldingRows: [CaseFoldingRow] = [",
