@@ -6,6 +6,22 @@ missing_languages() {
     command -v go >/dev/null || echo golang-go
     # Go's race detector needs a C compiler.
     command -v gcc >/dev/null || echo gcc
+    [[ " ${BANDERA_LANGUAGES:-} " != *" java "* ]] || missing_java
+}
+
+missing_java() {
+    local plugin plugins=/usr/share/maven-repo/org/apache/maven/plugins
+    command -v javac >/dev/null || echo default-jdk-headless
+    [[ -x /usr/bin/mvn ]] || echo maven
+    [[ -x /usr/bin/checkstyle ]] || echo checkstyle
+    [[ -e /usr/share/java/junit-platform-console.jar ]] || echo junit5
+    [[ -e /usr/share/java/jakarta-servlet-api.jar ]] || echo libjakarta-servlet-api-java
+    [[ -e /usr/share/java/jakarta-annotation-api.jar ]] || echo libjakarta-annotation-api-java
+    [[ -e /usr/share/java/tomcat10-embed-core.jar ]] || echo libtomcat10-embed-java
+    [[ -d "$plugins/maven-surefire-plugin" ]] || echo libsurefire-java
+    for plugin in compiler install jar resources; do
+        [[ -d "$plugins/maven-$plugin-plugin" ]] || echo "libmaven-$plugin-plugin-java"
+    done
 }
 
 # Removes the languages from BANDERA_LANGUAGES whose installed version is older than their SDK supports.
@@ -21,6 +37,10 @@ select_languages() {
             go)
                 found="$(go version | sed 's/[^0-9]*\([0-9.]*\).*/\1/')"
                 needed="$(sed -n 's/^go //p' "$root/Sources/SDK/Go/go.mod")"
+                ;;
+            java)
+                found="$(javac -version 2>&1 | sed -n 's/^javac //p')"
+                needed="$(sed -n 's/.*<maven.compiler.release>\([0-9]*\)<.*/\1/p' "$root/Sources/SDK/Java/pom.xml")"
                 ;;
         esac
         if printf '%s\n' "$needed" "$found" | sort -V -C; then
