@@ -236,7 +236,7 @@ final class Plan {
         return c.isBeingConfirmed() ? PROBE_INTERVAL / 4 : PROBE_INTERVAL << c.failedProbes;
     }
 
-    sealed interface Action {}
+    interface Action {}
 
     record Dial(Candidate target) implements Action {}
 

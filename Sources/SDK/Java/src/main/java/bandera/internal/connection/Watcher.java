@@ -36,6 +36,7 @@ public final class Watcher {
     private Trouble trouble = new Trouble();
     private long snapshots;
     private boolean needsSnapshot;
+    private boolean warm;
     // Unlike isInSync, this stays true during a move, while the new stream catches up.
     private boolean streaming;
     private volatile Session current;
@@ -197,6 +198,9 @@ public final class Watcher {
             }
             // Nodes and proxies end streams routinely, and a failed move costs nothing.
             boolean routine = session == current ? orderly : isInSync();
+            // A JVM with little CPU time can spend its first timeout on loading classes.
+            routine |= !warm && session.heard.age() >= Time.SILENCE_MAX;
+            warm = true;
             current = session == current ? null : current;
             needsSnapshot |= session.editFailed;
             plan.failed(session.target, cause.retryAfter(), Time.now());
@@ -246,6 +250,7 @@ public final class Watcher {
             session.tasks.add(tasks.start(() -> new Standby(store, plan, transport, session).run(calmUntil)));
         }
         session.caughtUp = true;
+        warm = true;
     }
 
     private void probe(Plan.Probe probe, Session own) throws InterruptedException {

@@ -30,6 +30,19 @@ record Labels(String flag, String variant, String company, String plan, String r
         return text.length() > BYTES_MAX ? OTHERS : text;
     }
 
+    // Each evaluation calls these. The generated ones are slow until the JVM has optimized them.
+    @Override
+    public int hashCode() {
+        int hash = (flag.hashCode() * 31 + variant.hashCode()) * 31 + company.hashCode();
+        return ((hash * 31 + plan.hashCode()) * 31 + role.hashCode()) * 31 + region.hashCode();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Labels o && flag.equals(o.flag) && variant.equals(o.variant)
+                && company.equals(o.company) && plan.equals(o.plan) && role.equals(o.role) && region.equals(o.region);
+    }
+
     int length() {
         return flag.length() + variant.length() + company.length() + plan.length() + role.length() + region.length();
     }
