@@ -75,7 +75,7 @@ run_suite() {
         Package) Tests/EndToEnd/Package/run "$package_folder" ;;
         Containers) BANDERA_PACKAGES="$package_folder" Tests/EndToEnd/Containers/run ${pattern:+-k "$pattern"} ;;
         Up | Readme | SDKPage) counted with_cluster "Tests/EndToEnd/$name/run" ;;
-        Statistics | Distance | Released) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
+        Conformance | Statistics | Distance | Released) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
         Engines) (claim_ports && Tests/EndToEnd/Engines/run ${pattern:+-k "$pattern"} 8>&-) ;;
         Allocations) (claim_ports && Tests/EndToEnd/Allocations/run 8>&-) ;;
         ShortEngines) (claim_ports && Tests/EndToEnd/Engines/run --short 8>&-) ;;
