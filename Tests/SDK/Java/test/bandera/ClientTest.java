@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import bandera.internal.Engine;
 import bandera.internal.base.Text;
 import bandera.internal.files.FlagFile;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -37,6 +39,30 @@ class ClientTest {
         assertEquals(ErrorCode.TYPE_MISMATCH, client.details(Flag.ofJson("half", "{}")).errorCode());
         assertFalse(client.isEnabled(null, null));
         assertThrows(UnsupportedOperationException.class, ((List<?>) client.objectValue("list", null))::clear);
+    }
+
+    @Test
+    void aContextIsNeverTakenForTheDefault() {
+        assertEquals(null, client.objectValue("missing", EvaluationContext.of("ana")));
+    }
+
+    @Test
+    void aLocaleIsItsLanguageTag() {
+        EvaluationContext context = EvaluationContext.builder().set("a", Locale.CANADA_FRENCH).build();
+        assertEquals("fr-CA", context.getAttributes().get("a"));
+    }
+
+    @Test
+    void neitherAFailingLoggerNorAMissingEventThrows() {
+        Class<?>[] types = {System.Logger.class};
+        Object logger = Proxy.newProxyInstance(null, types, (proxy, method, arguments) -> {
+            throw new IllegalStateException("the disk is full");
+        });
+        try (BanderaClient flags = valid().logger((System.Logger) logger).build()) {
+            flags.track(null);
+            assertEquals(1, flags.getStatus().dropped());
+            assertEquals(ErrorCode.UNAVAILABLE, assertThrows(BanderaException.class, flags::flush).getCode());
+        }
     }
 
     @Test
@@ -79,7 +105,8 @@ class ClientTest {
     @Test
     void invalidSettingsRevealNoSecret() {
         for (ClientBuilder builder : List.of(valid().token("a secret"), valid().tokenFile(Path.of("secret")),
-                valid().urls("http://ana:secret@127.0.0.1"), valid().environment(""))) {
+                valid().urls("http://ana:secret@127.0.0.1"), valid().environment(""),
+                valid().urls((String) null), valid().tokenFile(null))) {
             BanderaException failure = assertThrows(BanderaException.class, builder::build);
             assertEquals(ErrorCode.INVALID_CONFIGURATION, failure.getCode());
             assertFalse(failure.getMessage().contains("secret"));

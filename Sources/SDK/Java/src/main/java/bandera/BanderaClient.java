@@ -91,6 +91,11 @@ public class BanderaClient implements AutoCloseable {
         return engine.value(key, context, ValueType.OBJECT, defaultValue);
     }
 
+    /** Returns the value of a JSON flag, or null. Without this form, the context would pass as a default. */
+    public Object objectValue(String key, EvaluationContext context) {
+        return objectValue(key, context, null);
+    }
+
     /** Returns the value of a JSON flag for the current request. */
     public Object objectValue(String key, Object defaultValue) {
         return objectValue(key, null, defaultValue);
@@ -158,7 +163,7 @@ public class BanderaClient implements AutoCloseable {
 
     /** Counts an event without waiting. An invalid event counts in {@link Status#dropped()}. */
     public void track(Event event, EvaluationContext context) {
-        engine.track(event, context);
+        engine.track(event == null ? Event.of("") : event, context);
     }
 
     /** Counts an event for the current request. */

@@ -10,6 +10,7 @@ import bandera.internal.transport.Urls;
 import java.net.ProxySelector;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -55,12 +56,12 @@ public final class ClientBuilder {
 
     /** Sets the HTTP addresses of some nodes, or of a load balancer. */
     public ClientBuilder urls(String... addresses) {
-        return urls(List.of(addresses));
+        return urls(Arrays.asList(addresses));
     }
 
     /** Sets the HTTP addresses of some nodes, or of a load balancer. */
     public ClientBuilder urls(List<String> addresses) {
-        urls = List.copyOf(addresses);
+        urls = addresses.stream().filter(Objects::nonNull).toList();
         return this;
     }
 
@@ -90,7 +91,7 @@ public final class ClientBuilder {
 
     /** Sets a file with the token, which the client reads for each connection. */
     public ClientBuilder tokenFile(Path path) {
-        tokens = () -> Tokens.ofFile(path);
+        tokens = () -> path == null ? Tokens.fixed("") : Tokens.ofFile(path);
         return this;
     }
 
@@ -102,7 +103,7 @@ public final class ClientBuilder {
 
     /** Sets a PEM file whose authorities replace the JVM's for HTTPS. */
     public ClientBuilder caFile(Path path) {
-        trust = () -> Trust.load(path, false);
+        trust = () -> path == null ? null : Trust.load(path, false);
         return this;
     }
 

@@ -29,9 +29,18 @@ public final class Tasks {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException | Error e) {
-                logger.log(System.Logger.Level.ERROR, "a background task failed", e);
+                log(System.Logger.Level.ERROR, "a background task failed", e);
             }
         });
+    }
+
+    /** Writes to the application's logger. The cause can be null. */
+    public void log(System.Logger.Level level, String message, Throwable cause) {
+        try {
+            logger.log(level, message, cause);
+        } catch (RuntimeException e) {
+            // A logger that fails must end neither an evaluation nor the stream, and there is nowhere else to tell.
+        }
     }
 
     /** Interrupts all tasks. */

@@ -71,8 +71,10 @@ public final class CacheFile {
             return nodes;
         } catch (IOException | IllegalArgumentException e) {
             report("use", e);
-            return List.of();
+        } catch (OutOfMemoryError e) {
+            report("use", new IOException("it does not fit into the heap"));
         }
+        return List.of();
     }
 
     /** Saves a second after each change of the flags or the known URLs. */

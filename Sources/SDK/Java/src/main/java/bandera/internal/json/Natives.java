@@ -89,13 +89,15 @@ public final class Natives {
             return time(Instant.from((TemporalAccessor) value).toEpochMilli());
         } else if (value instanceof Date date) {
             return time(date.getTime());
+        } else if (value instanceof Locale locale) {
+            return locale.toLanguageTag();
         } else if (value instanceof InetAddress address) {
             return address.getHostAddress();
         } else if (value instanceof byte[] bytes) {
             return Base64.getEncoder().encodeToString(bytes);
         }
         boolean textual = value instanceof CharSequence || value instanceof Character || value instanceof UUID
-                || value instanceof URI || value instanceof LocalDate || value instanceof Locale;
+                || value instanceof URI || value instanceof LocalDate;
         return textual ? value.toString() : null;
     }
 

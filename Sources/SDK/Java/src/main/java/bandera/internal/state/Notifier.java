@@ -23,7 +23,6 @@ public final class Notifier {
     private static final Set<ErrorCode> OUTAGES = Set.of(ErrorCode.UNAVAILABLE, ErrorCode.UNAUTHORIZED,
             ErrorCode.REFUSED, ErrorCode.PROTOCOL_VIOLATION, ErrorCode.INVALID_CONFIGURATION);
 
-    private final System.Logger logger;
     private final Tasks tasks;
     private final List<Listener> listeners = new ArrayList<>();
     private final Map<ErrorCode, BanderaException> problems = new LinkedHashMap<>();
@@ -32,7 +31,6 @@ public final class Notifier {
     private boolean closed;
 
     Notifier(System.Logger logger) {
-        this.logger = logger;
         tasks = new Tasks(logger);
     }
 
@@ -58,12 +56,12 @@ public final class Notifier {
             send(notification(problem));
         }
         boolean severe = OUTAGES.contains(problem.getCode());
-        logger.log(severe ? System.Logger.Level.ERROR : System.Logger.Level.WARNING, problem.getMessage());
+        tasks.log(severe ? System.Logger.Level.ERROR : System.Logger.Level.WARNING, problem.getMessage(), null);
     }
 
     /** Logs a warning that is no event. */
     public void warn(String message) {
-        logger.log(System.Logger.Level.WARNING, message);
+        tasks.log(System.Logger.Level.WARNING, message, null);
     }
 
     /** Ends the problems with these codes. */
@@ -160,7 +158,7 @@ public final class Notifier {
                     consumer.accept(next);
                 } catch (Throwable e) {
                     // A Kotlin listener can also throw checked exceptions.
-                    logger.log(System.Logger.Level.ERROR, "a listener failed", e);
+                    tasks.log(System.Logger.Level.ERROR, "a listener failed", e);
                 }
             }
         }

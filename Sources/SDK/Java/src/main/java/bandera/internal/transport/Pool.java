@@ -8,10 +8,16 @@ import java.net.ProxySelector;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /** A pool of HTTP/1.1 connections. It follows no redirects. */
@@ -19,7 +25,8 @@ final class Pool {
     private volatile HttpClient client;
 
     Pool(Settings settings) {
-        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(Duration.ofMillis(Time.SILENCE_MAX));
         ProxySelector proxies = settings.proxy() == null ? ProxySelector.getDefault() : settings.proxy();
         if (proxies != null) {
             builder.proxy(new TunnelsOnly(proxies));
@@ -28,24 +35,41 @@ final class Pool {
     }
 
     /** Waits for the headers. If {@code keeps} rejects them, the body is empty and the connection is closed. */
-    HttpResponse<Body> send(HttpRequest.Builder request, long deadline, Predicate<HttpResponse.ResponseInfo> keeps)
+    Response send(HttpRequest.Builder request, long deadline, Predicate<HttpResponse.ResponseInfo> keeps)
             throws IOException, InterruptedException {
         HttpClient open = client;
         if (open == null) {
             throw new NodeException(ErrorCode.CLOSED, "the client is closed");
         }
-        request.timeout(Duration.ofMillis(Math.max(1, Math.min(Time.SILENCE_MAX, deadline - Time.now()))));
+        HttpRequest built = request.build();
         Body body = new Body(deadline);
+        // The JDK completes its own future in the common pool, which the application can have filled.
+        CompletableFuture<Response> begun = new CompletableFuture<>();
+        CompletableFuture<HttpResponse<Body>> exchange = open.sendAsync(built, head -> {
+            if (!keeps.test(head)) {
+                body.close();
+            }
+            begun.complete(new Response(built, head.statusCode(), head.headers(), body));
+            return body;
+        });
+        exchange.exceptionally(failure -> {
+            begun.completeExceptionally(failure);
+            return null;
+        });
+        Response response = null;
         try {
-            return open.send(request.build(), head -> {
-                if (!keeps.test(head)) {
-                    body.close();
-                }
-                return body;
-            });
-        } catch (IOException | InterruptedException e) {
-            body.close();
-            throw e;
+            // From Java 26 on, the request's own timeout also covers the body, and would end every stream.
+            response = begun.get(Math.min(Time.SILENCE_MAX, deadline - Time.now()), TimeUnit.MILLISECONDS);
+            return response;
+        } catch (TimeoutException e) {
+            throw new HttpTimeoutException("request timed out");
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        } finally {
+            if (response == null) {
+                exchange.cancel(true);
+                body.close();
+            }
         }
     }
 
@@ -61,6 +85,8 @@ final class Pool {
             }
         }
     }
+
+    record Response(HttpRequest request, int statusCode, HttpHeaders headers, Body body) {}
 
     /** Uses a proxy only for HTTPS, so that it never sees the token. */
     private static final class TunnelsOnly extends ProxySelector {

@@ -63,7 +63,7 @@ public final class Transport {
         if (!lastId.isEmpty()) {
             request.header("Last-Event-ID", lastId);
         }
-        HttpResponse<Body> response = streams.send(request, Time.NEVER, head -> true);
+        Pool.Response response = streams.send(request, Time.NEVER, head -> true);
         Body body = response.body();
         try {
             checkStatus(response);
@@ -113,7 +113,7 @@ public final class Transport {
     private Reply call(Pool pool, HttpRequest.Builder request, long until, Predicate<HttpResponse.ResponseInfo> keeps)
             throws NodeException, InterruptedException {
         try {
-            HttpResponse<Body> response = pool.send(request, Math.min(until, Time.now() + Time.SILENCE_MAX), keeps);
+            Pool.Response response = pool.send(request, Math.min(until, Time.now() + Time.SILENCE_MAX), keeps);
             try (Body body = response.body()) {
                 checkStatus(response);
                 return new Reply(response.headers(), new String(body.readNBytes(RESPONSE_BYTES_MAX), UTF_8));
@@ -123,7 +123,7 @@ public final class Transport {
         }
     }
 
-    private void checkStatus(HttpResponse<Body> response) throws NodeException {
+    private void checkStatus(Pool.Response response) throws NodeException {
         int status = response.statusCode();
         if (status == 401) {
             tokens.forget();
@@ -134,7 +134,7 @@ public final class Transport {
         }
     }
 
-    private static String detail(HttpResponse<Body> response) {
+    private static String detail(Pool.Response response) {
         try {
             Document problem = parseOrEmpty(new String(response.body().readNBytes(PROBLEM_BYTES_MAX), UTF_8));
             String token = header(response.request().headers(), "Authorization").replace("Bearer ", "");
