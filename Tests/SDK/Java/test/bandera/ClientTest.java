@@ -23,7 +23,7 @@ class ClientTest {
     private final BanderaClient client = new BanderaClient(engine);
 
     private static ClientBuilder valid() {
-        return BanderaClient.builder().urls("http://127.0.0.1:0").environment("a/b").token("t");
+        return BanderaClient.builder().urls("HTTP://127.0.0.1:0").environment("a/b").token("t");
     }
 
     private void load(String text) {

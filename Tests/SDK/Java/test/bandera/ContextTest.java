@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +32,8 @@ class ContextTest {
         assertEquals(List.of(0.1, 3L, 1.5, "LIVE"), form(List.of(0.1f, 3, new BigDecimal("1.50"), State.LIVE)));
         assertEquals(List.of("a"), form(Optional.of(Set.of('a'))));
         assertEquals(Map.of("city", "Lima", "floors", List.of(2L)), form(new Address("Lima", new int[] {2})));
+        assertEquals(1234567890123456789L, form(new BigDecimal("1234567890123456789.00")));
+        assertEquals(40L, form(OptionalInt.of(40)));
         assertSame(Natives.UNREADABLE, form(new Object()));
     }
 

@@ -28,7 +28,8 @@ final class Mistakes {
     void unreadable(String key, String attribute) {
         if (isNew(key, attribute)) {
             notifier.warn("flag " + Json.write(key) + " cannot read the attribute " + Json.write(attribute)
-                    + "; pass strings, numbers, Booleans, instants, collections, maps or records, without cycles");
+                    + "; pass strings, numbers, Booleans, times with a zone, "
+                    + "collections, maps or records, without cycles");
         }
     }
 

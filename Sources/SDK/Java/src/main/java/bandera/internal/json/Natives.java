@@ -21,6 +21,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /** Copies an application's values into their JSON forms. */
@@ -79,7 +82,8 @@ public final class Natives {
             // 0.1f means 0.1, as in JSON, and not 0.10000000149011612.
             return Double.valueOf(number.toString());
         }
-        return Json.parse(number.toString());
+        // An ID from a decimal column can end in ".00", and must keep all its digits.
+        return Json.parse(number.toString().replaceFirst("\\.0+$", ""));
     }
 
     private static String text(Object value) {
@@ -110,6 +114,12 @@ public final class Natives {
         List<Object> elements = new ArrayList<>();
         if (value instanceof Optional<?> optional) {
             return convert(optional.orElse(null));
+        } else if (value instanceof OptionalInt optional) {
+            return optional.isPresent() ? number(optional.getAsInt()) : null;
+        } else if (value instanceof OptionalLong optional) {
+            return optional.isPresent() ? number(optional.getAsLong()) : null;
+        } else if (value instanceof OptionalDouble optional) {
+            return optional.isPresent() ? number(optional.getAsDouble()) : null;
         } else if (value instanceof Collection<?> collection) {
             for (Object element : collection) {
                 elements.add(convert(element));

@@ -161,7 +161,8 @@ final class Parser {
     private void expect(boolean condition) {
         if (!condition) {
             long line = 1 + text.chars().limit(position).filter(c -> c == '\n').count();
-            throw new IllegalArgumentException("invalid JSON in line " + line);
+            throw new IllegalArgumentException(text.isBlank() ? "invalid JSON: the text is empty"
+                    : "invalid JSON in line " + line + " (JSON allows no comments and no trailing commas)");
         }
     }
 }

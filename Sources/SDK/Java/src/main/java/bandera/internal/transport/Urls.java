@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 /** The base URLs of nodes. */
@@ -18,10 +19,11 @@ public final class Urls {
     public static String parse(String text) {
         try {
             URI uri = new URI(text.strip());
-            boolean valid = ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme())) && uri.getHost() != null
+            String scheme = Text.or(uri.getScheme(), "").toLowerCase(Locale.ROOT);
+            boolean valid = ("http".equals(scheme) || "https".equals(scheme)) && uri.getHost() != null
                     && uri.getPort() <= 0xFFFF && text.length() <= 2_048;
             boolean plain = uri.getUserInfo() == null && uri.getQuery() == null && uri.getFragment() == null;
-            return valid && plain ? uri.toString().replaceFirst("/+$", "") : null;
+            return valid && plain ? scheme + ":" + uri.getRawSchemeSpecificPart().replaceFirst("/+$", "") : null;
         } catch (URISyntaxException e) {
             return null;
         }
@@ -37,7 +39,8 @@ public final class Urls {
         Text.require(!texts.isEmpty() && texts.size() <= COUNT_MAX,
                 "urls (BANDERA_WEB) must have from 1 to " + COUNT_MAX + " addresses");
         Text.require(texts.stream().allMatch(text -> parse(text) != null), "urls (BANDERA_WEB) must have the form "
-                + "https://host:port or http://host:port, without a user, a query, or an underscore in the host");
+                + "https://host:port or http://host:port, with a port up to 65535, "
+                + "and without a user, a query, or an underscore in the host");
         return parseAll(texts);
     }
 
