@@ -62,7 +62,7 @@ def expected_figures():
         "`cluster/up` takes": [cores, minutes("./cluster/up"), minutes("./cluster/test")],
         "Medians from": [cores],
         "Evaluate a flag in": [f"{min(simple):,g}", f"{max(simple):,g} ns", measured("Evaluation", "`ten_rules`")],
-        "Evaluate a rollout": [measured("SDKs", "Evaluate a rollout", sdk) for sdk in ("Go", "Node.js", "Python", "Swift")],
+        "Evaluate a rollout": [measured("SDKs", "Evaluate a rollout", sdk) for sdk in "Java Go Node.js Python Swift".split()],
         "Replace a killed leader": [*stated("Failover", r"runs (\d+) writers"), measured("Failover", "`failover --by kill`")],
         "The same with regions": [*stated("Distance", r"round trips of (\d+), \d+ and (\d+ ms)"), *failover("is killed")],
         "region is cut off": failover("is cut off"),
