@@ -32,7 +32,7 @@ build_for() {
     local -a options=()
     for name in "${@%%/*}"; do
         case "$name" in
-            Lint | Sanitizer | Package* | Containers) ;;
+            Lint | Conformance | Sanitizer | Package* | Containers) ;;
             Linkage) targets+=" bandera bandera-bench bandera-sim" ;;
             Units) targets+=" $(test_targets) bandera bandera-bench bandera-start" ;;
             ClusterTests) targets+=" ClusterTests bandera" ;;
