@@ -5,7 +5,8 @@ import re
 
 import pytest
 
-from programs import LANGUAGES, ROOT, Service, code_blocks, eventually, run
+from example_services import Service
+from programs import LANGUAGES, ROOT, code_blocks, eventually, run
 
 pytestmark = pytest.mark.skipif("go" not in LANGUAGES, reason="BANDERA_LANGUAGES omits go")
 

@@ -9,7 +9,8 @@ import zipfile
 
 import pytest
 
-from programs import LANGUAGES, ROOT, Service, code_blocks, eventually, run
+from example_services import Service
+from programs import LANGUAGES, ROOT, code_blocks, eventually, run
 
 pytestmark = pytest.mark.skipif("java" not in LANGUAGES, reason="BANDERA_LANGUAGES omits java")
 

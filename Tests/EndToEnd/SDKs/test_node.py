@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from cluster import NODES, wait_until
-from programs import LANGUAGES, PATIENCE, ROOT, Service, code_blocks, run
+from example_services import Service
+from programs import LANGUAGES, PATIENCE, ROOT, code_blocks, run
 
 pytestmark = pytest.mark.skipif("node" not in LANGUAGES, reason="BANDERA_LANGUAGES omits node")
 

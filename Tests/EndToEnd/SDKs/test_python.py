@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from programs import LANGUAGES, ROOT, Service, code_blocks, eventually, run
+from example_services import Service
+from programs import LANGUAGES, ROOT, code_blocks, eventually, run
 
 pytestmark = pytest.mark.skipif("python" not in LANGUAGES, reason="BANDERA_LANGUAGES omits python")
 

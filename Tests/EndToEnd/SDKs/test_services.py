@@ -8,8 +8,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from example_services import Service
 from nodes import URLS, VICTIM_REGION, VICTIM_URL, killed
-from programs import LANGUAGES, Service, eventually
+from programs import LANGUAGES, eventually
 
 USERS = [f"user-{number}" for number in range(20)]
 
