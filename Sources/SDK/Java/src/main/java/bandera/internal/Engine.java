@@ -10,6 +10,7 @@ import bandera.Reason;
 import bandera.RequestScope;
 import bandera.State;
 import bandera.Status;
+import bandera.internal.base.Log;
 import bandera.internal.base.Tasks;
 import bandera.internal.base.Text;
 import bandera.internal.base.Time;
@@ -38,6 +39,7 @@ public final class Engine {
     private final ClusterClock clock = new ClusterClock();
     private final ThreadLocal<Request> requests = new ThreadLocal<>();
     private final EvaluationContext defaults;
+    private final Log log;
     private final Store store;
     private final Tasks tasks;
     private final Mistakes mistakes;
@@ -49,8 +51,9 @@ public final class Engine {
     private Engine(Settings settings, EvaluationContext defaults, System.Logger logger, Observer observer) {
         this.defaults = defaults;
         this.observer = observer;
-        store = new Store(logger);
-        tasks = new Tasks(logger);
+        log = new Log(logger);
+        store = new Store(log);
+        tasks = new Tasks(log);
         mistakes = new Mistakes(store.notifier());
         recorder = settings != null && settings.usage() ? new Recorder(clock, settings.application()) : null;
         link = settings == null ? null : Link.start(settings, store, clock, recorder, tasks);
@@ -173,6 +176,7 @@ public final class Engine {
                 link.close(tasks);
             }
             tasks.close();
+            log.flush();
         }
     }
 

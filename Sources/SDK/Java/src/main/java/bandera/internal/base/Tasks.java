@@ -8,17 +8,13 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs background work on daemon threads. An interrupt ends a task. */
 public final class Tasks {
-    private final System.Logger logger;
-    private final ExecutorService threads =
-            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
-                Thread thread = new Thread(null, work, "bandera", 0, false);
-                thread.setDaemon(true);
-                return thread;
-            }, new ThreadPoolExecutor.DiscardPolicy());
+    private final Log log;
+    private final ExecutorService threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS,
+            new SynchronousQueue<>(), Tasks::daemon, new ThreadPoolExecutor.DiscardPolicy());
 
     /** Creates a pool without threads. */
-    public Tasks(System.Logger logger) {
-        this.logger = logger;
+    public Tasks(Log log) {
+        this.log = log;
     }
 
     /** Starts a task, unless the pool is closed. */
@@ -29,23 +25,20 @@ public final class Tasks {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException | Error e) {
-                log(System.Logger.Level.ERROR, "a background task failed", e);
+                log.write(System.Logger.Level.ERROR, "a background task failed", e);
             }
         });
-    }
-
-    /** Writes to the application's logger. The cause can be null. */
-    public void log(System.Logger.Level level, String message, Throwable cause) {
-        try {
-            logger.log(level, message, cause);
-        } catch (RuntimeException e) {
-            // A logger that fails must end neither an evaluation nor the stream, and there is nowhere else to tell.
-        }
     }
 
     /** Interrupts all tasks. */
     public void close() {
         threads.shutdownNow();
+    }
+
+    static Thread daemon(Runnable work) {
+        Thread thread = new Thread(null, work, "bandera", 0, false);
+        thread.setDaemon(true);
+        return thread;
     }
 
     /** Work that can wait. */

@@ -5,6 +5,7 @@ import bandera.ErrorCode;
 import bandera.Notification;
 import bandera.State;
 import bandera.Subscription;
+import bandera.internal.base.Log;
 import bandera.internal.base.Tasks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class Notifier {
     private static final Set<ErrorCode> OUTAGES = Set.of(ErrorCode.UNAVAILABLE, ErrorCode.UNAUTHORIZED,
             ErrorCode.REFUSED, ErrorCode.PROTOCOL_VIOLATION, ErrorCode.INVALID_CONFIGURATION);
 
+    private final Log log;
     private final Tasks tasks;
     private final List<Listener> listeners = new ArrayList<>();
     private final Map<ErrorCode, BanderaException> problems = new LinkedHashMap<>();
@@ -30,8 +32,9 @@ public final class Notifier {
     private long revision;
     private boolean closed;
 
-    Notifier(System.Logger logger) {
-        tasks = new Tasks(logger);
+    Notifier(Log log) {
+        this.log = log;
+        tasks = new Tasks(log);
     }
 
     /** Adds a listener, which first gets the current state and problems. */
@@ -56,12 +59,12 @@ public final class Notifier {
             send(notification(problem));
         }
         boolean severe = OUTAGES.contains(problem.getCode());
-        tasks.log(severe ? System.Logger.Level.ERROR : System.Logger.Level.WARNING, problem.getMessage(), null);
+        log.write(severe ? System.Logger.Level.ERROR : System.Logger.Level.WARNING, problem.getMessage(), null);
     }
 
     /** Logs a warning that is no event. */
     public void warn(String message) {
-        tasks.log(System.Logger.Level.WARNING, message, null);
+        log.write(System.Logger.Level.WARNING, message, null);
     }
 
     /** Ends the problems with these codes. */
@@ -158,7 +161,7 @@ public final class Notifier {
                     consumer.accept(next);
                 } catch (Throwable e) {
                     // A Kotlin listener can also throw checked exceptions.
-                    tasks.log(System.Logger.Level.ERROR, "a listener failed", e);
+                    log.write(System.Logger.Level.ERROR, "a listener failed", e);
                 }
             }
         }

@@ -2,6 +2,7 @@ package bandera.internal.state;
 
 import bandera.ErrorCode;
 import bandera.State;
+import bandera.internal.base.Log;
 import bandera.internal.base.Moment;
 import bandera.internal.base.Time;
 import bandera.internal.evaluation.CompiledFlag;
@@ -25,8 +26,8 @@ public final class Store {
     private boolean closed;
 
     /** Creates a store without flags. */
-    public Store(System.Logger logger) {
-        notifier = new Notifier(logger);
+    public Store(Log log) {
+        notifier = new Notifier(log);
     }
 
     /** Returns the current flags and state. */
