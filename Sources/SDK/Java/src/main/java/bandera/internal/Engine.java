@@ -215,7 +215,10 @@ public final class Engine {
     private <T> T read(String key, Evaluation evaluation, ValueType<T> type) {
         T value = evaluation.variation() == null ? null : type.read(evaluation.variation());
         if (value == null && evaluation.variation() != null) {
-            countFailure(key, Failure.TYPE_MISMATCH);
+            Request request = requests.get();
+            if (request == null || request.noteMismatch(Reading.of(evaluation))) {
+                countFailure(key, Failure.TYPE_MISMATCH);
+            }
         }
         return value;
     }

@@ -19,6 +19,7 @@ final class Request implements RequestScope {
     private final BiConsumer<Event, Reading> tracker;
     private final long start = System.nanoTime();
     private final List<Reading> reads = new ArrayList<>();
+    private final List<Reading> mismatches = new ArrayList<>();
     private boolean reported;
     private boolean ended;
 
@@ -59,20 +60,30 @@ final class Request implements RequestScope {
     public synchronized void end(boolean failed) {
         report(failed);
         reads.clear();
+        mismatches.clear();
         ended = true;
     }
 
     /** Returns whether a read is new, and so must be counted. */
     synchronized boolean note(Reading read) {
-        for (Reading old : reads) {
+        return addTo(reads, read);
+    }
+
+    /** Returns whether a read with the wrong type is new. An earlier read can have had the right type. */
+    synchronized boolean noteMismatch(Reading read) {
+        return addTo(mismatches, read);
+    }
+
+    private boolean addTo(List<Reading> known, Reading read) {
+        for (Reading old : known) {
             // A phase can begin or end during the request, so only two units can differ.
             if (isOf(old, read.flag().key(), read.context()) && old.variant().equals(read.variant())
                     && (old.unit() == null || read.unit() == null || old.unit().equals(read.unit()))) {
                 return false;
             }
         }
-        if (!ended && reads.size() < READS_MAX) {
-            reads.add(read);
+        if (!ended && known.size() < READS_MAX) {
+            known.add(read);
         }
         return true;
     }

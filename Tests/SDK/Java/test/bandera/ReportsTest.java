@@ -17,11 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
-class ThreadsTest {
+class ReportsTest {
     private static final int THREADS = 8;
     private static final int CALLS = 10_000;
     private static final String SNAPSHOT = """
@@ -33,6 +35,24 @@ class ThreadsTest {
             """;
 
     private final Map<String, Document> reports = new ConcurrentHashMap<>();
+    private HttpServer node;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        node.createContext("/", this::serve);
+        node.start();
+    }
+
+    @AfterEach
+    void stop() {
+        node.stop(0);
+    }
+
+    private BanderaClient connect() {
+        String url = "http://127.0.0.1:" + node.getAddress().getPort();
+        return BanderaClient.builder().urls(url).environment("a/b").token("t").build();
+    }
 
     private void serve(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
@@ -65,13 +85,9 @@ class ThreadsTest {
 
     @Test
     void concurrentEvaluationsAndFlushesCountEverythingOnce() throws Exception {
-        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        node.createContext("/", this::serve);
-        node.start();
         ExecutorService pool = Executors.newFixedThreadPool(THREADS);
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        String url = "http://127.0.0.1:" + node.getAddress().getPort();
-        try (BanderaClient client = BanderaClient.builder().urls(url).environment("a/b").token("t").build()) {
+        try (BanderaClient client = connect()) {
             client.waitUntilReady(Duration.ofMinutes(1));
             assertTrue(Thread.getAllStackTraces().keySet().stream().allMatch(t -> t.isDaemon() || before.contains(t)));
             for (var done : pool.invokeAll(Collections.nCopies(THREADS, Executors.callable(() -> work(client))))) {
@@ -79,10 +95,26 @@ class ThreadsTest {
             }
         } finally {
             pool.shutdown();
-            node.stop(0);
         }
         assertEquals(THREADS * CALLS, sum("usage", row -> row.object("counts").integer("evaluations")));
         assertEquals(THREADS * CALLS, sum("observations", row -> row.integer("count")));
         assertEquals(THREADS * CALLS, sum("events", row -> row.integer("count")));
+    }
+
+    @Test
+    void aTypeMismatchCountsOncePerRequestAlsoAfterACorrectRead() {
+        try (BanderaClient client = connect()) {
+            client.waitUntilReady(Duration.ofMinutes(1));
+            for (int i = 0; i < 2; i++) {
+                client.beginRequest(EvaluationContext.of("ana")).wrap(() -> {
+                    client.isEnabled("a");
+                    client.longValue("a", 7);
+                    assertEquals(ErrorCode.TYPE_MISMATCH, client.details(Flag.ofDouble("a", 7)).errorCode());
+                }).run();
+            }
+            client.flush(Duration.ofMinutes(1));
+        }
+        assertEquals(2, sum("usage", row -> row.object("counts").integer("evaluations")));
+        assertEquals(2, sum("failures", row -> row.integer("count")));
     }
 }
