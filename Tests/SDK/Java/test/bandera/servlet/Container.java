@@ -49,10 +49,11 @@ final class Container {
         tomcat.start();
     }
 
-    /** Sends a request of the user ana. */
-    Socket send() throws IOException {
+    /** Sends a request of the user ana, with further lines in its header. */
+    Socket send(String... lines) throws IOException {
+        String request = "GET / HTTP/1.0\r\nX-User: ana\r\n" + String.join("", lines) + "\r\n";
         Socket socket = new Socket(HOST, tomcat.getConnector().getLocalPort());
-        socket.getOutputStream().write("GET / HTTP/1.0\r\nX-User: ana\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
         return socket;
     }
 

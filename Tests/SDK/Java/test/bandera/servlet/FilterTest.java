@@ -168,6 +168,31 @@ class FilterTest {
         });
     }
 
+    @Test
+    void theConditionGets499IfTheClientLeavesBeforeTheResponse() throws Exception {
+        CompletableFuture<String> outcome = noteOutcome();
+        serve((request, response) -> request.getInputStream().read());
+        container.send("Content-Length: 1\r\n").close();
+        assertEquals("499 false", outcome.get());
+        assertEvents(SUCCESS);
+    }
+
+    @Test
+    void theConditionGetsTheStatusOfAResponseThatHadBegun() throws Exception {
+        CompletableFuture<String> outcome = noteOutcome();
+        leaveDuring((request, response) -> stream(response));
+        assertEquals("200 false", outcome.get());
+    }
+
+    private CompletableFuture<String> noteOutcome() {
+        CompletableFuture<String> outcome = new CompletableFuture<>();
+        filter = filter.withErrorCondition((request, status, aborted) -> {
+            outcome.complete(status + " " + aborted);
+            return false;
+        });
+        return outcome;
+    }
+
     private static void stream(HttpServletResponse response) throws IOException {
         while (true) {
             response.getOutputStream().write(new byte[65_536]);

@@ -78,7 +78,9 @@ final class Exchange implements AsyncListener {
     private void interrupt(boolean hasLostClient) {
         if (stopTimer()) {
             int unsent = hasLostClient ? CLIENT_CLOSED_REQUEST : HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
-            int status = response.isCommitted() ? response.getStatus() : unsent;
+            // When an upload breaks off, Tomcat sets 400 and marks the response as committed.
+            boolean isBrokenUpload = hasLostClient && response.getStatus() == HttpServletResponse.SC_BAD_REQUEST;
+            int status = response.isCommitted() && !isBrokenUpload ? response.getStatus() : unsent;
             scope.end(isError.test(status, hasTimedOut || !hasLostClient));
         }
     }
