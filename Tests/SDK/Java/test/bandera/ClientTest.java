@@ -1,5 +1,6 @@
 package bandera;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import bandera.internal.Engine;
 import bandera.internal.base.Text;
 import bandera.internal.files.FlagFile;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
@@ -16,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 class ClientTest {
@@ -28,6 +33,13 @@ class ClientTest {
 
     private void load(String text) {
         engine.store().simulate(FlagFile.parse(text.replace('\'', '"'), ""), State.LIVE);
+    }
+
+    private static BanderaClient cached(Path folder, String header) throws IOException {
+        String body = "{'bandera_last_known_good':%s,'revision':1,\n".formatted(header).replace('\'', '"');
+        String digest = HexFormat.of().formatHex(Text.digest("SHA-256", body.getBytes(UTF_8)));
+        Path file = Files.writeString(folder.resolve("cache"), body + "\"sha256\":\"" + digest + "\"}\n");
+        return valid().cacheFile(file).build();
     }
 
     @Test
@@ -110,6 +122,24 @@ class ClientTest {
             BanderaException failure = assertThrows(BanderaException.class, builder::build);
             assertEquals(ErrorCode.INVALID_CONFIGURATION, failure.getCode());
             assertFalse(failure.getMessage().contains("secret"));
+        }
+    }
+
+    @Test
+    void readyTellsThatTheFlagsAreCached(@TempDir Path folder) throws IOException {
+        CompletableFuture<Notification> first = new CompletableFuture<>();
+        try (BanderaClient flags = cached(folder, "1,'environment':'a/b'")) {
+            flags.subscribe(first::complete);
+            assertEquals(new Notification(Notification.Kind.READY, State.CACHED, 1, List.of(), null), first.join());
+        }
+    }
+
+    @Test
+    void aChecksumDoesNotMakeUpForTheHeaderOfACache(@TempDir Path folder) throws IOException {
+        for (String header : List.of("1, 'environment':'x/y'", " 2,'environment':'a/b'", "1")) {
+            try (BanderaClient flags = cached(folder, header)) {
+                assertEquals(State.NOT_READY, flags.getStatus().state(), header);
+            }
         }
     }
 }

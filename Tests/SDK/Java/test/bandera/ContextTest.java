@@ -33,6 +33,8 @@ class ContextTest {
         assertEquals(List.of("a"), form(Optional.of(Set.of('a'))));
         assertEquals(Map.of("city", "Lima", "floors", List.of(2L)), form(new Address("Lima", new int[] {2})));
         assertEquals(1234567890123456789L, form(new BigDecimal("1234567890123456789.00")));
+        assertEquals(1234567890123456780L, form(new BigDecimal("1234567890123456780").stripTrailingZeros()));
+        assertEquals(Double.POSITIVE_INFINITY, form(new BigDecimal("1e999999999")));
         assertEquals(40L, form(OptionalInt.of(40)));
         assertSame(Natives.UNREADABLE, form(new Object()));
     }

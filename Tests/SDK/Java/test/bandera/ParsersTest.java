@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bandera.internal.evaluation.Evaluation;
 import bandera.internal.evaluation.Ruleset;
+import bandera.internal.evaluation.Update;
 import bandera.internal.files.FlagFile;
+import bandera.internal.json.Document;
 import bandera.internal.json.Json;
 import bandera.internal.stream.Commit;
 import bandera.internal.stream.EventParser;
@@ -16,6 +18,8 @@ import bandera.internal.stream.Receiver;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,6 +101,43 @@ class ParsersTest {
         for (String text : List.of("{'a':1}", "{'values':{'a':null}}", "{'flags':[{'key':'a','status':'on'}]}",
                 "{'flags':[{'key':'a'},{'key':'a'}]}", "{'flags':[{'key':'a','environment':'x/y'}]}")) {
             assertThrows(IllegalArgumentException.class, () -> FlagFile.parse(text.replace('\'', '"'), "a/b"), text);
+        }
+    }
+
+    @Test
+    void deepJsonIsRejected() {
+        assertThrows(IllegalArgumentException.class, () -> Json.parse("[{\"a\":".repeat(100_000)));
+    }
+
+    @Test
+    void anIntegerDoesNotOverflow() {
+        assertEquals(Long.MAX_VALUE, Document.parse("{\"a\":9223372036854775807}").integer("a"));
+        assertEquals(1_000, Document.parse("{\"a\":1e3}").integer("a"));
+        for (String number : List.of("18446744073709551617", "-1e30", "1e999", "9".repeat(100_000))) {
+            assertThrows(IllegalArgumentException.class, () -> Document.parse("{\"a\":" + number + "}").integer("a"));
+        }
+    }
+
+    @Test
+    void anUpdateStopsCompilingAtItsLimit() {
+        Update update = new Update();
+        for (int i = 1; i < Update.DEFINITIONS_MAX; i++) {
+            update.removeFlag(Integer.toString(i));
+        }
+        update.putFlag(Map.of("key", "last"));
+        assertThrows(IllegalArgumentException.class, () -> update.putSegment(Map.of("key", "surplus")));
+    }
+
+    @Test
+    void theLocaleChangesNothing() {
+        Locale before = Locale.getDefault();
+        // Turkish has another capital I, and this variant also has other digits.
+        Locale.setDefault(Locale.forLanguageTag("tr-u-nu-arab"));
+        try {
+            new Update().putAll(Document.parse("{\"flags\":[" + FLAG + "]}")).checkPrograms();
+            assertEquals("1.5e-07", EvaluationContext.fromMap(Map.of("company", 1.5e-7)).getCompany());
+        } finally {
+            Locale.setDefault(before);
         }
     }
 }

@@ -7,12 +7,12 @@ import bandera.internal.base.Tasks;
 import bandera.internal.base.Text;
 import bandera.internal.base.Time;
 import bandera.internal.evaluation.Ruleset;
+import bandera.internal.evaluation.Update;
 import bandera.internal.json.Document;
 import bandera.internal.state.ClusterClock;
 import bandera.internal.state.Store;
 import bandera.internal.state.View;
 import bandera.internal.stream.Commit;
-import bandera.internal.stream.Receiver;
 import bandera.internal.transport.Body;
 import bandera.internal.transport.NodeException;
 import bandera.internal.transport.Settings;
@@ -230,7 +230,7 @@ public final class Watcher {
         View view = store.view();
         Ruleset old = view.ruleset();
         if (!commit.update().isSnapshot()) {
-            Text.require(old == null || old.flags().size() + old.segments().size() <= Receiver.DEFINITIONS_MAX,
+            Text.require(old == null || old.flags().size() + old.segments().size() <= Update.DEFINITIONS_MAX,
                     "there are too many flags and segments");
         } else if (plan.cutOff && old != null) {
             throw cutOff();

@@ -8,6 +8,9 @@ import java.util.function.Function;
 
 /** Changes that take effect together. An invalid definition is an {@link IllegalArgumentException}. */
 public final class Update {
+    /** The number of flags and segments that a client keeps, and that an update can have. */
+    public static final int DEFINITIONS_MAX = 250_000;
+
     // A key that is gone has null.
     final Map<String, CompiledFlag> flags = new HashMap<>();
     final Map<String, Segment> segments = new HashMap<>();
@@ -67,7 +70,8 @@ public final class Update {
         Text.require(problem == null, problem);
     }
 
-    private static <T extends Definition> T put(Map<String, T> all, Document d, Function<Document, T> compile) {
+    private <T extends Definition> T put(Map<String, T> all, Document d, Function<Document, T> compile) {
+        Text.require(size() < DEFINITIONS_MAX, "there are more than " + DEFINITIONS_MAX + " flags and segments");
         try {
             T definition = compile.apply(d);
             all.put(definition.key(), definition);

@@ -38,6 +38,7 @@ public final class CacheFile {
     private static final int BYTES_MAX = 512 << 20;
     private static final int HEADER_BYTES_MAX = 1_024;
     private static final long SAVE_DELAY = 1_000;
+    private static final String DAMAGED = "it is damaged, and will be replaced";
     private static final String MARK = "{\"bandera_last_known_good\":";
     // This also matches a file that is damaged further on.
     private static final Pattern HEADER =
@@ -145,16 +146,21 @@ public final class CacheFile {
         }
     }
 
-    private static Document decode(byte[] data) {
+    private Document decode(byte[] data) {
         int end = Math.max(0, data.length - lastLine(new byte[0]).length);
         Text.require(Arrays.equals(Arrays.copyOfRange(data, end, data.length), lastLine(Arrays.copyOf(data, end))),
-                "it is damaged, and will be replaced");
-        return Document.parse(Text.decode(data, UTF_8));
+                DAMAGED);
+        String text = Text.decode(data, UTF_8);
+        Text.require(text.startsWith(header()), DAMAGED);
+        return Document.parse(text);
+    }
+
+    private String header() {
+        return MARK + "1,\"environment\":" + Json.write(settings.environment());
     }
 
     private byte[] encode(Ruleset ruleset, String id, Set<String> nodes) {
-        return (MARK + "1,\"environment\":" + Json.write(settings.environment())
-                + ",\n\"urls\":" + Json.write(settings.urls()) + ",\"nodes\":" + Json.write(nodes)
+        return (header() + ",\n\"urls\":" + Json.write(settings.urls()) + ",\"nodes\":" + Json.write(nodes)
                 + ",\n\"revision\":" + ruleset.revision() + ",\"event_id\":" + Json.write(id)
                 + ",\n\"flags\":" + sources(ruleset.flags()) + ",\"segments\":" + sources(ruleset.segments()) + ",\n")
                 .getBytes(UTF_8);

@@ -45,9 +45,13 @@ public record Document(Map<String, Object> members) {
         return as(name, get(name), Number.class, 0).doubleValue();
     }
 
-    /** Returns a number as a 64-bit integer. */
+    /** Returns a number as a 64-bit integer, and rejects one that would overflow. */
     public long integer(String name) {
-        return as(name, get(name), Number.class, 0).longValue();
+        Number number = as(name, get(name), Number.class, 0L);
+        if (!(number instanceof Long) && Math.abs(number.doubleValue()) >= 0x1p63) {
+            throw new IllegalArgumentException(name + " is out of range");
+        }
+        return number.longValue();
     }
 
     /** Returns an object. */

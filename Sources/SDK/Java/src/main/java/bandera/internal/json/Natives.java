@@ -3,6 +3,7 @@ package bandera.internal.json;
 import bandera.internal.base.Text;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.URI;
@@ -33,6 +34,7 @@ public final class Natives {
 
     private static final int DEPTH_MAX = 64;
     private static final int VALUES_MAX = 1_000_000;
+    private static final int ZEROS_MAX = 308;
 
     private final List<Object> ancestors = new ArrayList<>();
     private int values;
@@ -81,6 +83,9 @@ public final class Natives {
         } else if (number instanceof Float) {
             // 0.1f means 0.1, as in JSON, and not 0.10000000149011612.
             return Double.valueOf(number.toString());
+        } else if (number instanceof BigDecimal decimal && decimal.scale() < 0 && decimal.scale() >= -ZEROS_MAX) {
+            // stripTrailingZeros gives an ID that ends in 0 an exponent, and a double would round it.
+            return integer(decimal.toBigInteger());
         }
         // An ID from a decimal column can end in ".00", and must keep all its digits.
         return Json.parse(number.toString().replaceFirst("\\.0+$", ""));

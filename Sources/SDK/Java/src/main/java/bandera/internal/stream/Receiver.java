@@ -13,9 +13,6 @@ import java.util.Set;
 
 /** Holds the events of one stream until they are complete. It performs no I/O. */
 public final class Receiver {
-    /** The number of flags and segments that a client keeps, and that an update can have. */
-    public static final int DEFINITIONS_MAX = 250_000;
-
     private static final long HELD_BYTES_MAX = 256 << 20;
     private static final Set<String> KNOWN =
             Set.of("snapshot", "change", "archive", "segment", "segment_edit", "segment_removed", "bookmark");
@@ -61,7 +58,7 @@ public final class Receiver {
         needsPart = isPart && !d.is("last");
         urgent |= d.is("urgent");
         heldBytes += message.data().length();
-        Text.require(heldBytes <= HELD_BYTES_MAX && held.size() <= DEFINITIONS_MAX, "an update is too large");
+        Text.require(heldBytes <= HELD_BYTES_MAX && held.size() <= Update.DEFINITIONS_MAX, "an update is too large");
         hold(message.name(), d);
         if (message.id().isEmpty() || needsPart || d.integer("revision") < floor) {
             return null;
