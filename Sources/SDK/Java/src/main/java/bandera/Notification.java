@@ -14,7 +14,7 @@ import java.util.List;
 public record Notification(Kind kind, State state, long revision, List<String> flags, BanderaException error) {
     /** The kind of a notification. */
     public enum Kind {
-        /** The client has flags, or is live again. */
+        /** The client has live or cached flags, or is live again. The state says which. */
         READY,
         /** Some flags can have other values, also through a segment or a prerequisite. */
         CHANGED,
