@@ -191,7 +191,7 @@ func (c Cache) checkOwner() error {
 	}
 	switch header := cacheHeader.FindSubmatch(start); {
 	case header == nil:
-		return errors.New("no SDK for Node.js, Python or Go wrote it, so it is left alone")
+		return errors.New("another program wrote it, so it is left alone")
 	case header[1] != nil && string(header[1]) != cacheFormat:
 		return fmt.Errorf("it has the format %s, and is left alone", header[1])
 	case header[2] != nil && string(header[2]) != c.Environment:

@@ -59,7 +59,7 @@ function lastLine(checksum) {
  */
 function findOtherOwner(bytes, environment) {
   const head = bytes.toString("utf8", 0, HEAD_BYTES).replace(/\0+$/, "");
-  if (!SIGNATURE.startsWith(head.slice(0, SIGNATURE.length))) return "no SDK for Node.js, Python or Go wrote it";
+  if (!SIGNATURE.startsWith(head.slice(0, SIGNATURE.length))) return "another program wrote it";
   const [, format = FORMAT, owner = environment] = FIRST_LINE.exec(head) ?? [];
   if (Number(format) > FORMAT) return "a later version of this SDK wrote it";
   return owner === environment ? undefined : `it has the flags of ${owner}`;

@@ -73,7 +73,7 @@ def _last_line(body: bytes) -> bytes:
 def foreign_cause(head: bytes, environment: str) -> str | None:
     """Returns why the file that starts with `head` belongs to somebody else. A crash can leave a short file, or zeros."""
     if not _MARK.startswith(head.rstrip(b"\0")[: len(_MARK)]):
-        return "no SDK for Node.js, Python or Go wrote it"
+        return "another program wrote it"
     line = _FIRST_LINE.match(head)
     if line and int(line[1]) > _FORMAT:
         return "a later version of the SDK wrote it"
