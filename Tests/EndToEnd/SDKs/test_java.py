@@ -47,6 +47,19 @@ def test_conformance(tmp_path):
     run(*command, ROOT / "Tests/EndToEnd/Conformance", env=os.environ | {"BANDERA_LANGUAGES": "java"})
 
 
+def test_every_version_is_that_of_the_product():
+    (version,) = re.findall(r'text = "(.+)"', (ROOT / "Sources/Base/BanderaValues/ProductVersion.swift").read_text())
+    stated = r'(?:VERSION = "|bandera-(?:sdk|openfeature)(?:[:-]|</artifactId>\s*<version>))(\d+\.\d+\.\d+)'
+    for name in (
+        "SDK/Java/pom.xml",
+        "SDK/Java/openfeature/pom.xml",
+        "SDK/Java/src/main/java/bandera/BanderaClient.java",
+        "Documentation/Clients/Java.md",
+        "Documentation/es/Clients/Java.md",
+    ):
+        assert set(re.findall(stated, (ROOT / "Sources" / name).read_text())) == {version}, name
+
+
 @pytest.fixture(scope="module")
 def jar(tmp_path_factory):
     """The page's dependency, after its command has installed a copy of the SDK. Maven has only Debian's artifacts."""
