@@ -112,6 +112,7 @@ class ParsersTest {
     @Test
     void anIntegerDoesNotOverflow() {
         assertEquals(Long.MAX_VALUE, Document.parse("{\"a\":9223372036854775807}").integer("a"));
+        assertEquals(-1, Document.parse("{\"a\":18446744073709551615}").integer("a"));
         assertEquals(1_000, Document.parse("{\"a\":1e3}").integer("a"));
         for (String number : List.of("18446744073709551617", "-1e30", "1e999", "9".repeat(100_000))) {
             assertThrows(IllegalArgumentException.class, () -> Document.parse("{\"a\":" + number + "}").integer("a"));

@@ -1,6 +1,7 @@
 package bandera.internal.json;
 
 import bandera.internal.base.Text;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,9 @@ public record Document(Map<String, Object> members) {
     /** Returns a number as a 64-bit integer, and rejects one that would overflow. */
     public long integer(String name) {
         Number number = as(name, get(name), Number.class, 0L);
-        if (!(number instanceof Long) && Math.abs(number.doubleValue()) >= 0x1p63) {
+        // The ID of a node is unsigned, and keeps its bits.
+        boolean unsigned = number instanceof BigInteger big && big.signum() > 0 && big.bitLength() == Long.SIZE;
+        if (!unsigned && !(number instanceof Long) && Math.abs(number.doubleValue()) >= 0x1p63) {
             throw new IllegalArgumentException(name + " is out of range");
         }
         return number.longValue();
