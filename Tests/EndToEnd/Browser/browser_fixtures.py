@@ -1,5 +1,6 @@
 """The fixtures of the suites Browser and Journeys."""
 
+import contextlib
 import subprocess
 from shutil import which
 
@@ -10,6 +11,9 @@ from cluster import WEB, WEB_TOKEN
 from panel import Reader, Tenant
 
 expect.set_options(timeout=15_000)
+
+# A page lives for a second or two. Optimizing its scripts and collecting their garbage would cost more than it saves.
+SHORT_LIVED_PAGES = "--js-flags=--max-opt=1,--min-semi-space-size=64,--initial-old-space-size=256,--no-flush-bytecode"
 
 
 def chromium():
@@ -24,7 +28,7 @@ def chromium():
 def browser():
     program = chromium()
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=program)
+        browser = playwright.chromium.launch(executable_path=program, args=[SHORT_LIVED_PAGES])
         yield browser
         browser.close()
 
@@ -39,10 +43,14 @@ def tenant():
 
 @pytest.fixture
 def reader(browser):
-    """Opens browsers: `reader(tenant.name, token, locale="es-MX")`. Without a token, nobody signs in.
+    """Opens browsers: `reader(tenant.name, token, locale="es-MX")`. Without a token, nobody signs in."""
+    with readers_of(browser) as open_browser:
+        yield open_browser
 
-    The test fails if a script throws, or if a page violates its Content-Security-Policy.
-    """
+
+@contextlib.contextmanager
+def readers_of(browser):
+    """Fails at its end if a script has thrown, or if a page has violated its Content-Security-Policy."""
     readers = []
 
     def open_browser(organization="acme", token=WEB_TOKEN, web=WEB, **options):

@@ -3,7 +3,7 @@
 import os
 from pathlib import Path
 
-from axe_playwright_python.sync_playwright import Axe
+from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from cluster import HOME, Organization, new_name
@@ -27,6 +27,16 @@ EXAMPLE_PAGES = [path for path in SECTIONS if path != "playground"] + [
     "flags/crm_advanced_features/environments",
     "playground?flag=crm_advanced_features&user=luis&plan=PREMIUM&role=ADMIN&region=CO",
 ]
+
+# Lists what is wrong with the page.
+FAULTS = """async () => {
+    await document.fonts.ready
+    const { violations } = await axe.run({ resultTypes: ['violations'], selectors: false })
+    const faults = violations.flatMap((rule) => rule.nodes.map((node) => `${rule.id}: ${node.html}`))
+    if (document.querySelector('[data-injected]')) faults.push('a text became markup')
+    if (document.documentElement.scrollWidth > innerWidth) faults.push('the page is too wide')
+    return faults
+}"""
 
 
 class Tenant(Organization):
@@ -94,11 +104,14 @@ class Reader:
         }""")
 
     def check(self, name):
-        """Writes a screenshot, and checks accessibility, width, and that no text became markup."""
-        is_dialog = self.page.locator("dialog[open]").count() > 0
-        self.page.screenshot(path=SHOTS / f"{name}.png", full_page=not is_dialog, caret="initial")
-        violations = Axe().run(self.page).response["violations"]
-        found = [(one["id"], node["html"]) for one in violations for node in one["nodes"]]
-        assert not found, f"{name}: {found}"
-        assert self.page.locator("[data-injected]").count() == 0, name
-        assert self.page.evaluate("document.documentElement.scrollWidth <= innerWidth"), f"{name} is too wide"
+        """Checks accessibility, width, and that no text became markup. Writes a screenshot if that fails."""
+        if not self.page.evaluate("'axe' in window"):
+            # Chromium keeps the compiled code of a script for the next page, but not that of page.evaluate.
+            session = self.page.context.new_cdp_session(self.page)
+            session.send("Runtime.evaluate", {"expression": AXE_SCRIPT})
+            session.detach()
+        faults = self.page.evaluate(FAULTS)
+        if faults or os.environ.get("BANDERA_ALL_SHOTS") == "1":
+            is_dialog = self.page.locator("dialog[open]").count() > 0
+            self.page.screenshot(path=SHOTS / f"{name}.png", full_page=not is_dialog, caret="initial")
+        assert not faults, f"{name}: {faults}"

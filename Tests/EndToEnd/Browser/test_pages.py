@@ -6,6 +6,7 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import expect
 
+from browser_fixtures import readers_of
 from observations import user
 from panel import AWKWARD, EXAMPLE_PAGES, SECTIONS
 
@@ -20,10 +21,28 @@ def shot_name(path):
     return path.split("?")[0].replace("/", "-") or "overview"
 
 
-@pytest.mark.parametrize("look", LOOKS)
-@pytest.mark.parametrize("path", EXAMPLE_PAGES, ids=shot_name)
-def test_accessible_and_fits(reader, path, look):
-    reader(**LOOKS[look]).open(path).check(f"page-{shot_name(path)}-{look}")
+@pytest.mark.parametrize("look", LOOKS, scope="class")
+class TestEveryPage:
+    @pytest.fixture(scope="class")
+    @classmethod
+    def ana(cls, browser, look):
+        with readers_of(browser) as reader:
+            yield reader(**LOOKS[look])
+
+    @pytest.mark.parametrize("path", EXAMPLE_PAGES, ids=shot_name)
+    def test_accessible_and_fits(self, ana, path, look):
+        ana.open(path).check(f"page-{shot_name(path)}-{look}")
+
+
+def test_the_check_finds_faults(reader):
+    ana = reader().open("plans")
+    ana.main.evaluate("""(main) => {
+        main.innerHTML += '<img data-injected><p id=faint>Faint</p>'
+        Object.assign(faint.style, { color: '#eee' })
+        document.body.style.width = '200vw'
+    }""")
+    with pytest.raises(AssertionError, match="color-contrast.*image-alt.*became markup.*too wide"):
+        ana.check("faults")
 
 
 def test_first_day(tenant, reader):
@@ -32,14 +51,20 @@ def test_first_day(tenant, reader):
         ana.open(path).check(f"empty-{shot_name(path)}")
 
 
-def test_readable_without_javascript_and_small(reader):
+def test_readable_without_javascript(reader):
+    ana = reader(java_script_enabled=False)
     for path in EXAMPLE_PAGES:
-        ana = reader(java_script_enabled=False).open(path)
-        expect(ana.main.locator("h1")).to_be_visible()
-        ana.page.close()
-        ana = reader().open(path)
-        assert ana.weight()["bytes"] < 100_000, path
-        ana.page.close()
+        expect(ana.open(path).main.locator("h1")).to_be_visible()
+
+
+def test_a_first_visit_is_small(reader):
+    ana = reader()
+    session = ana.page.context.new_cdp_session(ana.page)
+    session.send("Network.enable")
+    session.send("Network.setCacheDisabled", {"cacheDisabled": True})
+    for path in EXAMPLE_PAGES:
+        # The lower bound shows that the style, the fonts and the scripts were loaded again.
+        assert 50_000 < ana.open(path).weight()["bytes"] < 100_000, path
 
 
 def test_nothing_is_left_in_english(tenant, reader):
