@@ -1,3 +1,5 @@
+import Glibc
+
 /// An `import` line, taken apart.
 struct ImportLine: Equatable {
     var number: Int
@@ -12,6 +14,7 @@ struct ImportLine: Equatable {
 
     /// `nil` when the line imports nothing.
     init?(_ line: Substring, number: Int) {
+        guard line.mentions("import") else { return nil }
         var words = line.split(whereSeparator: \.isWhitespace)[...]
         var attributes: [String] = []
         while let word = words.first, word.hasPrefix("@") {
@@ -73,7 +76,7 @@ struct SourceFile {
         let anonymous = /\b(?:AnonymousView|PanelBackend|SignInBackend|PanelState)\b/
         let words = ["FlagStore", "Ledger", "AnonymousView", "Backend", "PanelState"]
         return self.lines.enumerated().compactMap { index, line in
-            guard words.contains(where: { line.contains($0) }), ImportLine(line, number: 0) == nil,
+            guard words.contains(where: { line.mentions($0) }), ImportLine(line, number: 0) == nil,
                 let name = line.firstMatch(of: whole.wordBoundaryKind(.simple))
                     ?? (precedesCaller
                         ? nil : line.firstMatch(of: anonymous.wordBoundaryKind(.simple)))
@@ -113,7 +116,7 @@ struct SourceFile {
                 /\b(?:struct|class|enum|actor|protocol) \w*(?:Manager|Helper|Util|Utils|Info)\b/
             ),
         ]
-        let suspects = banned.filter { rule in rule.words.contains { self.text.contains($0) } }
+        let suspects = banned.filter { rule in rule.words.contains { self.text.mentions($0) } }
         guard !suspects.isEmpty else { return [] }
         return self.lines.enumerated().flatMap { index, line in
             suspects.filter { line.contains($0.pattern) }
@@ -128,5 +131,11 @@ struct SourceFile {
         let count = self.lines.last?.isEmpty == true ? self.lines.count - 1 : self.lines.count
         return count > Self.linesMax ? ["\(self.path): \(count) lines"] : []
     }
+}
 
+extension StringProtocol {
+    /// Compares bytes, which is many times faster than `contains`.
+    fileprivate func mentions(_ word: String) -> Bool {
+        self.withCString { strstr($0, word) != nil }
+    }
 }

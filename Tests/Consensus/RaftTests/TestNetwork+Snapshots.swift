@@ -41,13 +41,7 @@ extension TestNetwork {
         let id = UInt64(self.members.count + 1)
         var configuration = RaftConfiguration(id: NodeID(id), voters: [], seed: id &* 7_919)
         configure(&configuration)
-        var member = Member(configuration: configuration)
-        member.node = RaftNode(
-            configuration: configuration,
-            restored: .empty,
-            now: Tick(self.now)
-        )
-        self.members.append(member)
+        self.members.append(Member(configuration, now: Tick(self.now)))
         return id
     }
 

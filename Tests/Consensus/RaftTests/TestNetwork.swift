@@ -20,8 +20,9 @@ struct TestRandom {
 /// Checks after every step what must never be broken: one leader per term, one order of committed
 /// entries, and that every committed entry is durable on a majority.
 final class TestNetwork {
-    /// A node with its disk.
-    struct Member {
+    /// A node with its disk. Unoptimized code would copy a structure at each access.
+    final class Member {
+        let id: UInt64
         var configuration: RaftConfiguration
         var node: RaftNode?
         /// What it decided last: taken again and again, which must carry nothing over.
@@ -43,6 +44,12 @@ final class TestNetwork {
         var applied: [Entry] = []
         /// Set to hold back what was handed to storage.
         var isDiskStalled = false
+
+        init(_ configuration: RaftConfiguration, now: Tick) {
+            self.id = configuration.id.rawValue
+            self.configuration = configuration
+            self.node = RaftNode(configuration: configuration, restored: .empty, now: now)
+        }
     }
 
     var members: [Member] = []
@@ -85,16 +92,11 @@ final class TestNetwork {
                 seed: seed &* 31 &+ id.rawValue
             )
             configure(&configuration)
-            var member = Member(configuration: configuration)
-            member.node = RaftNode(configuration: configuration, restored: .empty, now: Tick(0))
-            self.members.append(member)
+            self.members.append(Member(configuration, now: Tick(0)))
         }
     }
 
-    subscript(_ id: UInt64) -> Member {
-        get { self.members[Int(id) - 1] }
-        _modify { yield &self.members[Int(id) - 1] }
-    }
+    subscript(_ id: UInt64) -> Member { self.members[Int(id) - 1] }
 
     func node(_ id: UInt64) -> RaftNode {
         guard let node = self[id].node else { preconditionFailure("n\(id) is down") }
@@ -107,7 +109,7 @@ final class TestNetwork {
             .max { $0.term < $1.term }?.id.rawValue
     }
 
-    var everyone: [UInt64] { self.members.map { $0.configuration.id.rawValue } }
+    var everyone: [UInt64] { self.members.map { $0.id } }
 
     // MARK: Faults
 
@@ -167,6 +169,7 @@ final class TestNetwork {
 
     /// Lets milliseconds pass.
     func run(_ milliseconds: Int) {
+        if milliseconds > 0 { self.drain() }
         for _ in 0..<milliseconds { self.step() }
     }
 
@@ -179,7 +182,7 @@ final class TestNetwork {
     ) -> Bool {
         for _ in 0..<milliseconds {
             if condition(self) { return true }
-            self.step()
+            self.run(1)
         }
         let holds = condition(self)
         #expect(holds, "not within \(milliseconds) ms", sourceLocation: sourceLocation)
@@ -200,15 +203,20 @@ final class TestNetwork {
         return self.leader ?? 0
     }
 
+    /// Lets a millisecond pass in a network that is drained.
     private func step() {
-        self.drain()
         self.now += 1
         if self.now % 500 == 0 { self.repeatSnapshots() }
-        for id in self.everyone {
-            guard let node = self[id].node, node.nextDeadline <= self.time(id) else { continue }
-            self.on(id) { $0.tick($1) }
+        var isDue = !self.flying.isEmpty || !self.parcels.isEmpty || self.now % 500 == 0
+        for member in self.members {
+            if !member.writes.isEmpty || member.install != nil { isDue = true }
+            guard let deadline = member.node?.nextDeadline, deadline <= self.time(member.id) else {
+                continue
+            }
+            self.on(member.id) { $0.tick($1) }
+            isDue = true
         }
-        self.drain()
+        if isDue { self.drain() }
     }
 
     /// Delivers and performs everything due, until nothing is.
@@ -216,7 +224,7 @@ final class TestNetwork {
         var isBusy = true
         while isBusy {
             isBusy = false
-            for id in self.everyone where self.perform(id) { isBusy = true }
+            for member in self.members where self.perform(member.id) { isBusy = true }
             let due = self.flying.filter { $0.due <= self.now }
             self.flying.removeAll { $0.due <= self.now }
             for item in due {
