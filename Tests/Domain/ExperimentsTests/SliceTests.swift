@@ -288,6 +288,19 @@ struct SliceTests {
         #expect((step.status == .breached) == isBreach && step.status != .predicted)
     }
 
+    @Test(arguments: [
+        ("p95(latency) margin=25%", 0.13, false), ("p95(latency) margin=25%", 2, true),
+        ("latency margin=10%", 0.13, false), ("latency margin=0.05ms", 0.13, true),
+    ])
+    func aRelativeMarginAllowsAMillisecond(text: String, delay: Double, isBreach: Bool) throws {
+        var step = try ObservedPhase(guarding: text)
+        for user in 0..<700 {
+            let latency = 0.2 + Double(user % 7) / 100 + Double(user % 2) * delay
+            step.serve(user, arm: user % 2, latencies: [latency])
+        }
+        #expect((step.status == .breached) == isBreach && step.status != .predicted)
+    }
+
     @Test func labelsAreLimited() throws {
         var step = try ObservedPhase(guarding: "error_rate")
         for user in 0..<2_100 {

@@ -13,6 +13,8 @@ struct HarmTest {
     static let unitsForDefault: UInt64 = 1_000
     /// The share of units that a harmful event may always affect: no data could prove a fraction of zero.
     private static let rareShare = 0.0025
+    /// The milliseconds that a relative margin always allows: no user notices them, and a cold cache can cause them.
+    private static let unnoticedLatency = 1.0
 
     private let guardrail: Guardrail
     private let metric: FlagMetric
@@ -57,13 +59,19 @@ struct HarmTest {
         (other - value) * self.metric.direction
     }
 
+    /// The guardrail's margin in the unit of the metric; 0 if it has none.
+    private func margin(beside control: Double) -> Double {
+        guard let margin = self.guardrail.margin else { return 0 }
+        guard self.guardrail.relative else { return margin }
+        let least = self.metric.unit == .milliseconds ? Self.unnoticedLatency : 0
+        return max(least, margin * abs(control))
+    }
+
     /// Whether the feature's value is beyond the guardrail's limit, beside this value of the control group.
     func exceedsLimit(_ value: Double, beside control: Double?) -> Bool {
         guard let threshold = self.guardrail.threshold else {
             guard let control else { return false }
-            let margin = self.guardrail.margin ?? 0
-            return self.harm(value, beside: control)
-                > (self.guardrail.relative ? margin * abs(control) : margin)
+            return self.harm(value, beside: control) > self.margin(beside: control)
         }
         return self.harm(value, beside: threshold) > 0
             && control.map { self.harm(value, beside: $0) > abs($0) / 10 } ?? true
@@ -161,7 +169,7 @@ struct HarmTest {
         let usual =
             self.metric.usesValues
             ? min(abs(control.value), abs(control.typicalValue)) : abs(control.value)
-        if let margin = self.guardrail.margin, usual > 0 { return margin * usual }
+        if self.guardrail.margin != nil, usual > 0 { return self.margin(beside: usual) }
         // The fraction grows as events get rarer, so that the number of units that it takes stays about the same.
         let affected = Double(control.affectedUnits) / Double(control.units)
         let fraction = min(
