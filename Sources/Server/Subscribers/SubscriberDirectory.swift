@@ -35,6 +35,8 @@ package final class SubscriberDirectory: Sendable {
         var kept: [EnvironmentID: [String: Kept]] = [:]
         /// The IDs of the rosters that are to be passed on.
         var unshared: [EnvironmentID: Set<String>] = [:]
+        /// The nodes that were unreachable when rosters were last sent.
+        var absent: Set<UInt64> = []
         var departedRows = RowBudget(
             perOrganization: 10 * SubscriberLimits.departedMax,
             total: SubscriberLimits.departedTotalMax
@@ -207,6 +209,15 @@ package final class SubscriberDirectory: Sendable {
         for environment in self.state.withLock({ Set($0.own.keys).union($0.kept.keys) }) {
             self.reshare(environment, includingKept: true)
         }
+    }
+
+    /// Whether rosters are to be passed on, now or when a node returns.
+    var owesRosters: Bool { self.state.withLock { !$0.unshared.isEmpty || !$0.absent.isEmpty } }
+
+    /// Notes the nodes that are unreachable now. One that has returned gets every roster again.
+    func note(absent: Set<UInt64>) {
+        let before = self.state.withLock { exchange(&$0.absent, with: absent) }
+        if !before.isSubset(of: absent) { self.reshareAll() }
     }
 
     /// The rosters of an environment that are to be passed on now.

@@ -204,13 +204,14 @@ package struct SubscribersFeature: Feature {
         }
     }
 
-    /// Sends the other nodes the rosters that have changed; one that misses them gets the next refresh.
+    /// Sends the other nodes the rosters that have changed. After a failed call, a node gets the next refresh.
     package func flush(to host: any FeatureHost) async {
-        let environments = self.directory.unshared
-        guard !environments.isEmpty, let applied = try? await host.state().applied,
-            var views = try? await host.nodes().nodes.filter(\.isReachable)
+        guard self.directory.owesRosters, let applied = try? await host.state().applied,
+            var views = try? await host.nodes().nodes
         else { return }
-        let rosters = environments.flatMap {
+        self.directory.note(absent: Set(views.filter { !$0.isReachable }.map(\.member.id.rawValue)))
+        views.removeAll { !$0.isReachable }
+        let rosters = self.directory.unshared.flatMap {
             self.directory.takeUnshared(of: $0, applied: applied, now: host.now)
         }
         for batch in rosters.batches(bytesMax: SubscriberLimits.requestBytesMax) {

@@ -35,6 +35,21 @@ import VirtualCluster
         #expect(warning.hasSuffix("(2): <b>pay (máquina), cart (máquina)"))
     }
 
+    @Test func aNodeThatReturnsLearnsOfNewSubscribers() throws {
+        let shop = try Shop(nodes: 3)
+        shop.cluster.advance(by: .seconds(2))
+        shop.cluster.isolated = [1]
+        shop.cluster.advance(by: .seconds(10))
+        let app = try Application("cart", at: shop.app.at(node: 3))
+        shop.cluster.advance(by: .seconds(5))
+        // A list at the first node would fetch the rosters.
+        let token = try shop.admin.at(node: 3).run("subscriber list")["subscribers"][0]["token"]
+        shop.cluster.isolated = []
+        shop.cluster.advance(by: .seconds(3))
+        let plan = try shop.admin.at(node: 1).run("token revoke \(token.string) --dry-run")
+        #expect(plan["warnings"][0].string.contains(app.name))
+    }
+
     @Test func theAlertFollowsALateConfirmation() throws {
         let shop = try Shop()
         let app = try Application("frozen", at: shop.app)
