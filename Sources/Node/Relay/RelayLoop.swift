@@ -389,7 +389,7 @@ extension Status {
     fileprivate static let tokenNotRelayed = Status(
         code: .unauthenticated,
         message:
-            "a relay accepts only valid server_sdk and client_sdk tokens of the environments that it serves",
+            "the token is revoked or expired, or is not a server_sdk or client_sdk token of an environment that this relay serves",
         detail: ErrorDetail(reason: .tokenRefused)
     )
 }

@@ -103,10 +103,8 @@ final class RelayUsage {
             self.pending[caller]?[key]?.count &+= served.count
             return
         }
-        var alone = RelayedUsage(of: caller, in: self.environment)
-        alone.evaluations = [served]
-        let bytes = alone.encode().count
         guard self.pendingCount < RelayTiming.evaluationsPendingMax,
+            case let bytes = self.size(of: served, by: caller),
             self.pendingBytes + bytes <= RelayTiming.evaluationBytesPendingMax,
             bytes <= Self.bytesMax,
             served.flag.utf8.count <= ClientProtocolLimits.identifierBytesMax
@@ -117,6 +115,12 @@ final class RelayUsage {
         self.pendingCount += 1
         self.pendingBytes += bytes
         self.pending[caller, default: [:]][key] = (served.time, served.count, bytes)
+    }
+
+    private func size(of served: ServedEvaluation, by caller: Caller) -> Int {
+        var alone = RelayedUsage(of: caller, in: self.environment)
+        alone.evaluations = [served]
+        return alone.encode().count
     }
 
     /// Sends the evaluations that wait, one call at a time.
