@@ -12,6 +12,11 @@ package enum SavedText {
         return String(validating: content, as: UTF8.self) == nil ? nil : content
     }
 
+    /// The same for a reader that validates UTF-8 itself: plain text and invalid text pass unchanged, without a copy.
+    package static func unvalidatedUTF8(_ bytes: [UInt8]) -> [UInt8] {
+        bytes.first != 0xEF && Self.utf16Layout(bytes) == nil ? bytes : Self.utf8(bytes) ?? bytes
+    }
+
     /// The position of the high byte in a code unit, and the size of the byte-order mark; `nil` if the
     /// start of a file is not UTF-16.
     package static func utf16Layout(_ bytes: [UInt8]) -> (high: Int, markBytes: Int)? {

@@ -80,12 +80,9 @@ package enum OFREPRouter {
 
     private static func context(in body: [UInt8]) throws(Status) -> EvaluationContext {
         guard !body.isEmpty else { return EvaluationContext(targetingKey: "") }
-        // Only a body that was saved in an editor pays for the check of its encoding.
-        let isPlain = body[0] < 0x80 && SavedText.utf16Layout(body) == nil
-        let text = isPlain ? body : SavedText.utf8(body) ?? body
         let document: Value
         do throws(FlagsError) {
-            document = try JSONReader.context(text, within: .context)
+            document = try JSONReader.context(SavedText.unvalidatedUTF8(body), within: .context)
         } catch {
             throw .badContext(.parseError, error.message)
         }
