@@ -8,7 +8,7 @@ from events import Stream
 
 PARTNERS = r"^([a-z]+\.?)+@acme\.com$|@partner\.com$"
 LETTER = {"classes": [[97, 97]], "code": [["class", 0], ["match"]]}
-WARNING = 'the Node, Python and Go SDKs return an error for the regular expression "a(?=b)": it has the look-around (?='
+WARNING = 'the Node, Python, Go and Java SDKs return an error for the regular expression "a(?=b)": it has the look-around (?='
 
 
 def clauses(*patterns):

@@ -54,9 +54,10 @@ extension Phrase {
         es: "{0} es {1}, que parece estar en segundos desde 1970: envía milisegundos, como {2}"
     )
     static let hintUnportablePattern = Phrase(
-        en: "the Node, Python and Go SDKs cannot match {0} with {1}, and return your default value",
+        en:
+            "the Node, Python, Go and Java SDKs cannot match {0} with {1}, and return your default value",
         es:
-            "los SDK de Node, Python y Go no pueden comparar {0} con {1}, y devuelven tu valor por defecto"
+            "los SDK de Node, Python, Go y Java no pueden comparar {0} con {1}, y devuelven tu valor por defecto"
     )
     static let hintUnit = Phrase(
         en: "{0} is {1}, but a percentage needs a non-empty string or a whole number, such as {2}",

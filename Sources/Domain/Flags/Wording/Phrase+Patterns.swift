@@ -32,8 +32,10 @@ extension Phrase {
 /// Regular expressions that only nodes and the Swift SDK can match.
 extension Phrase {
     static let unportablePattern = Phrase(
-        en: "the Node, Python and Go SDKs return an error for the regular expression \"{0}\": {1}",
-        es: "los SDK de Node, Python y Go devuelven un error con la expresión regular «{0}»: {1}"
+        en:
+            "the Node, Python, Go and Java SDKs return an error for the regular expression \"{0}\": {1}",
+        es:
+            "los SDK de Node, Python, Go y Java devuelven un error con la expresión regular «{0}»: {1}"
     )
     static let hasLookAround = Phrase(
         en: "it has the look-around {0}",

@@ -42,7 +42,7 @@ struct ProgramDocumentTests {
         let segment = SegmentDefinition(key: "s", rules: flag.targeting.rules.map(\.clauses))
         let place = Fixture.environment
         let warning =
-            #"the Node, Python and Go SDKs return an error for the regular expression "a(?=b)": "#
+            #"the Node, Python, Go and Java SDKs return an error for the regular expression "a(?=b)": "#
             + "it has the look-around (?="
         let commands: [(Command, String)] = [
             (.createFlag(place, flag.definition), #"rule "r""#),
