@@ -13,6 +13,7 @@ VALUES = {
     "dark-mode": [True, False],
     "dark_mode": [False, True],
     "2fa.text": ["plain", TEXT],
+    "terms": ["", "😀" * 11_000],
     "seats": [10, -5],
     "ratio": [0.5, 2],
     "limits": [{}, {"__proto__": [1, None, True, {TEXT: 1.5}]}],
