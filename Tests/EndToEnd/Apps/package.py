@@ -1,5 +1,6 @@
 """Builds an application from the manual's manifest and examples, and the driver."""
 
+import os
 import re
 import shutil
 import subprocess
@@ -24,6 +25,8 @@ def build(folder):
     code = re.sub(r"urls: \[.*\]", "urls: urls", code).replace('"TOKEN"', "token").replace('"acme/production"', "environment")
     head = "@MainActor func runExamples(environment: String, token: String, urls: [String]) async throws"
     (sources / "Examples.swift").write_text(f"import BanderaApp\n{head} {{{code}}}\n")
-    options = ["--product", "Shop", "--disable-index-store", "-debug-info-format", "none"]
-    subprocess.run(["swift", "build", *options], cwd=folder, check=True)
+    options = ["--product", "Shop", "--disable-index-store", "-debug-info-format", "none", "--jobs", "1"]
+    # SwiftPM compiles all manifests again if any variable has changed.
+    stable = {name: value for name, value in os.environ.items() if not re.match("BANDERA_|PYTEST_|(OLD)?PWD$", name)}
+    subprocess.run(["swift", "build", *options], cwd=folder, env=stable, check=True)
     return folder / ".build/debug/Shop"
