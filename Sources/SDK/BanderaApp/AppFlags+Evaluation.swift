@@ -20,7 +20,8 @@ extension AppFlags {
 
     /// Reports an event for the user's current variant of a flag.
     ///
-    /// - Returns: False if the flag is not loaded, the amount is out of range, or the queue is full.
+    /// - Returns: False if the flag is not loaded, the amount is out of range, the queue is full,
+    ///   or the status is `error`.
     @discardableResult
     public func track(
         _ event: FlagEvent,
@@ -29,17 +30,18 @@ extension AppFlags {
     ) -> Bool {
         guard let flag = self.values.flags[key], let reported = event.reported else { return false }
         guard let metadata = UsageReport.metadata(metadata) else {
-            return self.outbox.record(for: self.context) { $0.count(reported.counts, for: flag) }
+            return self.record { $0.count(reported.counts, for: flag) }
         }
         var event = ["name": .string(reported.name), "flag": .string(key), "metadata": metadata]
         event["variant"] = FlagValue(flag.variant)
         event["value"] = reported.value.map(FlagValue.double)
-        return self.outbox.record(for: self.context) { $0.append(event) }
+        return self.record { $0.append(event) }
     }
 
     /// Reports an event for all experiments that measure the metric.
     ///
-    /// - Returns: False if the name is reserved, the value is beyond ±10¹², or the queue is full.
+    /// - Returns: False if the name is reserved, the value is beyond ±10¹², the queue is full,
+    ///   or the status is `error`.
     @discardableResult
     public func trackMetric(
         _ name: String,
@@ -51,11 +53,16 @@ extension AppFlags {
         else { return false }
         var event: [String: FlagValue] = ["name": .string(name), "value": .double(value)]
         event["metadata"] = UsageReport.metadata(metadata)
-        return self.outbox.record(for: self.context) { $0.append(event) }
+        return self.record { $0.append(event) }
     }
 
     func countEvaluation(of key: String) {
         guard let flag = self.values.flags[key] else { return }
         self.outbox.record(for: self.context) { $0.count(["evaluations": 1], for: flag) }
+    }
+
+    /// A cluster that rejects the token or the context also rejects their reports.
+    private func record(_ change: (inout UsageReport) -> Void) -> Bool {
+        self.status != .error && self.outbox.record(for: self.context, change)
     }
 }

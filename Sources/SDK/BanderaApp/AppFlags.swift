@@ -22,7 +22,7 @@ public final class AppFlags {
     /// A user's values, loaded before the app switches to that user.
     public struct Prefetched: Sendable {
         let context: FlagContext
-        let values: Values
+        let answer: EvaluationReader.Answer
     }
 
     /// The freshness of the values.
@@ -47,7 +47,8 @@ public final class AppFlags {
         self.outbox = Outbox(nodes: nodes)
         self.cache = Cache(configuration)
         self.watch = Watch(context, nodes: nodes)
-        self.reset(to: nil)
+        nodes.newest = self.cache?.newest ?? Newest()
+        self.reset(to: self.cache?.load(for: context))
         self.connect()
     }
 
@@ -73,18 +74,24 @@ public final class AppFlags {
     ///
     /// If the targeting key and the company stay the same, the values stay until new ones arrive.
     public func identify(_ context: FlagContext) {
-        let keeps = self.status != .loading && self.context.isSameUser(as: context)
-        self.change(to: context, values: keeps ? self.values : nil)
+        let keeps = self.status != .loading && self.context.user == context.user
+        self.change(to: context, values: keeps ? self.values : self.cache?.load(for: context))
     }
 
     /// Loads another user's values, without changing the current ones.
     public func prefetch(_ context: FlagContext) async throws(AppFlagsError) -> Prefetched {
-        Prefetched(context: context, values: try await self.nodes.evaluate(context))
+        let answer = try await self.nodes.evaluate(context, at: self.nodes.configuration.urls)
+        return Prefetched(context: context, answer: answer)
     }
 
     /// Switches the user and the values in one step, so that no view shows defaults in between.
+    ///
+    /// If a newer change has arrived since the prefetch, only the context is used.
     public func identify(_ prefetched: Prefetched) {
-        self.change(to: prefetched.context, values: prefetched.values)
+        guard prefetched.answer.revision >= self.nodes.newest.pushed else {
+            return self.identify(prefetched.context)
+        }
+        self.change(to: prefetched.context, values: prefetched.answer.values)
     }
 
     /// Disconnects and starts to send the remaining usage, when the app enters the background.
@@ -115,13 +122,17 @@ public final class AppFlags {
         guard context.body() != self.context.body() else { return }
         self.watch = Watch(context, nodes: self.nodes)
         self.outbox.seal()
+        self.save(values)
         self.reset(to: values)
         if self.connection != nil { self.connect() }
     }
 
     private func reset(to values: Values?) {
-        let values = values ?? self.cache?.load(for: self.context)
         self.set(values == nil ? .loading : .stale, values: values ?? Values())
+    }
+
+    private func save(_ values: Values?) {
+        self.cache?.save(values, for: self.context, newest: self.nodes.newest)
     }
 
     private func connect() {
@@ -135,10 +146,11 @@ public final class AppFlags {
     private func receive(_ update: Watch.Update) {
         switch update {
         case .current(let values):
-            self.cache?.save(values, for: self.context)
+            self.save(values)
             self.set(.ready, values: values)
         case .failed(let error, let values):
-            if error.isRejection { self.cache?.save(nil, for: self.context) }
+            if let values { self.save(values) }
+            if error.isRejection { self.cache?.delete() }
             let status: Status = error.isRejection ? .error : .stale
             // Observers hear of an outage once, however its messages vary.
             let known = status == self.status ? self.error : nil

@@ -21,9 +21,17 @@ struct IgnoredBody: BodyReader {
 
 /// Reads the response to an evaluation of all flags.
 struct EvaluationReader: BodyReader {
-    private struct Message: Decodable { let flags: [Evaluation] }
+    struct Answer {
+        let revision: UInt64
+        let values: Values
+    }
 
-    private(set) var output: Values?
+    private struct Message: Decodable {
+        let revision: UInt64
+        let flags: [Evaluation]
+    }
+
+    private(set) var output: Answer?
     private var body = Data()
 
     mutating func read(_ chunk: Data) throws(AppFlagsError) {
@@ -35,6 +43,6 @@ struct EvaluationReader: BodyReader {
         guard let message = try? JSONDecoder().decode(Message.self, from: self.body) else {
             throw .malformed
         }
-        self.output = try Values(message.flags)
+        self.output = Answer(revision: message.revision, values: try Values(message.flags))
     }
 }

@@ -4,13 +4,8 @@ internal import Foundation
 struct EventReader: BodyReader {
     struct Revision: Equatable, Sendable {
         let number: UInt64
-        /// Changes when a cluster is restored, which may lower its revision.
         let epoch: String
         let values: Values
-
-        func isBehind(_ other: Revision) -> Bool {
-            self.epoch == other.epoch && self.number < other.number
-        }
     }
 
     private struct Message: Decodable {

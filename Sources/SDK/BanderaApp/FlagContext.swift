@@ -25,12 +25,16 @@ public struct FlagContext: Hashable, Sendable {
         self.signature = signature
     }
 
-    /// Compares bytes, as nodes do: `String` would equate two spellings of "é".
-    func isSameUser(as other: FlagContext) -> Bool {
-        guard let key = self.fields["targetingKey"], key != "", key != .null else { return false }
-        return ["targetingKey", "company"].allSatisfy {
-            self.fields[$0]?.json == other.fields[$0]?.json
+    /// The owner of values: the targeting key and the company, or all fields of an anonymous user.
+    ///
+    /// Nodes compare bytes, while `String` equates two spellings of "é".
+    var user: Data {
+        let name = self.fields["targetingKey"] ?? .null
+        let isAnonymous = name == "" || name == .null
+        let fields = self.fields.filter { key, _ in
+            isAnonymous || key == "targetingKey" || key == "company"
         }
+        return FlagValue.object(fields).json ?? Data()
     }
 
     /// The body of a request for this user; `nil` if the context is nested too deeply.

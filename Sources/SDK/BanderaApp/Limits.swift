@@ -25,5 +25,6 @@ enum Limits {
     static let pauseAfterRejection = Duration.seconds(60)
     static let firstReport = Duration.seconds(1)
     static let reportInterval = Duration.seconds(5)
-    static let reportTimeout = Duration.seconds(10)
+    /// A repeated report gets longer, for slow networks.
+    static let retryTimeout = Duration.seconds(10)
 }

@@ -10,17 +10,18 @@ final class Nodes {
     let configuration: AppFlags.Configuration
     /// The node that pushes values, until it fails or the app pauses.
     var current: URL?
+    var newest = Newest()
 
     init(_ configuration: AppFlags.Configuration) { self.configuration = configuration }
 
-    /// Returns the node that answers first, or the first of the list if none answers.
+    /// Returns the node that answers first, or the only one.
     func nearest(of urls: [URL]) async -> URL? {
         guard urls.count > 1 else { return urls.first }
         return await withTaskGroup(of: URL?.self) { group in
             for url in urls { group.addTask { await self.answers(url) ? url : nil } }
             defer { group.cancelAll() }
             for await case let url? in group { return url }
-            return urls.first
+            return nil
         }
     }
 
@@ -29,49 +30,62 @@ final class Nodes {
         _ context: FlagContext,
         at url: URL,
         patience: Double,
-        receive: (EventReader.Revision) throws -> Void
+        receive: (Values) -> Void
     ) async -> AppFlagsError {
         do {
             try await Exchange.run(
                 self.request("events", at: url, body: context.body()),
                 reader: EventReader(),
                 timeout: self.configuration.timeout * patience,
-                silence: Limits.silence,
-                receive: receive
-            )
+                silence: Limits.silence
+            ) {
+                try self.newest.accept($0)
+                receive($0.values)
+            }
             return .closed
         } catch {
             return error
         }
     }
 
-    func evaluate(_ context: FlagContext) async throws(AppFlagsError) -> Values {
-        let timeout = self.configuration.timeout
-        let values = try await self.post("evaluation", context.body(), EvaluationReader(), timeout)
-        guard let values else { throw .malformed }
-        return values
+    func evaluate(
+        _ context: FlagContext,
+        at urls: [URL]
+    ) async throws(AppFlagsError) -> EvaluationReader.Answer {
+        try await self.firstSuccess(of: urls) { url throws(AppFlagsError) in
+            var answer: EvaluationReader.Answer?
+            try await Exchange.run(
+                self.request("evaluation", at: url, body: context.body()),
+                reader: EvaluationReader(),
+                timeout: self.configuration.timeout
+            ) { answer = $0 }
+            guard let answer else { throw .malformed }
+            try self.newest.accept(answer)
+            return answer
+        }
     }
 
     /// Every node recognizes a repeated report by its ID.
-    func send(_ report: UsageReport) async throws(AppFlagsError) {
-        _ = try await self.post("usage", report.body, IgnoredBody(), Limits.reportTimeout)
+    func send(_ report: UsageReport, isRetry: Bool) async throws(AppFlagsError) {
+        let body = report.body
+        try await self.firstSuccess(of: self.configuration.urls) { url throws(AppFlagsError) in
+            try await Exchange.run(
+                self.request("usage", at: url, body: body),
+                reader: IgnoredBody(),
+                timeout: max(self.configuration.timeout, isRetry ? Limits.retryTimeout : .zero)
+            )
+        }
     }
 
     /// Tries each node once, the current one first.
-    private func post<Reader: BodyReader>(
-        _ path: String,
-        _ body: Data?,
-        _ reader: Reader,
-        _ timeout: Duration
-    ) async throws(AppFlagsError) -> Reader.Output? {
-        let urls = self.configuration.urls
+    private func firstSuccess<Output: Sendable>(
+        of urls: [URL],
+        _ attempt: @MainActor (URL) async throws(AppFlagsError) -> Output
+    ) async throws(AppFlagsError) -> Output {
         var failure = AppFlagsError.silent
         for url in urls.filter({ $0 == self.current }) + urls.filter({ $0 != self.current }) {
             do {
-                var output: Reader.Output?
-                let request = try self.request(path, at: url, body: body)
-                try await Exchange.run(request, reader: reader, timeout: timeout) { output = $0 }
-                return output
+                return try await attempt(url)
             } catch {
                 if !failure.isRejection { failure = error }
             }

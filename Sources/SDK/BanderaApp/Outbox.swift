@@ -8,6 +8,7 @@ final class Outbox {
     private var interval = Limits.firstReport
     private var timer: Task<Void, any Error>?
     private var sender: Task<Bool, Never>?
+    private var isRetry = false
 
     var isPaused = false {
         didSet { self.schedule() }
@@ -50,10 +51,12 @@ final class Outbox {
         for _ in self.reports.indices {
             self.reports[0].isSealed = true
             do {
-                try await self.nodes.send(self.reports[0])
+                try await self.nodes.send(self.reports[0], isRetry: self.isRetry)
             } catch {
+                self.isRetry = true
                 guard error.isRejection else { return false }
             }
+            self.isRetry = false
             self.reports.removeFirst()
         }
         return true

@@ -9,9 +9,15 @@ final class Watch {
         case failed(AppFlagsError, Values?)
     }
 
+    private struct Round {
+        var errors: [AppFlagsError] = []
+        /// A node without a quorum has no events, but still evaluates.
+        var fallbacks: [URL] = []
+    }
+
     let context: FlagContext
     private let nodes: Nodes
-    private var latest: EventReader.Revision?
+    private var hasStreamed = false
 
     init(_ context: FlagContext, nodes: Nodes) {
         self.context = context
@@ -22,13 +28,12 @@ final class Watch {
     func run(publish: (Update) -> Void) async {
         var pause = Limits.firstPause
         while !Task.isCancelled {
-            let errors = await self.round(pause: &pause, publish: publish)
-            // A node without a quorum has no events, but still evaluates.
-            let asksOnce = self.latest == nil && errors.contains { $0.httpStatus ?? 0 > 408 }
-            let values = asksOnce ? try? await self.nodes.evaluate(self.context) : nil
+            let round = await self.round(pause: &pause, publish: publish)
+            let answer = try? await self.nodes.evaluate(self.context, at: round.fallbacks)
+            let errors = round.errors
             guard !Task.isCancelled, let error = errors.first(where: \.isRejection) ?? errors.first
             else { return }
-            publish(.failed(error, values))
+            publish(.failed(error, answer?.values))
             let mean = error.isRejection ? Limits.pauseAfterRejection : pause
             try? await Task.sleep(for: mean * Double.random(in: 0.5...1.5))
             pause = min(pause * 2, Limits.pauseMax)
@@ -36,33 +41,34 @@ final class Watch {
     }
 
     /// Returns when all nodes have failed in a row.
-    private func round(pause: inout Duration, publish: (Update) -> Void) async -> [AppFlagsError] {
+    private func round(pause: inout Duration, publish: (Update) -> Void) async -> Round {
         var untried = self.nodes.configuration.urls
-        var errors: [AppFlagsError] = []
-        while let url = await self.nodes.nearest(of: self.nodes.current.map { [$0] } ?? untried) {
+        var round = Round()
+        while let first = untried.first {
+            let nearest = await self.nodes.nearest(of: self.nodes.current.map { [$0] } ?? untried)
+            // The app waits for the first round, so silent nodes get their turn in the next.
+            if nearest == nil, pause == Limits.firstPause, !round.fallbacks.isEmpty { break }
+            let url = nearest ?? first
             var since: ContinuousClock.Instant?
             // The timeout grows with the pause, for slow networks.
             let patience = min(pause / Limits.firstPause, 8)
             let error = await self.nodes.watch(self.context, at: url, patience: patience) {
-                revision in
-                if let latest = self.latest, revision.isBehind(latest) {
-                    throw AppFlagsError.behind
-                }
                 since = since ?? .now
-                self.latest = revision
+                self.hasStreamed = true
                 self.nodes.current = url
-                publish(.current(revision.values))
+                publish(.current($0))
             }
-            guard !Task.isCancelled else { return [] }
+            guard !Task.isCancelled else { return Round() }
             self.nodes.current = nil
             if let since, since.duration(to: .now) > .seconds(1) {
                 untried = self.nodes.configuration.urls
-                errors = []
+                round = Round()
                 pause = Limits.firstPause
             }
             untried.removeAll { $0 == url }
-            errors.append(error)
+            round.errors.append(error)
+            if !self.hasStreamed, error.httpStatus ?? 0 > 408 { round.fallbacks.append(url) }
         }
-        return errors
+        return round
     }
 }

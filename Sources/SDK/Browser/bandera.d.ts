@@ -32,6 +32,8 @@ export interface Evaluation {
 export interface Bootstrap {
   /** Whom the values are for. A client for another user or company ignores them. */
   user?: string;
+  /** The revision at which a node evaluated them. */
+  revision?: number;
   flags: Evaluation[];
 }
 
@@ -141,6 +143,7 @@ export interface Update {
   flags?: Evaluation[];
   error?: string;
   id?: string;
+  revision?: number;
   node?: number;
 }
 

@@ -21,6 +21,14 @@ const page = globalThis.document;
 const SILENCE = 25000;
 const deadline = (/** @type {number} */ time) => /** @type {any} */ (AbortSignal).timeout(time);
 
+/** FNV-1a, so that the context is not stored.
+ * @param {string} text */
+function nameOf(text) {
+  let hash = 0xcbf29ce484222325n;
+  for (const byte of new TextEncoder().encode(text)) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
+  return `bandera:${hash}`;
+}
+
 /** @param {Options} options */
 function createSession({ url, environment, token, context, signature, timeout = 3000 }) {
   const urls = [url].flat();
@@ -32,13 +40,10 @@ function createSession({ url, environment, token, context, signature, timeout = 
   need(token && /^[!-~]+\s*$/.test(token), "the secret of a token");
   if (page && !token.startsWith("bandera_client_sdk_")) console.warn("Bandera: only a client_sdk token may be public");
   const user = serialize({ context: context ?? {}, signature });
-  // FNV-1a, so that the context is not stored.
-  let hash = 0xcbf29ce484222325n;
-  for (const byte of new TextEncoder().encode(urls + environment + token + user)) {
-    hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
-  }
   return {
-    urls, timeout, context: JSON.parse(user).context, name: `bandera:${hash}`, node: 0, id: "",
+    urls, timeout, context: JSON.parse(user).context, name: nameOf(urls + environment + token + user), node: 0, id: "",
+    user: nameOf(context?.targetingKey ? userOf(context) : serialize(context ?? {})),
+    newest: { id: "", revision: 0 },
     /** @param {string} path @param {RequestInit} init @param {number} [node] */
     async post(path, init, body = {}, node) {
       const base = urls[(node ?? this.node) % urls.length].replace(/\/+$/, "");
@@ -61,7 +66,9 @@ async function fetchOnce(session) {
   for (let left = session.urls.length; ; session.node++) {
     try {
       const response = await session.post("evaluation", { signal: deadline(session.timeout) });
-      return { flags: [...(await response.json()).flags] };
+      const { flags, revision } = await response.json();
+      if (revision < session.newest.revision) throw new Error("the node is behind");
+      return { flags: [...flags], revision };
     } catch (error) {
       if (!--left) throw error;
     }
@@ -82,8 +89,7 @@ export async function fetchFlags(options) {
   return { user: userOf(options.context), ...(await fetchOnce(createSession(options))) };
 }
 
-/** Reads events until the connection fails.
- * @param {Session} session @param {AbortSignal} signal @param {(update: Update) => void} publish */
+/** @param {Session} session @param {AbortSignal} signal @param {(update: Update) => void} publish */
 async function read(session, signal, publish, patience = 1) {
   const request = new AbortController();
   const abort = () => request.abort(new Error("the node does not answer"));
@@ -104,9 +110,9 @@ async function read(session, signal, publish, patience = 1) {
         if (values.snapshot) flags.clear();
         for (const flag of values.flags) flags.set(flag.key, flag);
         if (values.partial) continue;
-        const [revision, epoch] = session.id.split("-");
+        const [revision, epoch] = session.newest.id.split("-");
         if (epoch === id.split("-")[1] && values.revision < +revision) throw new Error("the node is behind");
-        publish({ status: "ready", flags: [...flags.values()], id, node: session.node });
+        publish({ status: "ready", flags: [...flags.values()], id, revision: values.revision, node: session.node });
       }
       clearTimeout(timer);
       timer = setTimeout(abort, SILENCE);
@@ -119,8 +125,7 @@ async function read(session, signal, publish, patience = 1) {
   }
 }
 
-/** Tries the nodes in turn, with a pause after each round.
- * @param {Session} session @param {AbortSignal} signal @param {(update: Update) => void} publish */
+/** @param {Session} session @param {AbortSignal} signal @param {(update: Update) => void} publish */
 async function follow(session, signal, publish) {
   for (let pause = 500; !signal.aborted; pause = Math.min(pause * 2, 15000)) {
     /** @type {any[]} */
@@ -150,7 +155,7 @@ async function follow(session, signal, publish) {
   }
 }
 
-/** Shares one connection between tabs: HTTP/1.1 has only six. Returns a function that stops.
+/** Shares one connection between tabs: HTTP/1.1 has only six.
  * @param {Session} session @param {(update: Update) => void} publish */
 function share(session, publish) {
   const locks = page && navigator.locks;
@@ -186,8 +191,7 @@ function share(session, publish) {
   };
 }
 
-/** Copies metadata, unless a node would refuse it.
- * @param {unknown} metadata */
+/** @param {unknown} metadata */
 function copyMetadata(metadata) {
   /** @type {(value: any, depth: number) => unknown} encodeURI throws for invalid Unicode. */
   const fits = (value, depth) =>
@@ -197,7 +201,7 @@ function copyMetadata(metadata) {
     const copy = JSON.parse(text);
     if (text[0] === "{" && new Blob([text]).size <= 4096 && fits(copy, 8)) return copy;
   } catch {
-    // The event is sent without it.
+    // A node would refuse it.
   }
 }
 
@@ -216,7 +220,7 @@ function createUsage() {
       .post("usage", { keepalive: true, signal: deadline(SILENCE) }, { id, start, events, flags: [...rows.values()] }, node | 0)
       .then((response) => response.text())
       .then(() => reports.delete(report), (error) => {
-        // Two attempts per node. Every node recognizes a repeated report by its id.
+        // Two attempts per node.
         report.node = node + 0.5;
         report.sending = undefined;
         if (error.rejected) reports.delete(report);
@@ -325,13 +329,14 @@ function createStore(options) {
     },
     /** @param {Session} session */
     load: (session) => store.storage((key) => {
-      const { name, flags } = JSON.parse(localStorage[key]);
-      if (name === session.name && store.state.status === "loading") store.set({ status: "stale", flags });
+      const { user, newest, flags } = JSON.parse(localStorage[key]);
+      if (newest.revision > session.newest.revision) session.newest = newest;
+      if (user === session.user && store.state.status === "loading") store.set({ status: "stale", flags });
     }),
-    /** @param {Session} session @param {Evaluation[]} [flags] */
-    save: ({ name }, flags) => store.storage((key) => {
+    /** @param {Session} session @param {Evaluation[]} flags */
+    save: ({ user, newest }, flags) => store.storage((key) => {
       localStorage.removeItem(key);
-      if (flags) localStorage.setItem(key, json({ name, flags }));
+      localStorage.setItem(key, json({ user, newest, flags }));
     }),
   };
   store.reset(options);
@@ -348,7 +353,6 @@ function connect(session, store, flush) {
     stop();
     store.set({ status: "stale" });
   };
-  // A hidden tab disconnects if it cannot share, or if tabs have many different contexts.
   const rest = async () => {
     const locks = page?.hidden && (await navigator.locks?.query().catch(() => {}));
     const isScarce = !locks || locks.held?.filter(({ name }) => name?.startsWith("bandera:"))[3];
@@ -358,8 +362,10 @@ function connect(session, store, flush) {
     stop();
     stop = share(session, (update) => {
       if (update.id) Object.assign(session, { id: update.id, node: update.node });
-      if (update.status !== "stale") store.save(session, update.flags);
       else if (session.id) delete update.flags;
+      if (update.flags) session.newest = { id: update.id ?? session.newest.id, revision: update.revision ?? 0 };
+      if (update.flags) store.save(session, update.flags);
+      if (update.status === "error") store.storage((key) => localStorage.removeItem(key));
       settle();
       store.set(update);
       rest();
@@ -426,7 +432,12 @@ export function createClient(options) {
       if (next.name !== session.name) {
         const keeps = client.status !== "loading" && isSameUser(session.context, next.context);
         next.node = session.node;
+        next.newest = session.newest;
         session = next;
+        store.storage((key) => {
+          const { user, newest } = JSON.parse(localStorage[key]);
+          if (user !== session.user) localStorage.setItem(key, json({ newest }));
+        });
         connection?.close();
         connection = connection && connect(session, store, usage.flush);
         store.reset({ bootstrap, context }, keeps ? [...store.state.flags.values()] : undefined);

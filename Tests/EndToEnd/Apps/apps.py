@@ -4,8 +4,10 @@ import json
 import os
 import queue
 import select
+import signal
 import subprocess
 import threading
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from cluster import wait_until
@@ -29,8 +31,16 @@ class App:
     def value(self, key="menu"):
         return self("details", key=key)["value"]
 
-    def until(self, status, value):
-        wait_until(lambda: (self("status"), self.value()) == (status, value), PATIENCE)
+    def until(self, status, value, throttled=False):
+        def has_arrived():
+            # On Linux, URLSession spins while a request is open. The client's clock runs on while it is stopped.
+            if throttled:
+                self.process.send_signal(signal.SIGSTOP)
+                time.sleep(0.5)
+                self.process.send_signal(signal.SIGCONT)
+            return (self("status"), self.value()) == (status, value)
+
+        wait_until(has_arrived, PATIENCE)
 
     def kill(self):
         self.process.kill()
@@ -86,6 +96,10 @@ class ScriptedNode(ThreadingHTTPServer):
     def hold(self):
         """Takes the next request for events, and does not answer yet."""
         self.stream = self.streams.get(timeout=PATIENCE)
+        # A client that has ended may have left a request.
+        if select.select([self.stream.connection], [], [], 0)[0]:
+            self.close()
+            self.hold()
 
     def accept(self, flags=None, body=None, **message):
         self.hold()
@@ -114,8 +128,8 @@ class ScriptedNode(ThreadingHTTPServer):
         """Waits until the client has closed the stream."""
         assert select.select([self.stream.connection], [], [], PATIENCE)[0]
 
-    def answer(self, path, status=200, flags=None):
-        self.answers[path] = (status, {"flags": evaluations(flags or {})})
+    def answer(self, path, status=200, flags=None, revision=10):
+        self.answers[path] = (status, {"revision": revision, "flags": evaluations(flags or {})})
 
     def usage(self):
         """The counts and events of the accepted reports. A repeated report must not differ."""

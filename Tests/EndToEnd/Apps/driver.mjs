@@ -1,12 +1,22 @@
 // The calls of Driver/Driver.swift, for the browser SDK.
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
+
+let flags, options;
+
+// A visible page, whose storage is a folder.
+const file = (key) => `${options.cache}/${encodeURIComponent(key)}`;
+const storage = { setItem: (key, text) => writeFileSync(file(key), text), removeItem: (key) => rmSync(file(key), { force: true }) };
+Object.defineProperties(globalThis, {
+  document: { value: {} },
+  navigator: { value: {} },
+  localStorage: { value: new Proxy(storage, { get: (_, key) => storage[key] ?? readFileSync(file(key), "utf8") }) },
+});
 
 // Without a package.json, Node.js would read the file as CommonJS.
 const source = readFileSync(new URL("../../../Sources/SDK/Browser/bandera.js", import.meta.url), "base64");
 const { createClient, fetchFlags } = await import(`data:text/javascript;base64,${source}`);
 
-let flags, options;
 const calls = {
   create(command) {
     options = { ...command, url: command.urls, start: true };

@@ -2,6 +2,7 @@
 
 A step is a `call` of the driver or a method of the scripted `node`, with its arguments.
 Its result `is` a value immediately, or `becomes` it.
+The call `restart` starts a new process with the same storage, and `stores` looks for a text in that storage.
 """
 
 import json
@@ -17,11 +18,24 @@ CASES = json.loads((HERE / "cases.json").read_text())
 
 @pytest.mark.parametrize("client", ["swift", "browser"])
 @pytest.mark.parametrize("name", CASES)
-def test_case(start, node, client, name):
-    app = start(client, urls=[node.url])
+def test_case(start, node, client, name, tmp_path):
+    options = {"urls": [node.url], "cache": str(tmp_path)}
+    app = start(client, **options)
+
+    def drive(call, **arguments):
+        nonlocal app
+        if call not in ("restart", "stores"):
+            return app(call, **arguments)
+        app("flush")
+        if call == "stores":
+            return any(arguments["text"] in file.read_text() for file in tmp_path.rglob("*") if file.is_file())
+        app.kill()
+        app = start(client, **options | arguments)
+        return app.created
+
     for step in CASES[name]:
         print(step)
-        action = getattr(node, step["node"]) if "node" in step else app
+        action = getattr(node, step["node"]) if "node" in step else drive
         arguments = {key: value for key, value in step.items() if key not in ("node", "is", "becomes")}
         if "becomes" in step:
             wait_until(lambda: action(**arguments) == step["becomes"], PATIENCE)

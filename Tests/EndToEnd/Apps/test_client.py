@@ -2,11 +2,12 @@
 
 import contextlib
 import random
+import socket
 import subprocess
 
 import pytest
 
-from apps import LUIS
+from apps import ANA, LUIS
 
 
 def connected(start, node, **options):
@@ -36,6 +37,44 @@ def test_nearest_node_is_chosen_again_after_a_pause(start, node, other):
 def test_node_that_never_answers(start, node):
     app = start(urls=[node.url], timeout=200)
     assert (app("ready"), app("error")) == ("stale", "the node does not answer")
+
+
+def test_start_does_not_wait_for_each_silent_node(start, node, other):
+    node.near.set()
+    node.answer("evaluation", flags={"menu": True})
+    other.answer("evaluation", flags={"menu": False})
+    app = start(urls=[other.url, f"{other.url}/", node.url], timeout=3000)
+    node.refuse(503)
+    assert (app("ready"), app.value()) == ("stale", True)
+    assert other.streams.empty()
+
+
+def test_report_passes_a_silent_node(start, node):
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        app = start(urls=[f"http://127.0.0.1:{silent.getsockname()[1]}", node.url], timeout=300)
+        app("metric", name="order")
+        app("flush", times=2)
+    assert node.report_ids() == 1
+
+
+def test_prefetch_brings_back_no_older_value(start, node):
+    app = connected(start, node)
+    node.answer("evaluation", flags={"menu": True})
+    app("prepare", context=LUIS)
+    node.push({"menu": False}, revision=11)
+    app.until("ready", False)
+    assert app("prefetch", context=LUIS) == {"thrown": "the node is behind"}
+    assert (app("switch"), app.value()) == ("loading", None)
+
+
+def test_events_are_refused_while_the_context_is_rejected(start, node):
+    app = connected(start, node)
+    node.close()
+    node.refuse(403)
+    app.until("error", True)
+    assert (app("track", name="click", key="menu"), app("metric", name="order")) == (False, False)
+    app("identify", context=ANA, signature="ab")
+    assert (app("track", name="click", key="menu"), app("metric", name="order")) == (True, True)
 
 
 def test_outage_is_told_once(start, node):
@@ -137,7 +176,7 @@ def test_cache_of_another_user_or_with_damage_is_ignored(start, node, other, tmp
     assert b"ana" not in whole and b"bandera_client_sdk" not in whole
     assert first_status() == "stale"
     assert first_status(context=LUIS) == "loading"
-    assert first_status(token="bandera_client_sdk_other") == "loading"
+    assert first_status(token="bandera_client_sdk_other") == "stale"
     flips = [whole[:at] + bytes([whole[at] ^ 1]) + whole[at + 1:] for at in random.Random(1).sample(range(len(whole)), 8)]
     for damaged in [b"", whole[:-1], whole.replace(b"true", b"false"), *flips]:
         file.write_bytes(damaged)

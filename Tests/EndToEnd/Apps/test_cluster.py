@@ -131,5 +131,5 @@ def test_failover(start, tenant, fault):
     tenant.catch_up()
     with fault(2):
         wait_until(lambda: tenant.operator.patch(f"{tenant.flags}/menu", json={"enabled": False}).ok, PATIENCE)
-        app.until("ready", False)
+        app.until("ready", False, throttled=fault is frozen)
     tenant.catch_up()

@@ -25,6 +25,7 @@ struct Command: Decodable {
 @MainActor
 final class Driver {
     private var flags: AppFlags?
+    private var prefetched: AppFlags.Prefetched?
     /// The states that an observer of the status, the error and one flag has seen.
     private var seen: [FlagValue] = []
 
@@ -48,6 +49,8 @@ final class Driver {
         case "ready": await flags.ready()
         case "identify": flags.identify(context)
         case "prefetch": flags.identify(try await flags.prefetch(context))
+        case "prepare": self.prefetched = try await flags.prefetch(context)
+        case "switch": if let prefetched = self.prefetched { flags.identify(prefetched) }
         case "pause": flags.pause()
         case "resume": flags.resume()
         case "flush": await flags.flush()
@@ -66,7 +69,7 @@ final class Driver {
                 "latency": .latency(.milliseconds(amount)), "feedback": .feedback(amount),
             ]
             if let event = events[name] {
-                flags.track(event, flag: key, metadata: command.metadata)
+                return .bool(flags.track(event, flag: key, metadata: command.metadata))
             }
         case "details":
             switch command.fallback ?? .null {
