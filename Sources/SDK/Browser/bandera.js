@@ -155,7 +155,7 @@ async function follow(session, signal, publish) {
   }
 }
 
-/** Shares one connection between tabs: HTTP/1.1 has only six.
+/** Shares one connection between tabs: HTTP/1.1 has only six. Returns a function that stops.
  * @param {Session} session @param {(update: Update) => void} publish */
 function share(session, publish) {
   const locks = page && navigator.locks;
@@ -191,7 +191,8 @@ function share(session, publish) {
   };
 }
 
-/** @param {unknown} metadata */
+/** Copies metadata, unless a node would refuse it.
+ * @param {unknown} metadata */
 function copyMetadata(metadata) {
   /** @type {(value: any, depth: number) => unknown} encodeURI throws for invalid Unicode. */
   const fits = (value, depth) =>
@@ -201,7 +202,7 @@ function copyMetadata(metadata) {
     const copy = JSON.parse(text);
     if (text[0] === "{" && new Blob([text]).size <= 4096 && fits(copy, 8)) return copy;
   } catch {
-    // A node would refuse it.
+    // The event is sent without it.
   }
 }
 
@@ -220,7 +221,7 @@ function createUsage() {
       .post("usage", { keepalive: true, signal: deadline(SILENCE) }, { id, start, events, flags: [...rows.values()] }, node | 0)
       .then((response) => response.text())
       .then(() => reports.delete(report), (error) => {
-        // Two attempts per node.
+        // Two attempts per node. Every node recognizes a repeated report by its id.
         report.node = node + 0.5;
         report.sending = undefined;
         if (error.rejected) reports.delete(report);
@@ -329,9 +330,11 @@ function createStore(options) {
     },
     /** @param {Session} session */
     load: (session) => store.storage((key) => {
-      const { user, newest, flags } = JSON.parse(localStorage[key]);
-      if (newest.revision > session.newest.revision) session.newest = newest;
-      if (user === session.user && store.state.status === "loading") store.set({ status: "stale", flags });
+      // Version 0.3 stored the name of the session.
+      const { name, user, newest, flags } = JSON.parse(localStorage[key]);
+      if (newest?.revision > session.newest.revision) session.newest = newest;
+      const isOwn = user === session.user || name === session.name;
+      if (isOwn && store.state.status === "loading") store.set({ status: "stale", flags });
     }),
     /** @param {Session} session @param {Evaluation[]} flags */
     save: ({ user, newest }, flags) => store.storage((key) => {
@@ -353,6 +356,7 @@ function connect(session, store, flush) {
     stop();
     store.set({ status: "stale" });
   };
+  // A hidden tab disconnects if it cannot share, or if tabs have many different contexts.
   const rest = async () => {
     const locks = page?.hidden && (await navigator.locks?.query().catch(() => {}));
     const isScarce = !locks || locks.held?.filter(({ name }) => name?.startsWith("bandera:"))[3];
@@ -363,8 +367,10 @@ function connect(session, store, flush) {
     stop = share(session, (update) => {
       if (update.id) Object.assign(session, { id: update.id, node: update.node });
       else if (session.id) delete update.flags;
-      if (update.flags) session.newest = { id: update.id ?? session.newest.id, revision: update.revision ?? 0 };
-      if (update.flags) store.save(session, update.flags);
+      if (update.flags) {
+        session.newest = { id: update.id ?? session.newest.id, revision: update.revision ?? 0 };
+        store.save(session, update.flags);
+      }
       if (update.status === "error") store.storage((key) => localStorage.removeItem(key));
       settle();
       store.set(update);

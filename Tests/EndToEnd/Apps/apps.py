@@ -31,16 +31,14 @@ class App:
     def value(self, key="menu"):
         return self("details", key=key)["value"]
 
-    def until(self, status, value, throttled=False):
-        def has_arrived():
-            # On Linux, URLSession spins while a request is open. The client's clock runs on while it is stopped.
-            if throttled:
-                self.process.send_signal(signal.SIGSTOP)
-                time.sleep(0.5)
-                self.process.send_signal(signal.SIGCONT)
-            return (self("status"), self.value()) == (status, value)
+    def until(self, status, value):
+        wait_until(lambda: (self("status"), self.value()) == (status, value), PATIENCE)
 
-        wait_until(has_arrived, PATIENCE)
+    def suspend(self, seconds):
+        """Lets the client's time pass without CPU time: on Linux, URLSession spins while a request is open."""
+        self.process.send_signal(signal.SIGSTOP)
+        time.sleep(seconds)
+        self.process.send_signal(signal.SIGCONT)
 
     def kill(self):
         self.process.kill()

@@ -131,5 +131,7 @@ def test_failover(start, tenant, fault):
     tenant.catch_up()
     with fault(2):
         wait_until(lambda: tenant.operator.patch(f"{tenant.flags}/menu", json={"enabled": False}).ok, PATIENCE)
-        app.until("ready", False, throttled=fault is frozen)
+        if fault is frozen:
+            app.suspend(20)
+        app.until("ready", False)
     tenant.catch_up()

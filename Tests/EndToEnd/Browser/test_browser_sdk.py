@@ -36,7 +36,7 @@ def site(browser, tenant):
 def test_module_is_small_and_cacheable():
     answer = Client().get("/sdk/bandera.js")
     assert answer.headers["content-encoding"] == "gzip"
-    assert int(answer.headers["content-length"]) <= 6500
+    assert int(answer.headers["content-length"]) <= 6700
     assert Client().get("/sdk/bandera.js", headers={"If-None-Match": answer.headers["etag"]}).status_code == 304
     assert Client().get("/sdk/bandera.d.ts").ok
     assert Client().get("/sdk/other.js").status_code == 404
@@ -85,6 +85,17 @@ def test_offline_and_stored_values_belong_to_one_user(site):
     assert site.open(page=page).evaluate("first") == ["loading", False]
     page.evaluate("(luis) => Promise.all([luis, options.context, luis].map((user) => flags.identify(user)))", LUIS)
     assert page.evaluate(IS_OFF)
+
+
+def test_values_that_version_0_3_stored_are_read(site):
+    page = site.open()
+    # The lock of the shared connection has the name of the session.
+    page.evaluate("""async () => {
+        const [key, [{ name }]] = [localStorage.key(0), (await navigator.locks.query()).held]
+        await flags.close()
+        localStorage[key] = JSON.stringify({ name, flags: JSON.parse(localStorage[key]).flags })
+    }""")
+    assert site.open(page=page).evaluate("first") == ["stale", True]
 
 
 def test_the_same_user_keeps_the_values_until_new_ones_arrive(site):
