@@ -74,6 +74,14 @@ struct PromotionTests {
         #expect(try admin.run("flag list")["flags"] == [])
     }
 
+    @Test func noSuggestedCommandActsInAnotherEnvironment() throws {
+        let admin = try Acme.startWithStaging()
+        let created = try admin.output("flag create pay --all-environments -o table")
+        #expect(created.contains("turn it on") && !created.contains("bandera flag on"))
+        let refused = try admin.outcome("release pause pay -e acme/staging -o table")
+        #expect(refused.error.contains("'bandera release start pay -e acme/staging'"))
+    }
+
     @Test func commandsCompareEnvironmentsAndCloneFlags() throws {
         let admin = try Acme.startWithStaging()
         let diff = "environment diff staging production"

@@ -20,6 +20,7 @@ import Testing
             let source = try Repository.text(path)
             let hasAdvice = source.withCString {
                 strstr($0, "bandera ") != nil || strstr($0, "next:") != nil
+                    || strstr($0, "suggesting(") != nil
             }
             guard hasAdvice else { continue }
             let text = Self.joined(source)
@@ -39,6 +40,7 @@ import Testing
         ("\"use 'bandera flag \"\n    + \"list --finished'\"", "--finished"),
         ("see 'bandera help \\\n    cluster heal'", "heal"),
         ("  bandera explain quora\n", "quora"), ("<code>bandera flags</code>", "flags"),
+        (#"Invocation.current.suggesting("release redo")"#, "redo"),
     ])
     func findsWrongAdvice(source: String, word: String) {
         #expect(Self.commands(in: Self.joined(source)).map(self.fault) == [word])
@@ -74,11 +76,11 @@ import Testing
         return Set(words.filter { $0.hasPrefix("-") && $0.last?.isLetter == true }.map(String.init))
     }
 
-    /// The words after `bandera` in quotes, in code of HTML, and in lines of examples.
+    /// The words after `bandera` in quotes, in code of HTML, in lines of examples, and in suggestions.
     private static func commands(in text: String) -> [String] {
         [("'", "'"), ("`", "`"), ("<code>", "<"), ("\n", "|")].flatMap { opening, closing in
             self.pieces(of: text, after: opening + "bandera ", until: closing)
-        }
+        } + self.pieces(of: text, after: "suggesting(\"", until: "\"")
     }
 
     /// Searches with the C library, because Swift's searches take minutes in an unoptimized build.

@@ -78,11 +78,12 @@ enum ReleaseRendering {
             release.problem.isEmpty
             ? ""
             : Table.printable(
-                "problem: \(release.problem); take it over with 'bandera release resume \(release.flag)'"
+                "problem: \(release.problem); take it over with '\(Invocation.current.suggesting("release resume \(release.flag)"))'"
             )
         let retry =
             release.state == .rolledBack
-            ? "after a fix, 'bandera release retry \(release.flag)' starts again" : ""
+            ? "after a fix, '\(Invocation.current.suggesting("release retry \(release.flag)"))' starts again"
+            : ""
         let lines =
             [heading, table.text, waits, problem] + self.settings(release.plan)
             + self.guardrails(of: release, measured) + [retry]
@@ -107,7 +108,7 @@ enum ReleaseRendering {
         let isPaused = release.state == .paused
         let wait =
             isPaused
-            ? "paused until 'bandera release resume \(release.flag)'; the flag keeps its rollout"
+            ? "paused until '\(Invocation.current.suggesting("release resume \(release.flag)"))'; the flag keeps its rollout"
             : "waiting for the guardrails"
         let obstacles = release.isUnfinished ? rendering.wording.obstacles(measured) : []
         return [

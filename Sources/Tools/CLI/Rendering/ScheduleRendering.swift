@@ -21,9 +21,11 @@ struct ScheduleRendering {
         if lines.isEmpty, isApplied, !isWide {
             let shown = response.changes.prefix(Self.appliedChangesMax)
             lines += shown.map { DifferenceRendering.line($0.difference, in: $0.environment) }
+            // A suggested command acts in one environment, and an effect does not name its own.
+            let isInOnePlace = Set(response.changes.map(\.environment)).count <= 1
             lines +=
                 self.rest(of: response, after: shown.count)
-                + response.effects.map(\.lineWithCommand)
+                + response.effects.map { isInOnePlace ? $0.lineWithCommand : $0.line }
             lines.append(self.sentence(response))
         } else if lines.isEmpty || isWide {
             lines += self.lines(of: response) + [self.sentence(response)]

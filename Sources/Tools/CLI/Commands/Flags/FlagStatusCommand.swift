@@ -55,7 +55,8 @@ struct FlagStatusCommand<Move: StatusMove>: AsyncParsableCommand {
                 .failed,
                 code: .illegalTransition,
                 "\(doing): it is a draft",
-                next: "to give it to users, use 'bandera flag \(command) \(key)'"
+                next:
+                    "to give it to users, use '\(Invocation.current.suggesting("flag \(command) \(key)"))'"
             )
         }
     }

@@ -17,7 +17,8 @@ extension AdministrationClient {
                 .failed,
                 code: .notFound,
                 "flag \(key.rawValue) has no releases",
-                next: "start one with 'bandera release start \(key.rawValue)'"
+                next:
+                    "start one with '\(Invocation.current.suggesting("release start \(key.rawValue)"))'"
             )
         }
         return release
