@@ -214,7 +214,7 @@ package final class SubscriberDirectory: Sendable {
     /// Whether rosters are to be passed on, now or when a node returns.
     var owesRosters: Bool { self.state.withLock { !$0.unshared.isEmpty || !$0.absent.isEmpty } }
 
-    /// Notes the nodes that are unreachable now. One that has returned gets every roster again.
+    /// Notes the nodes that are unreachable now; one that has returned gets every roster again.
     func note(absent: Set<UInt64>) {
         let before = self.state.withLock { exchange(&$0.absent, with: absent) }
         if !before.isSubset(of: absent) { self.reshareAll() }

@@ -204,7 +204,7 @@ package struct SubscribersFeature: Feature {
         }
     }
 
-    /// Sends the other nodes the rosters that have changed. After a failed call, a node gets the next refresh.
+    /// Sends the other nodes the rosters that have changed; after a failed call, a node gets the next refresh.
     package func flush(to host: any FeatureHost) async {
         guard self.directory.owesRosters, let applied = try? await host.state().applied,
             var views = try? await host.nodes().nodes

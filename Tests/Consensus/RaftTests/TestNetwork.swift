@@ -20,7 +20,7 @@ struct TestRandom {
 /// Checks after every step what must never be broken: one leader per term, one order of committed
 /// entries, and that every committed entry is durable on a majority.
 final class TestNetwork {
-    /// A node with its disk. Unoptimized code would copy a structure at each access.
+    /// A node with its disk; a class, because unoptimized code would copy a structure at each access.
     final class Member {
         let id: UInt64
         var configuration: RaftConfiguration
