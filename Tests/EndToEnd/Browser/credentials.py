@@ -34,11 +34,10 @@ def shown_links(admin, count=1):
 
 def add_authenticator(person):
     """Gives the reader's tab Chromium's virtual authenticator, which confirms everything."""
-    session = person.page.context.new_cdp_session(person.page)
-    session.send("WebAuthn.enable")
+    person.devtools.send("WebAuthn.enable")
     options = {"protocol": "ctap2", "transport": "internal"}
     options |= dict.fromkeys(["hasResidentKey", "hasUserVerification", "isUserVerified"], True)
-    session.send("WebAuthn.addVirtualAuthenticator", {"options": options})
+    person.devtools.send("WebAuthn.addVirtualAuthenticator", {"options": options})
 
 
 def use_passkey(person):

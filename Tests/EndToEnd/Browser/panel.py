@@ -1,6 +1,7 @@
 """A person with a browser, and an organization to work in."""
 
 import os
+from functools import cached_property
 from pathlib import Path
 
 from axe_playwright_python.base import AXE_SCRIPT
@@ -69,6 +70,11 @@ class Reader:
             response = context.request.post("/panel/sign-in", form={"token": token}, max_redirects=0)
             assert response.status == 303, response.text()
 
+    @cached_property
+    def devtools(self):
+        """The page's session of the DevTools protocol. Detaching any session would remove a virtual authenticator."""
+        return self.page.context.new_cdp_session(self.page)
+
     def open(self, path=""):
         """Opens a page of the environment, and waits until it is live."""
         response = self.page.goto(f"{self.root}/{path}".rstrip("/"))
@@ -107,9 +113,7 @@ class Reader:
         """Checks accessibility, width, and that no text became markup. Writes a screenshot if that fails."""
         if not self.page.evaluate("'axe' in window"):
             # Chromium keeps the compiled code of a script for the next page, but not that of page.evaluate.
-            session = self.page.context.new_cdp_session(self.page)
-            session.send("Runtime.evaluate", {"expression": AXE_SCRIPT})
-            session.detach()
+            self.devtools.send("Runtime.evaluate", {"expression": AXE_SCRIPT})
         faults = self.page.evaluate(FAULTS)
         if faults or os.environ.get("BANDERA_ALL_SHOTS") == "1":
             is_dialog = self.page.locator("dialog[open]").count() > 0

@@ -59,9 +59,8 @@ def test_readable_without_javascript(reader):
 
 def test_a_first_visit_is_small(reader):
     ana = reader()
-    session = ana.page.context.new_cdp_session(ana.page)
-    session.send("Network.enable")
-    session.send("Network.setCacheDisabled", {"cacheDisabled": True})
+    ana.devtools.send("Network.enable")
+    ana.devtools.send("Network.setCacheDisabled", {"cacheDisabled": True})
     for path in EXAMPLE_PAGES:
         # The lower bound shows that the style, the fonts and the scripts were loaded again.
         assert 50_000 < ana.open(path).weight()["bytes"] < 100_000, path
