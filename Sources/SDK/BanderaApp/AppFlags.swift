@@ -149,8 +149,7 @@ public final class AppFlags {
             self.save(values)
             self.set(.ready, values: values)
         case .failed(let error, let values):
-            if let values { self.save(values) }
-            if error.isRejection { self.cache?.delete() }
+            if error.isRejection { self.save(nil) } else if let values { self.save(values) }
             let status: Status = error.isRejection ? .error : .stale
             // Observers hear of an outage once, however its messages vary.
             let known = status == self.status ? self.error : nil

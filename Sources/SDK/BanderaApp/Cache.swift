@@ -32,25 +32,20 @@ final class Cache {
     /// Replaces the file in the background.
     func save(_ values: Values?, for context: FlagContext, newest: Newest) {
         let entry = Entry(newest: newest, user: Self.checksum(context.user), flags: values?.flags)
-        if entry != self.entry { self.replace(with: entry) }
-    }
-
-    func delete() { self.replace(with: nil) }
-
-    func flush() async { await self.writer?.value }
-
-    private func replace(with entry: Entry?) {
+        guard entry != self.entry else { return }
         self.entry = entry
         self.isDirty = true
         guard self.writer == nil else { return }
         self.writer = Task {
-            while self.isDirty {
+            while self.isDirty, let entry = self.entry {
                 self.isDirty = false
-                await self.write(self.entry)
+                await self.write(entry)
             }
             self.writer = nil
         }
     }
+
+    func flush() async { await self.writer?.value }
 
     private func read() -> Entry? {
         guard let handle = try? FileHandle(forReadingFrom: self.file) else { return nil }
@@ -62,10 +57,9 @@ final class Cache {
     }
 
     @concurrent
-    private nonisolated func write(_ entry: Entry?) async {
+    private nonisolated func write(_ entry: Entry) async {
         let files = FileManager.default
         do {
-            guard let entry else { return try files.removeItem(at: self.file) }
             let json = try JSONEncoder().encode(entry)
             let directory = self.file.deletingLastPathComponent()
             try files.createDirectory(at: directory, withIntermediateDirectories: true)

@@ -334,9 +334,9 @@ function createStore(options) {
       const { name, user, newest, flags } = JSON.parse(localStorage[key]);
       if (newest?.revision > session.newest.revision) session.newest = newest;
       const isOwn = user === session.user || name === session.name;
-      if (isOwn && store.state.status === "loading") store.set({ status: "stale", flags });
+      if (flags && isOwn && store.state.status === "loading") store.set({ status: "stale", flags });
     }),
-    /** @param {Session} session @param {Evaluation[]} flags */
+    /** @param {Session} session @param {Evaluation[]} [flags] */
     save: ({ user, newest }, flags) => store.storage((key) => {
       localStorage.removeItem(key);
       localStorage.setItem(key, json({ user, newest, flags }));
@@ -371,7 +371,7 @@ function connect(session, store, flush) {
         session.newest = { id: update.id ?? session.newest.id, revision: update.revision ?? 0 };
         store.save(session, update.flags);
       }
-      if (update.status === "error") store.storage((key) => localStorage.removeItem(key));
+      if (update.status === "error") store.save(session);
       settle();
       store.set(update);
       rest();

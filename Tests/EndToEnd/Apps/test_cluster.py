@@ -115,11 +115,12 @@ def test_revoked_token(start, tenant, tmp_path):
     app = start(**tenant.options, cache=str(tmp_path))
     app.until("ready", True)
     app("flush")
-    assert list(tmp_path.rglob("*.flags"))
+    (file,) = tmp_path.rglob("*.flags")
+    assert "menu" in file.read_text()
     tenant.revoke(tenant.reader)
     app.until("error", True)
     app("flush")
-    assert not list(tmp_path.rglob("*.flags"))
+    assert "menu" not in file.read_text()
 
 
 @pytest.mark.parametrize("fault", [frozen, killed])

@@ -153,7 +153,7 @@ def test_revoked_token(site, tenant):
     tenant.revoke(site.client)
     page.evaluate(HIDE, False)
     until(page, "flags.status === 'error'")
-    assert page.evaluate(f"[{IS_ON}, localStorage.length]") == [True, 0]
+    assert page.evaluate(f"[{IS_ON}, JSON.stringify(localStorage).includes('menu')]") == [True, False]
 
 
 def test_signed_contexts(site, tenant):
