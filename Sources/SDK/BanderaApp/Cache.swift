@@ -12,7 +12,6 @@ final class Cache {
 
     private let file: URL
     private var entry: Entry?
-    private var isDirty = false
     private var writer: Task<Void, Never>?
 
     init?(_ configuration: AppFlags.Configuration) {
@@ -34,12 +33,12 @@ final class Cache {
         let entry = Entry(newest: newest, user: Self.checksum(context.user), flags: values?.flags)
         guard entry != self.entry else { return }
         self.entry = entry
-        self.isDirty = true
         guard self.writer == nil else { return }
         self.writer = Task {
-            while self.isDirty, let entry = self.entry {
-                self.isDirty = false
+            var written: Entry?
+            while let entry = self.entry, entry != written {
                 await self.write(entry)
+                written = entry
             }
             self.writer = nil
         }
