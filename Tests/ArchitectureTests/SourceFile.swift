@@ -1,4 +1,4 @@
-import Glibc
+import RepositoryTestKit
 
 /// An `import` line, taken apart.
 struct ImportLine: Equatable {
@@ -130,12 +130,5 @@ struct SourceFile {
         // A final newline leaves an empty last element.
         let count = self.lines.last?.isEmpty == true ? self.lines.count - 1 : self.lines.count
         return count > Self.linesMax ? ["\(self.path): \(count) lines"] : []
-    }
-}
-
-extension StringProtocol {
-    /// Compares bytes, which is many times faster than `contains`.
-    fileprivate func mentions(_ word: String) -> Bool {
-        self.withCString { strstr($0, word) != nil }
     }
 }

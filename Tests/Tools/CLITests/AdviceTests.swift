@@ -18,10 +18,7 @@ import Testing
         var count = 0
         for path in try Repository.files(in: "Sources", suffix: ".swift") {
             let source = try Repository.text(path)
-            let hasAdvice = source.withCString {
-                strstr($0, "bandera ") != nil || strstr($0, "next:") != nil
-                    || strstr($0, "suggesting(") != nil
-            }
+            let hasAdvice = ["bandera ", "next:", "suggesting("].contains { source.mentions($0) }
             guard hasAdvice else { continue }
             let text = Self.joined(source)
             for line in Self.commands(in: text) {
