@@ -106,9 +106,6 @@ func (c *Client) Close() (err error) {
 		if c.nodes != nil {
 			c.nodes.Close()
 		}
-		c.mutex.Lock()
-		c.notifier.close()
-		c.mutex.Unlock()
 		c.update(func(v *view) {
 			v.isClosed, v.node = true, Node{}
 			v.setState(StateStale)

@@ -34,7 +34,7 @@ func (c *Client) watchFile(config Config) error {
 			if err := file.load(); err != nil {
 				c.tell(Failed, err)
 			} else {
-				c.resolve(ErrInvalidConfig)
+				c.resolve(ErrInvalidConfig) // The file can have its last valid text again.
 			}
 		}
 	})
@@ -68,6 +68,6 @@ func (f *flagFile) read() error {
 		return err
 	}
 	f.text, update.Revision = text, f.client.view.Load().revision()+1
-	f.client.publish(update, "", func(v *view) { v.state = StateLive })
+	f.client.publish(update, "", func(v *view) { v.state = StateLive }, ErrInvalidConfig)
 	return nil
 }

@@ -34,7 +34,8 @@ type Notification struct {
 }
 
 // Subscribe returns a channel of notifications, which starts with the current state and problems.
-// The channel is closed by stop, and when the client is closed.
+// The channel is closed by stop, and when the client is closed. A notification arrives only after
+// the client's methods show what it tells.
 //
 // The client never waits for a subscriber. If 1,024 notifications are unread, it replaces them by
 // the current state and problems, and one [Changed] without flags.
@@ -49,29 +50,21 @@ func (c *Client) Subscribe() (notifications <-chan Notification, stop func()) {
 	}
 }
 
-// tell notifies and logs a problem, unless one with its code is open.
+// tell notifies and logs a problem that leaves the view as it is.
 func (c *Client) tell(kind Kind, problem *Error) {
-	c.mutex.Lock()
-	isNew := c.notifier.open(kind, problem)
-	c.mutex.Unlock()
-	if isNew && kind == Failed {
-		c.log.Error(problem.Error(), "code", string(problem.Code))
-	} else if isNew {
-		c.log.Warn(problem.Error(), "code", string(problem.Code))
-	}
+	c.step(func() { c.notifier.open(kind, problem) })
 }
 
-// resolve ends the problems with these codes.
-func (c *Client) resolve(codes ...ErrorCode) {
-	c.mutex.Lock()
-	defer c.mutex.Unlock()
-	c.notifier.resolve(codes)
+// resolve ends a problem, and leaves the view as it is.
+func (c *Client) resolve(code ErrorCode) {
+	c.step(func() { c.notifier.resolve(code) })
 }
 
 // A notifier decides what subscribers are told. It never blocks, and is not safe for concurrent use.
 type notifier struct {
 	subscribers map[chan Notification]struct{}
 	problems    []Notification
+	unlogged    []Notification // The problems that the current step has opened.
 	state       State
 	revision    uint64
 	isClosed    bool
@@ -105,30 +98,25 @@ func (n *notifier) close() {
 	}
 }
 
-func (n *notifier) setState(state State, revision uint64) {
-	hasChanged := state != n.state
-	n.state, n.revision = state, revision
-	if hasChanged && state != StateNotReady {
-		n.send(n.stateNotification())
-	}
-}
-
-// open reports whether a problem is new.
-func (n *notifier) open(kind Kind, problem *Error) bool {
+// open tells a problem, unless one with its code is open.
+func (n *notifier) open(kind Kind, problem *Error) {
 	for _, open := range n.problems {
 		if open.Err.Code == problem.Code {
-			return false
+			return
 		}
 	}
 	notification := Notification{Kind: kind, Err: problem}
-	n.problems = append(n.problems, notification)
+	n.problems, n.unlogged = append(n.problems, notification), append(n.unlogged, notification)
 	n.send(notification)
-	return true
 }
 
-func (n *notifier) resolve(codes []ErrorCode) {
-	hadFailed := n.hasFailed()
-	for _, code := range codes {
+func (n *notifier) resolve(codes ...ErrorCode) { n.setState(n.state, n.revision, codes) }
+
+// setState also ends problems, so that a recovery with a new state is one notification.
+func (n *notifier) setState(state State, revision uint64, ended []ErrorCode) {
+	hasChanged, hadFailed := state != n.state, n.hasFailed()
+	n.state, n.revision = state, revision
+	for _, code := range ended {
 		for i, open := range n.problems {
 			if open.Err.Code == code {
 				n.problems = append(n.problems[:i], n.problems[i+1:]...)
@@ -136,7 +124,8 @@ func (n *notifier) resolve(codes []ErrorCode) {
 			}
 		}
 	}
-	if hadFailed && !n.hasFailed() && n.state == StateLive {
+	hasRecovered := hadFailed && !n.hasFailed() && state == StateLive
+	if hasRecovered || hasChanged && state != StateNotReady {
 		n.send(n.stateNotification())
 	}
 }

@@ -127,54 +127,76 @@ func (c *Client) Status() Status {
 	return status
 }
 
-// update replaces the view by a changed copy.
-func (c *Client) update(change func(*view)) {
+// step runs change under the mutex, and then logs the problems that it has opened. A change replaces
+// the view before it notifies. So a subscriber never reads an older view than it was told of, and
+// whoever subscribes after reading a view gets the problems of that view.
+func (c *Client) step(change func()) {
 	c.mutex.Lock()
-	defer c.mutex.Unlock()
-	c.replaceView(change)
+	change()
+	opened := c.notifier.unlogged
+	c.notifier.unlogged = nil
+	c.mutex.Unlock()
+	for _, problem := range opened {
+		write := c.log.Warn
+		if problem.Kind == Failed {
+			write = c.log.Error
+		}
+		write(problem.Err.Error(), "code", string(problem.Err.Code))
+	}
+}
+
+// update replaces the view by a changed copy, and ends problems in the same step.
+func (c *Client) update(change func(*view), ended ...ErrorCode) {
+	c.step(func() { c.replaceView(change, ended...) })
 }
 
 // replaceView needs the mutex.
-func (c *Client) replaceView(change func(*view)) {
+func (c *Client) replaceView(change func(*view), ended ...ErrorCode) {
 	old := c.view.Load()
 	next := *old
 	next.superseded = make(chan struct{})
 	change(&next)
 	c.view.Store(&next)
+	if next.isClosed {
+		c.notifier.close()
+	}
+	c.notifier.setState(next.state, next.revision(), ended)
 	close(old.superseded)
-	c.notifier.setState(next.state, next.revision())
 }
 
-// publish makes evaluations include an update. The function sets the state, in the same step.
-func (c *Client) publish(update evaluation.Update, eventID string, setState func(*view)) {
-	c.mutex.Lock()
-	hadFlags := c.view.Load().ruleset != nil
-	ruleset, changed := c.store.Apply(update)
-	c.replaceView(func(v *view) {
-		v.ruleset, v.eventID = ruleset, eventID
-		setState(v)
-		if update.IsSnapshot || update.Size() > 0 {
-			v.edition++
+// publish makes evaluations include an update. It sets the state and ends problems in the same step.
+func (c *Client) publish(update evaluation.Update, eventID string, setState func(*view), ended ...ErrorCode) {
+	c.step(func() {
+		hadFlags := c.view.Load().ruleset != nil
+		ruleset, changed := c.store.Apply(update)
+		c.replaceView(func(v *view) {
+			v.ruleset, v.eventID = ruleset, eventID
+			setState(v)
+			if update.IsSnapshot || update.Size() > 0 {
+				v.edition++
+			}
+		}, ended...)
+		if hadFlags && len(changed) > 0 {
+			c.notifier.send(Notification{Kind: Changed, Flags: changed})
 		}
+		c.checkSupport()
 	})
-	if hadFlags && len(changed) > 0 {
-		c.notifier.send(Notification{Kind: Changed, Flags: changed})
-	}
-	isOutdated := c.store.HasLaterLevel()
-	lacksPrograms, news := c.store.MissingPrograms()
-	c.mutex.Unlock()
+}
 
+// checkSupport warns of the flags that this SDK cannot evaluate. It is a part of a step.
+func (c *Client) checkSupport() {
+	lacksPrograms, news := c.store.MissingPrograms()
 	if news != nil || !lacksPrograms {
-		c.resolve(ErrPattern)
+		c.notifier.resolve(ErrPattern)
 	}
 	if news != nil {
-		c.tell(Warning, newError(ErrPattern, news.Error(), nil))
+		c.notifier.open(Warning, newError(ErrPattern, news.Error(), nil))
 	}
 
-	if isOutdated {
+	if c.store.HasLaterLevel() {
 		const message = "some flags need a later version of this SDK, and return their defaults"
-		c.tell(Warning, newError(ErrOutdated, message, nil))
+		c.notifier.open(Warning, newError(ErrOutdated, message, nil))
 	} else {
-		c.resolve(ErrOutdated)
+		c.notifier.resolve(ErrOutdated)
 	}
 }

@@ -208,19 +208,21 @@ func (w *watcher) hear(s *session, message stream.Message) {
 		w.client.clock.correct(message.Status.Time, message.Kind == stream.Hello)
 	}
 	w.checkExpiry(s.expiry)
+	var ended []ErrorCode
 	if w.isInSync() {
-		w.endTrouble(true)
+		ended = w.endTrouble(true)
 	}
-	w.client.update(w.describe)
+	w.client.update(w.describe, ended...)
 }
 
 func (w *watcher) commit(s *session, commit *stream.Commit) error {
 	v := w.client.view.Load()
+	var ended []ErrorCode
 	switch {
 	case v.ruleset != nil && v.ruleset.Size() > stream.DefinitionsMax && !commit.IsSnapshot:
 		return errTooLarge
 	case !s.isCutOff:
-		w.endTrouble(commit.ID != v.eventID)
+		ended = w.endTrouble(commit.ID != v.eventID)
 	case v.ruleset != nil && commit.IsSnapshot:
 		return errCutOff
 	}
@@ -228,7 +230,7 @@ func (w *watcher) commit(s *session, commit *stream.Commit) error {
 		w.snapshots++
 		w.needsSnapshot = false
 	}
-	w.client.publish(commit.Update, commit.ID, w.describe)
+	w.client.publish(commit.Update, commit.ID, w.describe, ended...)
 	if v.acknowledger != nil {
 		v.acknowledger.add(commit)
 	}
@@ -248,11 +250,15 @@ func (w *watcher) end(s *session, cause error) {
 	if wasCurrent {
 		w.current = nil
 	}
+	var problem *Error
 	// Nodes and proxies end streams routinely, and a failed move costs nothing.
 	if isRoutine := wasCurrent && cause == io.EOF || w.isInSync(); !isRoutine {
-		if problem := w.trouble.add(s.url, nodeError(s.url, cause), urls); problem != nil {
-			w.client.tell(Failed, problem)
-		}
+		problem = w.trouble.add(s.url, nodeError(s.url, cause), urls)
 	}
-	w.client.update(w.describe)
+	w.client.step(func() {
+		w.client.replaceView(w.describe)
+		if problem != nil {
+			w.client.notifier.open(Failed, problem)
+		}
+	})
 }

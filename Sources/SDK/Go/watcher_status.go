@@ -37,16 +37,16 @@ func (w *watcher) isInSync() bool {
 	return w.current != nil && w.current.receiver.HasCommitted() && !w.current.isCutOff
 }
 
-// endTrouble forgets the failures before a stream that works. A resumed stream can run into the same
-// malformed event again, so that problem ends only if the stream has got further.
-func (w *watcher) endTrouble(hasProgressed bool) {
-	if w.trouble.failures != nil {
-		w.trouble = trouble{}
-		w.client.resolve(ErrUnavailable, ErrUnauthorized, ErrRefused)
-	}
+// endTrouble forgets the failures before a stream that works, and returns the problems that end with
+// the next view. A resumed stream can run into the same malformed event again, so that problem ends
+// only if the stream has got further.
+func (w *watcher) endTrouble(hasProgressed bool) []ErrorCode {
+	w.trouble = trouble{}
+	ended := []ErrorCode{ErrUnavailable, ErrUnauthorized, ErrRefused}
 	if hasProgressed {
-		w.client.resolve(ErrProtocol)
+		ended = append(ended, ErrProtocol)
 	}
+	return ended
 }
 
 // announceStaleness tells subscribers and the log if the flags have become stale. Otherwise it returns
