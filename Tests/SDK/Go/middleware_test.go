@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -214,11 +215,23 @@ func TestTheTimeoutOfAnOuterHandlerIsAnError(t *testing.T) {
 func TestTheServersWriteTimeoutIsAnError(t *testing.T) {
 	// The server buffers a short response, so that its write fails only after the handler has returned.
 	for _, size := range []int{0, 1, 1 << 20} {
-		body := make([]byte, size)
+		body, connections := make([]byte, size), make(chan net.Conn, 1)
 		s := newSite(t, bandera.Middleware{Timeout: patience}, func(w http.ResponseWriter, _ *http.Request) {
 			time.Sleep(20 * time.Millisecond)
+			// On a busy machine, the timer of the deadline can fire after that of the sleep.
+			for connection := <-connections; ; time.Sleep(time.Millisecond) {
+				if _, err := connection.Write(nil); err != nil {
+					break
+				}
+			}
 			w.Write(body)
-		}, func(server *http.Server) { server.WriteTimeout = 10 * time.Millisecond })
+		}, func(server *http.Server) {
+			server.WriteTimeout = 10 * time.Millisecond
+			server.ConnContext = func(ctx context.Context, connection net.Conn) context.Context {
+				connections <- connection
+				return ctx
+			}
+		})
 		equal(t, []string{s.get(patiently(t), "/"), s.reported(t)}, []string{"cut", failed})
 	}
 }

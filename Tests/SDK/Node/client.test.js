@@ -11,7 +11,7 @@ const { test } = require("node:test");
 const { rootCertificates } = require("node:tls");
 const { inspect, promisify } = require("node:util");
 const { FakeNode, TOKEN } = require("./support/fake-node");
-const { PATIENCE, flag, inFolder, next } = require("./support/fixtures");
+const { PATIENCE, PATIENT, flag, inFolder, next } = require("./support/fixtures");
 const { PACKAGE } = require("./support/sdk");
 
 /** Runs a program that has a client as `flags`. Resolves with its output if it ends by itself. */
@@ -27,7 +27,7 @@ test("a program ends by itself, after its last report", () => inFolder((folder) 
   const cacheFile = join(folder, "cache.json");
   const code = `await flags.waitUntilReady(${PATIENCE}); flags.isEnabled("a"); await flags.flush(${PATIENCE});
     console.log(flags.isEnabled("a"));`;
-  assert.equal(await runProgram({ ...node.options, cacheFile }, code), "true\n");
+  assert.equal(await runProgram({ ...node.options, cacheFile }, code, PATIENT), "true\n");
   while (node.reports.length < 2) await once(node, "reports");
   while (!node.acknowledgements.some(({ leaving }) => leaving)) await once(node, "acknowledgements");
   assert.ok(existsSync(cacheFile));

@@ -234,11 +234,12 @@ test("events keep the variant, the unit and the phase that the request had befor
     });
     await serving(app, (get) => textOf(get("/")));
     await flags.flush(PATIENCE);
-    const usage = node.reports.flatMap((report) => report.usage);
+    const reports = node.distinctReports;
+    const usage = reports.flatMap((report) => report.usage);
     const total = (name) => usage.reduce((sum, { counts }) => sum + (counts[name] ?? 0), 0);
     assert.ok(usage.every(({ variant }) => variant === "on"));
     assert.deepEqual(["evaluations", "latencies", "errors", "clicks"].map(total), [2, 2, 2, 1]);
-    const rows = node.reports.flatMap((report) => report.observations).map((row) => `${row.unit} ${row.event}`);
+    const rows = reports.flatMap((report) => report.observations).map((row) => `${row.unit} ${row.event}`);
     const expected = ["red", "blue"].flatMap((unit) => [undefined, ...phase.events].map((event) => `${unit} ${event}`));
     assert.deepEqual(rows.sort(), expected.sort());
   });

@@ -7,7 +7,7 @@ const { once } = require("node:events");
 const { test } = require("node:test");
 const { promisify } = require("node:util");
 const { FakeNode } = require("./support/fake-node");
-const { PATIENCE, flag } = require("./support/fixtures");
+const { PATIENCE, PATIENT, flag } = require("./support/fixtures");
 const { PACKAGE, load } = require("./support/sdk");
 
 const { Ruleset } = load("./evaluation/ruleset");
@@ -44,7 +44,7 @@ function withClient(receipt, body) {
   });
 }
 
-const names = (node) => node.reports.flatMap(({ events }) => events ?? []).map(({ name }) => name);
+const names = (node) => node.distinctReports.flatMap(({ events }) => events ?? []).map(({ name }) => name);
 const nested = (depth) => (depth === 0 ? 1 : { a: nested(depth - 1) });
 
 test("evaluations add up, and other events have a row each", () => {
@@ -101,9 +101,9 @@ test("a process that only tracks an event sends it before it exits", () => FakeN
   node.receipt = { keep_events: true };
   const program = `import { Client } from "@bandera/node";
     new Client(${JSON.stringify(node.options)}).track("order");`;
-  await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program], { cwd: PACKAGE });
-  const reports = [...new Map(node.reports.map((report) => [report.id, report])).values()];
-  assert.deepEqual([reports[0].events, names({ reports })], [undefined, ["order"]]);
+  const settings = { cwd: PACKAGE, env: { ...process.env, ...PATIENT } };
+  await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program], settings);
+  assert.deepEqual([node.reports[0].events, names(node)], [undefined, ["order"]]);
 }));
 
 test("events are collected only while responses ask for them", () => withClient({}, async (node, client) => {

@@ -42,6 +42,11 @@ class FakeNode extends EventEmitter {
     }
   }
 
+  /** A flush repeats the periodic reports, and a cluster counts each ID once. */
+  get distinctReports() {
+    return [...new Map(this.reports.map((report) => [report.id, report])).values()];
+  }
+
   client(options) {
     const client = new Client({ ...this.options, logger: { warn() {} }, ...options });
     this.#clients.push(client);

@@ -7,6 +7,9 @@ const { join } = require("node:path");
 /** A test gives up after this many milliseconds. Only one that fails waits so long. */
 const PATIENCE = 120_000;
 
+/** The variables of a program whose client waits so long at its exit. */
+const PATIENT = { NODE_OPTIONS: `--require ${JSON.stringify(join(__dirname, "patient.js"))}` };
+
 /** Returns a seeded replacement for `Math.random`. */
 function seeded(seed) {
   return () => (seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0) / 2 ** 32;
@@ -37,4 +40,4 @@ async function inFolder(body) {
   }
 }
 
-module.exports = { PATIENCE, flag, flagWith, inFolder, next, seeded };
+module.exports = { PATIENCE, PATIENT, flag, flagWith, inFolder, next, seeded };
