@@ -116,7 +116,7 @@ def test_a_child_inherits_no_held_lock(secure_node, start):
         held, forked = threading.Event(), threading.Event()
 
         def hold():
-            with session._reporter._condition, session._connection._condition, session.store._lock, session.store.recorder._lock:
+            with session._reporter._condition, session._connection._condition, session.store.lock, session.store.recorder._lock:
                 held.set()
                 forked.wait()
 

@@ -156,7 +156,10 @@ class FileSession(Session):
         try:
             update = read_flag_file(self._settings.path, self._settings.environment)
             update.revision = self.store.view.revision + 1
-            self.store.publish(update, State.LIVE)
+            with self.store.lock:
+                self.store.publish(update, State.LIVE)
+                if self.store.resolve("file"):
+                    self.store.announce_state()
         finally:
             self._signature = signature
 
@@ -168,9 +171,6 @@ class FileSession(Session):
                 self._read()
             except ConfigurationError as error:
                 self.store.report("file", error)
-            else:
-                if self.store.resolve("file"):
-                    self.store.announce_state()
 
 
 def open_session(settings: ClusterSettings | FileSettings) -> Session:

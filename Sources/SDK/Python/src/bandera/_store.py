@@ -80,7 +80,8 @@ class Store:
         self.on_wait: Callable[[], None] = lambda: None
         """Tells the source that the program waits for something that the store lacks."""
         self.listeners: dict[object, Listener] = {}
-        self._lock = new_lock()
+        self.lock = new_lock()
+        """A source holds it across several changes that a new listener must get together."""
         self._subscriptions: set[Subscription] = set()
         self._problems: dict[str, Error] = {}
         self._absence = Absence()
@@ -93,7 +94,7 @@ class Store:
 
     def publish(self, update: Update, state: State, contact: Contact | None = None) -> bool:
         """Applies an update, and returns whether the flags or segments changed."""
-        with self._lock:
+        with self.lock:
             if self.is_closed:
                 return False
             before = self.view
@@ -115,7 +116,7 @@ class Store:
 
     def set_state(self, state: State, contact: Contact | None = None) -> None:
         """Changes the state of the flags, if there are any, and optionally their age."""
-        with self._lock:
+        with self.lock:
             before = self.view
             if before.ruleset is not None and not self.is_closed:
                 self.view = View(before.ruleset, state, contact or before.contact)
@@ -126,13 +127,13 @@ class Store:
 
     def lose_stream(self) -> None:
         """No up-to-date node is sending changes."""
-        with self._lock:
+        with self.lock:
             if contact := self.view.contact:
                 self.view = self.view._replace(contact=contact._replace(is_streaming=False))
 
     def announce_age(self) -> float:
         """Tells the listeners if the flags have become stale. Returns the seconds until that can happen."""
-        with self._lock:
+        with self.lock:
             contact = self.view.contact
             if contact is None or self.view.announced in (State.NOT_READY, State.STALE):
                 return math.inf
@@ -143,7 +144,7 @@ class Store:
 
     def announce_state(self) -> None:
         """Tells the listeners whether the flags are current or stale."""
-        with self._lock:
+        with self.lock:
             if self.view.announced is State.STALE:
                 log_under_lock(logging.WARNING, "The flags are stale: no up-to-date node is connected")
             if event := self._state_event():
@@ -151,7 +152,7 @@ class Store:
 
     def report(self, topic: str, error: Error) -> None:
         """Tells of a problem, unless one of this kind was told and has not been resolved."""
-        with self._lock:
+        with self.lock:
             if type(self._problems.get(topic)) is not type(error) and not self.is_closed:
                 self._problems[topic] = error
                 log_under_lock(logging.WARNING, "Feature flags: %s", str(error))
@@ -159,24 +160,24 @@ class Store:
 
     def resolve(self, topic: str) -> bool:
         """Ends a problem, and returns whether there was one."""
-        with self._lock:
+        with self.lock:
             return self._problems.pop(topic, None) is not None
 
     def explain(self, absence: Absence) -> None:
         """Sets the causes that a timeout names, and that can end a wait early."""
-        with self._lock:
+        with self.lock:
             self._absence = absence
             self._wake_all()
 
     def retire(self) -> None:
         """Makes the flags stale without an event, because the client is closing."""
-        with self._lock:
+        with self.lock:
             if self.view.ruleset is not None:
                 self.view = View(self.view.ruleset, State.STALE)
 
     def close(self) -> None:
         """Ends all waiting and listening. Evaluations go on with the last flags."""
-        with self._lock:
+        with self.lock:
             self.is_closed = True
             self.retire()
             for subscription in self._subscriptions:
@@ -267,7 +268,7 @@ class Store:
             self.report("pattern", UnsupportedPatternError(f"in {listed}, {MISSING_PROGRAM}"))
 
     def _subscribe(self, subscription: Subscription, replay: bool) -> None:
-        with self._lock:
+        with self.lock:
             self._subscriptions.add(subscription)
             if self.is_closed:
                 subscription.end()
@@ -278,7 +279,7 @@ class Store:
                     subscription.put(Event(EventKind.ERROR, self.view.revision, error=error))
 
     def _unsubscribe(self, subscription: Subscription) -> None:
-        with self._lock:
+        with self.lock:
             self._subscriptions.discard(subscription)
         subscription.end(discard=True)
 

@@ -209,7 +209,7 @@ class Connection:
         for event in events:
             heartbeat = heartbeat_of(event)
             receiver.receive(event)
-            with self._condition:
+            with self._condition, self._store.lock:
                 if self._stream is not stream:
                     return
                 if self._is_stopped:

@@ -224,7 +224,7 @@ public class BanderaClient implements AutoCloseable {
      * time. If it falls 1,024 notifications behind, it gets the current state and one change without flags instead.
      */
     public Subscription subscribe(Consumer<Notification> listener) {
-        return engine.store().notifier().subscribe(Objects.requireNonNull(listener));
+        return engine.store().subscribe(Objects.requireNonNull(listener));
     }
 
     /**

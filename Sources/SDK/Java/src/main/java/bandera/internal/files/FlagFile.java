@@ -74,9 +74,20 @@ public final class FlagFile {
             Thread.sleep(INTERVAL);
             try {
                 load();
-                store.notifier().resolve(ErrorCode.INVALID_CONFIGURATION);
             } catch (IllegalArgumentException e) {
                 store.notifier().report(ErrorCode.INVALID_CONFIGURATION, e.getMessage());
+            }
+        }
+    }
+
+    /** Ends the file's problem and publishes its flags in one step. The update is null if they are the same. */
+    private void publish(Update update) {
+        synchronized (store) {
+            store.notifier().resolve(ErrorCode.INVALID_CONFIGURATION);
+            if (update == null) {
+                store.setState(State.LIVE, store.view().heard(), store.view().lifetime());
+            } else {
+                store.simulate(update, State.LIVE);
             }
         }
     }
@@ -87,9 +98,7 @@ public final class FlagFile {
             List<Object> stamp = Arrays.asList(file.fileKey(), file.size(), file.lastModifiedTime());
             boolean old = System.currentTimeMillis() - file.lastModifiedTime().toMillis() > TIME_RESOLUTION;
             String text = stamp.equals(settled) ? loaded : TextFiles.read(path, BYTES_MAX);
-            if (!text.equals(loaded)) {
-                store.simulate(parse(text, environment), State.LIVE);
-            }
+            publish(text.equals(loaded) ? null : parse(text, environment));
             loaded = text;
             settled = old ? stamp : null;
         } catch (IOException | IllegalArgumentException e) {

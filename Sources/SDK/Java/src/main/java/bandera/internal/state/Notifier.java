@@ -30,6 +30,7 @@ public final class Notifier {
     private final Map<ErrorCode, BanderaException> problems = new LinkedHashMap<>();
     private State state = State.NOT_READY;
     private long revision;
+    private boolean recovered;
     private boolean closed;
 
     Notifier(Log log) {
@@ -38,7 +39,7 @@ public final class Notifier {
     }
 
     /** Adds a listener, which first gets the current state and problems. */
-    public synchronized Subscription subscribe(Consumer<Notification> consumer) {
+    synchronized Subscription subscribe(Consumer<Notification> consumer) {
         Listener listener = new Listener(consumer);
         listeners.add(listener);
         listener.introduce();
@@ -67,20 +68,19 @@ public final class Notifier {
         log.write(System.Logger.Level.WARNING, message, null);
     }
 
-    /** Ends the problems with these codes. */
+    /** Ends the problems with these codes. Listeners learn of a recovery with the next state, and its flags. */
     public synchronized void resolve(ErrorCode... codes) {
         boolean hadOutage = hasOutage();
         problems.keySet().removeAll(List.of(codes));
-        if (hadOutage && !hasOutage() && state == State.LIVE) {
-            send(stateNotification());
-        }
+        recovered |= hadOutage && !hasOutage();
     }
 
     synchronized void setState(State next, long nextRevision) {
-        boolean differs = next != state;
+        boolean isNews = next != state || recovered && next == State.LIVE;
+        recovered = false;
         state = next;
         revision = nextRevision;
-        if (differs && state != State.NOT_READY) {
+        if (isNews && state != State.NOT_READY) {
             send(stateNotification());
         }
     }

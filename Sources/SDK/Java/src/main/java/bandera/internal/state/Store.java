@@ -1,7 +1,9 @@
 package bandera.internal.state;
 
 import bandera.ErrorCode;
+import bandera.Notification;
 import bandera.State;
+import bandera.Subscription;
 import bandera.internal.base.Log;
 import bandera.internal.base.Moment;
 import bandera.internal.base.Time;
@@ -12,6 +14,7 @@ import bandera.internal.json.Document;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Holds a client's flags and state. Evaluations read them without a lock. Its monitor also guards the connection, and
@@ -38,6 +41,11 @@ public final class Store {
     /** Returns the listeners. */
     public Notifier notifier() {
         return notifier;
+    }
+
+    /** Adds a listener between two changes, so that its first state and problems belong together. */
+    public synchronized Subscription subscribe(Consumer<Notification> listener) {
+        return notifier.subscribe(listener);
     }
 
     /** Returns the ID from which a stream resumes, or an empty one. */
