@@ -110,6 +110,7 @@ func (c *Client) Close() (err error) {
 			v.isClosed, v.node = true, Node{}
 			v.setState(StateStale)
 		})
+		c.mistakes.flush()
 	})
 	return err
 }

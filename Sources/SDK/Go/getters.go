@@ -83,20 +83,20 @@ type converter[T any] func(any) (T, bool)
 // valueOf and detailsOf take user by value: in other packages, a pointer to it would escape through
 // the generic call of an inlined getter.
 func valueOf[T any](c *Client, key string, user EvaluationContext, fallback T, convert converter[T]) T {
-	if result, _ := c.evaluate(key, &user); result.Variation != nil {
+	if result, _, read := c.evaluate(key, &user); result.Variation != nil {
 		if value, ok := convert(result.Variation.Value); ok {
 			return value
 		}
-		c.noteFailure(key, evaluation.TypeMismatch)
+		c.noteMismatch(key, user.request, read)
 	}
 	return fallback
 }
 
 func detailsOf[T any](c *Client, key string, user EvaluationContext, fallback T, convert converter[T]) Details[T] {
-	result, v := c.evaluate(key, &user)
+	result, v, read := c.evaluate(key, &user)
 	details := newDetails(key, result, v, fallback, convert)
 	if details.ErrorCode == ErrTypeMismatch {
-		c.noteFailure(key, evaluation.TypeMismatch)
+		c.noteMismatch(key, user.request, read)
 	}
 	return details
 }

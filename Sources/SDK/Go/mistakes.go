@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"time"
 
 	"bandera.example/sdk/internal/evaluation"
 	"bandera.example/sdk/internal/usage"
@@ -24,8 +25,9 @@ type mistake struct{ flag, code, attribute string }
 
 // mistakes are the wrong calls that were logged.
 type mistakes struct {
-	mutex  sync.RWMutex
-	logged map[mistake]bool
+	mutex   sync.RWMutex
+	logged  map[mistake]bool
+	written chan struct{} // Closed when the logger has had all of them. Nil before the first.
 }
 
 // add reports whether a mistake is new, and there is room for it.
@@ -50,6 +52,53 @@ func (m *mistakes) add(wrong mistake) bool {
 	return true
 }
 
+// later runs write on a goroutine, after the earlier ones. There is at most one for each mistake.
+func (m *mistakes) later(write func()) {
+	m.mutex.Lock()
+	defer m.mutex.Unlock()
+	earlier, written := m.written, make(chan struct{})
+	m.written = written
+	go func() {
+		defer close(written)
+		defer func() { _ = recover() }() // There is no other place to report a logger that fails.
+		if earlier != nil {
+			<-earlier
+		}
+		write()
+	}()
+}
+
+// flush waits briefly for the messages so far, which an exit would lose.
+func (m *mistakes) flush() {
+	m.mutex.RLock()
+	written := m.written
+	m.mutex.RUnlock()
+	if written != nil {
+		select {
+		case <-written:
+		case <-time.After(closeTimeout):
+		}
+	}
+}
+
+// logMistake does not wait for the logger, except in tests, which seldom close their [InMemory].
+func (c *Client) logMistake(message, code, key string) {
+	flag := strings.Clone(key)
+	write := func() { c.log.Warn(message, "code", code, "flag", flag) }
+	if c.records != nil {
+		write()
+	} else {
+		c.mistakes.later(write)
+	}
+}
+
+// noteMismatch counts a getter of the wrong type, once for each read of a request.
+func (c *Client) noteMismatch(key string, r *request, read int) {
+	if read == noRead || r.of(c).noteMismatch(read) {
+		c.noteFailure(key, evaluation.TypeMismatch)
+	}
+}
+
 // noteFailure counts a failed evaluation, and logs the first one of each flag and cause.
 func (c *Client) noteFailure(key string, failure *evaluation.Failure) {
 	key = usage.Name(key)
@@ -61,7 +110,7 @@ func (c *Client) noteFailure(key string, failure *evaluation.Failure) {
 	}
 	if cure := cures[ErrorCode(failure.Code)]; cure != "" && c.mistakes.add(mistake{flag: key, code: failure.Code}) {
 		message := fmt.Sprintf("bandera: flag %q returns your default (%s): %s; %s", key, failure.Code, failure.Message, cure)
-		c.log.Warn(message, "code", failure.Code, "flag", key)
+		c.logMistake(message, failure.Code, key)
 	}
 }
 
@@ -70,6 +119,6 @@ func (c *Client) noteUnreadable(key, attribute string) {
 	if c.mistakes.add(mistake{flag: key, attribute: attribute}) {
 		const cure = "pass a string, a number, a Boolean, a time or a slice of them, or a marshaler that succeeds"
 		message := fmt.Sprintf("bandera: flag %q cannot compare the attribute %q; %s", key, attribute, cure)
-		c.log.Warn(message, "code", string(ErrInvalidContext), "flag", key)
+		c.logMistake(message, string(ErrInvalidContext), key)
 	}
 }

@@ -11,6 +11,9 @@ import (
 // Further reads count as evaluations outside a request.
 const requestReadsMax = 1_000
 
+// noRead is the index of an evaluation that no request keeps.
+const noRead = -1
+
 // A request has the flags that one HTTP request has read from one client.
 type request struct {
 	client *Client
@@ -25,7 +28,8 @@ type request struct {
 // A requestRead has all that its events need. The handler may have changed the attributes since.
 type requestRead struct {
 	reading
-	user evaluation.Context // Without attributes.
+	user        evaluation.Context // Without attributes.
+	hasMismatch bool
 }
 
 // of returns the request that a client reports, or nil.
@@ -36,9 +40,9 @@ func (r *request) of(client *Client) *request {
 	return r
 }
 
-// note keeps the last evaluation of w, and reports whether it is new, and so must be counted.
-func (r *request) note(w *worker, result evaluation.Result) bool {
-	read := requestRead{w.reading(result), w.Context}
+// note keeps the last evaluation of w, and returns its index. Only a new one must be counted.
+func (r *request) note(w *worker, result evaluation.Result) (index int, isNew bool) {
+	read := requestRead{reading: w.reading(result), user: w.Context}
 	r.mutex.Lock()
 	defer r.mutex.Unlock()
 	for i := range r.reads {
@@ -46,14 +50,27 @@ func (r *request) note(w *worker, result evaluation.Result) bool {
 		old := &r.reads[i]
 		if old.isOf(read.flag.Key, &read.user) && old.variant == read.variant &&
 			(old.unit == read.unit || !old.hasUnit || !read.hasUnit) {
-			return false
+			return i, false
 		}
 	}
-	if !r.hasEnded && len(r.reads) < requestReadsMax {
-		read.unit, read.user.Attributes = strings.Clone(read.unit), nil
-		r.reads = append(r.reads, read)
+	if r.hasEnded || len(r.reads) == requestReadsMax {
+		return noRead, true
 	}
-	return true
+	read.unit, read.user.Attributes = strings.Clone(read.unit), nil
+	r.reads = append(r.reads, read)
+	return len(r.reads) - 1, true
+}
+
+// noteMismatch reports whether a read has the wrong type for the first time, and so must be counted.
+func (r *request) noteMismatch(index int) bool {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	if r.hasEnded {
+		return true
+	}
+	isNew := !r.reads[index].hasMismatch
+	r.reads[index].hasMismatch = true
+	return isNew
 }
 
 // variant returns the variant that the request has last read for a user, or "".

@@ -42,15 +42,16 @@ func fill(field *string, fallback string) {
 	}
 }
 
-// evaluate evaluates and counts a flag, and also returns the view that it has used.
-func (c *Client) evaluate(key string, user *EvaluationContext) (evaluation.Result, *view) {
-	v := c.view.Load()
+// evaluate evaluates and counts a flag. It also returns the view that it has used, and the index of
+// the read in the user's request.
+func (c *Client) evaluate(key string, user *EvaluationContext) (evaluation.Result, *view, int) {
+	v, read := c.view.Load(), noRead
 	result, counts := evaluation.Result{Failure: evaluation.NotReady}, true
 	if v.ruleset != nil {
 		w := c.worker(user)
 		if result = w.Evaluate(v.ruleset, key); result.Flag != nil {
 			if request := user.request.of(c); request != nil {
-				counts = request.note(w, result)
+				read, counts = request.note(w, result)
 			}
 			if counts && c.reporter != nil {
 				w.countEvaluation(result)
@@ -67,7 +68,7 @@ func (c *Client) evaluate(key string, user *EvaluationContext) (evaluation.Resul
 	if counts && c.records != nil {
 		c.records.addEvaluation(*user, newDetails[any](key, result, v, nil, asAny))
 	}
-	return result, v
+	return result, v, read
 }
 
 func (w *worker) countEvaluation(result evaluation.Result) {

@@ -245,6 +245,27 @@ test("events keep the variant, the unit and the phase that the request had befor
   });
 });
 
+test("a failure counts once per request, also after a correct read", () => FakeNode.run(async (node) => {
+  node.flags = [flag("a"), flag("half", { rollout_percentage: 50 })];
+  const flags = node.client();
+  await flags.waitUntilReady(PATIENCE);
+  const app = express().use(flags.middleware(() => ({})), (_, response) => {
+    for (const key of ["a", "half"]) {
+      flags.isEnabled(key);
+      flags.stringValue(key, "");
+      flags.numberDetails(key, 0);
+    }
+    response.end();
+  });
+  await serving(app, (get) => Promise.all([get("/"), get("/")].map(textOf)));
+  await flags.flush(PATIENCE);
+  const totals = {};
+  for (const { code, count } of node.distinctReports.flatMap(({ failures }) => failures ?? [])) {
+    totals[code] = (totals[code] ?? 0) + count;
+  }
+  assert.deepEqual(totals, { TYPE_MISMATCH: 2, TARGETING_KEY_MISSING: 2 });
+}));
+
 test("a context function that fails is logged, and the request goes on", async () => {
   for (const contextOf of [() => assert.fail("no session"), async () => assert.fail("no session")]) {
     await FakeNode.run(async (node) => {

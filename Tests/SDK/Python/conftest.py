@@ -5,7 +5,7 @@ import subprocess
 import pytest
 
 import bandera
-from fakes import TOKEN, FakeNode, flag
+from fakes import PATIENCE, TOKEN, FakeNode, flag
 
 
 @pytest.fixture(autouse=True)
@@ -14,6 +14,12 @@ def no_variables(monkeypatch):
     for name in list(os.environ):
         if name.startswith("BANDERA_") or name.lower().endswith("_proxy"):
             monkeypatch.delenv(name)
+
+
+@pytest.fixture(autouse=True)
+def whole_log(monkeypatch):
+    """Lets a client write all its messages when it closes, also on a busy machine."""
+    monkeypatch.setattr("bandera._process._FLUSH_TIMEOUT", PATIENCE)
 
 
 @pytest.fixture

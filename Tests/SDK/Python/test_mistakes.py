@@ -1,5 +1,8 @@
 """Objects as contexts, and the log and the counts of wrong calls."""
 
+import logging
+import queue
+import threading
 from collections import namedtuple
 from dataclasses import dataclass
 from types import SimpleNamespace
@@ -10,6 +13,7 @@ import pytest
 from werkzeug.local import LocalProxy
 
 import bandera
+from bandera.middleware import WSGIMiddleware
 from bandera.testing import InMemoryFlags
 from fakes import PATIENCE, flag, rule
 
@@ -121,4 +125,41 @@ def test_the_log_and_the_rows_of_failures_are_bounded(node, connect, caplog):
     assert [row["flag"] for row in rows[:3]] == ["(dict)", "?", "0"]
     assert rows[-1] == {"flag": "(others)", "code": "TYPE_MISMATCH", "count": 1}
     assert len(rows) <= 200 and sum(row["count"] for row in rows) == 1103
+    client.close()
     assert caplog.text.count("returned the default") == 1000
+
+
+def test_a_failure_counts_once_per_request_also_after_a_correct_read(node, connect):
+    def app(*_):
+        for key in "menu", "half":
+            client.is_enabled(key)
+            client.value(key, default="text")
+            client.details(key, default=7)
+        return []
+
+    node.put(flag("half", rollout_percentage=50))
+    client = connect(node)
+    client.wait_until_ready(PATIENCE)
+    for _ in range(2):
+        WSGIMiddleware(app, client, lambda _: {})({}, None)
+    assert client.flush(PATIENCE)
+    counts = [(row["code"], row["count"]) for report in node.reports() for row in report.get("failures", [])]
+    assert (node.count(), counts) == (4, [("TYPE_MISMATCH", 2), ("TARGETING_KEY_MISSING", 2)])
+
+
+def test_an_evaluation_neither_waits_for_the_logger_nor_fails_with_it(node, connect, monkeypatch):
+    release, messages = threading.Event(), queue.SimpleQueue()
+
+    def broken(record):
+        if "FLAG_NOT_FOUND" in record.getMessage():
+            assert threading.current_thread() is not threading.main_thread() and release.wait(PATIENCE)
+            messages.put(record.getMessage())
+            raise OSError("the disk is full")
+
+    client = connect(node)
+    client.wait_until_ready(PATIENCE)
+    monkeypatch.setattr(logging.getLogger("bandera"), "filters", [broken])
+    assert not client.is_enabled("first") and not client.is_enabled("second")
+    release.set()
+    client.close()
+    assert "'first'" in messages.get_nowait() and "'second'" in messages.get_nowait()

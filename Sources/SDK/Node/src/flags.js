@@ -225,7 +225,8 @@ class Flags {
     if (evaluation.unusable !== undefined) this.#mistakes.ignored(key, evaluation.unusable);
     if (result.errorCode === undefined) return result;
     this.#mistakes.failed(key, result);
-    if (!isRepeated) this.#recorder?.failed?.(key, evaluation, result.errorCode);
+    const hasFailedBefore = this.#scope?.noteFailure(key, evaluation, outcome) === false;
+    if (!hasFailedBefore) this.#recorder?.failed?.(key, evaluation, result.errorCode);
     return result;
   }
 

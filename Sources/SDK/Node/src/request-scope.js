@@ -14,6 +14,8 @@ const READS_MAX = 1000;
 class RequestScope {
   /** @type {Read[]} */
   #reads = [];
+  /** @type {Read[]} */
+  #failures = [];
   #isReported = false;
   #hasEnded = false;
   #context;
@@ -52,16 +54,30 @@ class RequestScope {
    * @param {string} key @param {Evaluation} evaluation @param {Outcome} outcome
    */
   note(key, evaluation, outcome) {
+    return this.#addTo(this.#reads, key, evaluation, outcome);
+  }
+
+  /**
+   * Like `note`, for a failure. An earlier read of the same value can have had the right type.
+   *
+   * @param {string} key @param {Evaluation} evaluation @param {Outcome} outcome
+   */
+  noteFailure(key, evaluation, outcome) {
+    return this.#addTo(this.#failures, key, evaluation, outcome);
+  }
+
+  /** @param {Read[]} reads @param {string} key @param {Evaluation} evaluation @param {Outcome} outcome */
+  #addTo(reads, key, evaluation, outcome) {
     if (this.#hasEnded || evaluation.flag === undefined) return true;
     const unit = evaluation.flag.phase?.unitOf(evaluation);
     // A phase can begin or end during the request, so only two units can differ.
     const repeats = (/** @type {Read} */ read) => isOf(read, key, evaluation)
       && read.outcome.variant === outcome.variant
       && (read.unit === unit || read.unit === undefined || unit === undefined);
-    if (this.#reads.some(repeats)) return false;
-    if (this.#reads.length < READS_MAX) {
+    if (reads.some(repeats)) return false;
+    if (reads.length < READS_MAX) {
       evaluation.detach();
-      this.#reads.push({ key, evaluation, outcome, unit });
+      reads.push({ key, evaluation, outcome, unit });
     }
     return true;
   }
@@ -95,6 +111,7 @@ class RequestScope {
   end() {
     this.#hasEnded = true;
     this.#reads = [];
+    this.#failures = [];
   }
 }
 

@@ -158,6 +158,7 @@ class Client(Flags):
     def close(self) -> None:
         """Stops receiving changes, and waits at most a second for the last report. Evaluations keep the last flags."""
         self._sessions.close()
+        _process.flush_log()
 
     def _current_store(self) -> Store:
         return self._sessions.current().store

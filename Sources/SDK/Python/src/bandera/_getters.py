@@ -12,7 +12,7 @@ from ._evaluation.scope import Attributes
 from ._names import shortened
 from ._store import Store, View
 from ._types import JSON, ContextLike, Details, ErrorCode, Flag, Reason, State
-from ._usage.requests import current_request
+from ._usage.requests import Read, current_request
 from ._values import Conversion, Values, as_boolean, as_integer, as_number, as_object, as_string, conversion_for
 
 _T = TypeVar("_T")
@@ -33,9 +33,9 @@ class Getters(ABC):
         """Returns whether a Boolean flag is on. Without a value, returns false, or the default of a `Flag`."""
         if isinstance(flag, Flag):
             return self._value(flag.key, context, flag.default, as_boolean)
-        outcome = self._evaluate(flag, context)[0]
+        outcome, _, read = self._evaluate(flag, context)
         if type(outcome.value) is not bool or outcome.error_message is not None:
-            self._note_problem(flag, outcome, as_boolean(outcome.value))
+            self._note_problem(flag, outcome, as_boolean(outcome.value), read)
         return outcome.value is True
 
     @overload
@@ -119,15 +119,16 @@ class Getters(ABC):
                 store.mistakes.log(key, outcome)
         return Values(outcomes, ruleset.revision)
 
-    def _evaluate(self, key: str, context: ContextLike | None) -> tuple[Outcome, View]:
+    def _evaluate(self, key: str, context: ContextLike | None) -> tuple[Outcome, View, Read | None]:
         store = self._current_store()
         view, attributes, request = store.view, combine(context, self._context), current_request.get()
         # Another client has another recorder, and so has this one after a fork.
         if request is not None and request.recorder is store.recorder:
-            return request.evaluate(view.ruleset, key, attributes, store.now()), view
-        return evaluate(view.ruleset, key, attributes, store.now(), store.recorder), view
+            outcome, read = request.evaluate(view.ruleset, key, attributes, store.now())
+            return outcome, view, read
+        return evaluate(view.ruleset, key, attributes, store.now(), store.recorder), view, None
 
-    def _note_problem(self, key: object, outcome: Outcome, value: object) -> None:
+    def _note_problem(self, key: object, outcome: Outcome, value: object, read: Read | None) -> None:
         """Logs and counts a wrong call. `value` is that of the outcome in the caller's type, if it has one."""
         store = self._current_store()
         # With swapped arguments, the key is a context.
@@ -135,21 +136,23 @@ class Getters(ABC):
         if value is None and outcome.error_code is None:
             outcome = _TYPE_MISMATCH
         store.mistakes.log(flag, outcome)
-        if outcome.error_code is not None and store.recorder is not None:
+        if outcome.error_code is None or store.recorder is None:
+            return
+        if read is None or (request := current_request.get()) is None or request.note_failure(read):
             store.recorder.count_failure(flag, outcome.error_code, store.now())
 
     def _value(self, key: str, context: ContextLike | None, default: _T, convert: Conversion) -> _T:
-        outcome = self._evaluate(key, context)[0]
+        outcome, _, read = self._evaluate(key, context)
         value: _T | None = convert(outcome.value)
         if value is None or outcome.error_message is not None:
-            self._note_problem(key, outcome, value)
+            self._note_problem(key, outcome, value, read)
         return default if value is None else value
 
     def _details(self, key: str, context: ContextLike | None, default: _T, convert: Conversion) -> Details[_T]:
-        outcome, view = self._evaluate(key, context)
+        outcome, view, read = self._evaluate(key, context)
         value = convert(outcome.value)
         if value is None or outcome.error_message is not None:
-            self._note_problem(key, outcome, value)
+            self._note_problem(key, outcome, value, read)
         metadata = dict(view.ruleset.flags[key].compiled().metadata) if view.ruleset and outcome.variant is not None else {}
         if value is not None:
             reason = _REASONS_OF_STATES.get(view.state, outcome.reason)

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import logging
+from collections.abc import Callable
 
 from ._evaluation.outcomes import Outcome
-from ._process import log
+from ._process import log_later
 from ._types import ErrorCode
 
 _LOGGED_MAX = 1000
@@ -22,7 +23,8 @@ _CURES = {
 class Mistakes:
     """Logs each flag and cause once."""
 
-    def __init__(self) -> None:
+    def __init__(self, write: Callable[..., None] = log_later) -> None:
+        self._write = write
         self._logged: dict[tuple[str, ErrorCode | None], object] = {}
 
     def log(self, flag: str, outcome: Outcome) -> None:
@@ -31,4 +33,4 @@ class Mistakes:
         # `setdefault` is atomic, so one of several threads logs.
         if code in _CURES and len(self._logged) < _LOGGED_MAX and self._logged.setdefault((flag, code), mark) is mark:
             result = f"returned the default ({code})" if code else "ignored an attribute"
-            log(logging.WARNING, "Feature flags: %r %s: %s. %s", flag, result, outcome.error_message, _CURES[code])
+            self._write(logging.WARNING, "Feature flags: %r %s: %s. %s", flag, result, outcome.error_message, _CURES[code])

@@ -22,6 +22,7 @@ _logger = logging.getLogger("bandera")
 # A name server can take longer. The fork then goes ahead.
 _FORK_DELAY_MAX = 1.0
 _BACKLOG_MAX = 1024
+_FLUSH_TIMEOUT = 1.0
 _UWSGI_FORK_OPTIONS = {"py-call-uwsgi-fork-hooks", "py-call-fork-hooks", "py-call-osafterfork"}
 
 
@@ -80,9 +81,11 @@ def log(level: int, message: str, *arguments: object, exc_info: bool = False) ->
 
 def log_under_lock(level: int, message: str, *arguments: object) -> None:
     """Like `log`, for code that holds a lock. A patched handler can wait for a greenlet that needs the lock."""
-    if not is_patched():
-        log(level, message, *arguments)
-        return
+    (log_later if is_patched() else log)(level, message, *arguments)
+
+
+def log_later(level: int, message: str, *arguments: object) -> None:
+    """Like `log`, but on another thread, so that the caller neither waits for a handler nor fails with it."""
     process = _this_process()
     # No thread can start while the process exits.
     with process.condition, suppress(RuntimeError):
@@ -92,15 +95,25 @@ def log_under_lock(level: int, message: str, *arguments: object) -> None:
             process.backlog.append((level, message, arguments))
 
 
+def flush_log() -> None:
+    """Waits briefly for the messages of `log_later`, which an exit would lose."""
+    process = _this_process()
+    with process.condition:
+        process.condition.wait_for(lambda: not process.backlog, _FLUSH_TIMEOUT)
+
+
 def _write_backlog() -> None:
     process = _this_process()
     while True:
         with process.condition:
             level, message, arguments = process.backlog[0]
-        log(level, message, *arguments)
+        # There is no other place to report a handler that fails.
+        with suppress(Exception):
+            log(level, message, *arguments)
         with process.condition:
             process.backlog.popleft()
             if not process.backlog:
+                process.condition.notify()
                 return
 
 
@@ -120,6 +133,7 @@ def close_all() -> None:
     """Closes the participants, because the process ends."""
     for participant in list(_participants):
         participant.close()
+    flush_log()
 
 
 def _close_with_multiprocessing() -> None:

@@ -18,8 +18,11 @@ from ._evaluation.scope import FIELD_NAMES
 from ._evaluation.values import child_of, field_of, member_names, plain, plain_time, text_of
 from ._files.flag_file import checked_definition, constant_flag, read_flag_file
 from ._flags import Flags
+from ._mistakes import Mistakes
+from ._process import log
 from ._store import Store, View
 from ._types import Context, ContextLike, Flag, State
+from ._usage.requests import Read
 from ._values import as_any
 
 __all__ = ["InMemoryFlags", "RecordedEvaluation", "RecordedEvent"]
@@ -137,11 +140,11 @@ class InMemoryFlags(Flags):
     def _current_store(self) -> Store:
         return self._store
 
-    def _evaluate(self, key: str, context: ContextLike | None) -> tuple[Outcome, View]:
-        outcome, view = super()._evaluate(key, context)
+    def _evaluate(self, key: str, context: ContextLike | None) -> tuple[Outcome, View, Read | None]:
+        outcome, view, read = super()._evaluate(key, context)
         whole = flatten(combine(context, self._context))
         self.evaluations.append(RecordedEvaluation(key, whole, as_any(outcome.value), outcome.variant))
-        return outcome, view
+        return outcome, view, read
 
     def _publish(self, update: Update) -> None:
         with self._lock:
@@ -152,11 +155,13 @@ class InMemoryFlags(Flags):
 
 
 class _Store(Store):
-    """A store whose time a test can set."""
+    """A store whose time a test can set, and that logs at once."""
 
     def __init__(self, flags: InMemoryFlags) -> None:
         super().__init__(View(Ruleset(), State.LIVE))
         self._flags = flags
+        # A test reads the log right after its call.
+        self.mistakes = Mistakes(log)
 
     def now(self) -> int:
         return super().now() if self._flags.time is None else int(plain_time(self._flags.time))

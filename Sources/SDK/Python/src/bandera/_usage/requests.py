@@ -23,13 +23,17 @@ _READS_MAX = 1000
 current_request: ContextVar[Request | None] = ContextVar("bandera.request", default=None)
 
 
-class _Read(NamedTuple):
+class Read(NamedTuple):
     """Everything that reports tell evaluations apart by."""
 
     flag: str
     variant: str | None
     fields: Fields
     unit: str | None
+
+    def repeats(self, other: Read) -> bool:
+        """Returns whether two reads are one evaluation. A missing unit equals any other."""
+        return self[:-1] == other[:-1] and (self.unit is None or other.unit in (None, self.unit))
 
 
 class _Evaluation:
@@ -55,24 +59,34 @@ class Request:
         self._timeout: float | None = timeout
         # Reentrant for the same reason as the recorder's.
         self._lock = new_lock()
-        self._reads: dict[_Read, tuple[int, dict[str, list[Observation]]]] = {}
+        self._reads: dict[Read, tuple[int, dict[str, list[Observation]]]] = {}
         """The revision of each read, and the outcomes that its events will be."""
+        self._failures: list[Read] = []
         self._is_reported = False
         self._has_ended = False
 
-    def evaluate(self, ruleset: Ruleset | None, key: str, context: Attributes, now: int) -> Outcome:
+    def evaluate(self, ruleset: Ruleset | None, key: str, context: Attributes, now: int) -> tuple[Outcome, Read | None]:
         """Evaluates a flag, and counts that unless the request has made the same evaluation before."""
         evaluation = _Evaluation()
         outcome = evaluate(ruleset, key, context, now, evaluation)
         if ruleset is None or evaluation.arguments is None:
-            return outcome
+            return outcome, None
         flag, revision, variant, fields, observation, _ = evaluation.arguments
-        read = _Read(flag, variant, fields, observation.unit if observation else None)
+        read = Read(flag, variant, fields, observation.unit if observation else None)
         if not self._has_ended and self._repeats(read):
-            return outcome
+            return outcome, read
         if self._has_ended or self._note(read, revision, _outcomes(ruleset, flag, context, now, outcome)):
             self.recorder.count_evaluation(*evaluation.arguments)
-        return outcome
+        return outcome, read
+
+    def note_failure(self, read: Read) -> bool:
+        """Returns whether a failed read must be counted. An earlier one of the same value can have had the right type."""
+        with self._lock:
+            if not self._has_ended and any(map(read.repeats, self._failures)):
+                return False
+            if len(self._failures) < _READS_MAX:
+                self._failures.append(read)
+            return True
 
     def check_timeout(self) -> None:
         """Reports an error if the request has reached its timeout."""
@@ -94,13 +108,13 @@ class Request:
         self._report(time.perf_counter() - self._start, is_error=is_error)
         self.variants.clear()
 
-    def _repeats(self, read: _Read) -> bool:
+    def _repeats(self, read: Read) -> bool:
         # A phase can begin or end during the request, so a missing unit equals any other.
         if read.unit is None and self.variants.get((read.flag, read.fields), "") == read.variant:
             return True
         return read in self._reads or (read.flag, read.variant, read.fields, None) in self._reads
 
-    def _note(self, read: _Read, revision: int, outcomes: dict[str, list[Observation]]) -> bool:
+    def _note(self, read: Read, revision: int, outcomes: dict[str, list[Observation]]) -> bool:
         """Returns false if another thread of the request has just made the same read."""
         self.check_timeout()
         with self._lock:
