@@ -97,6 +97,22 @@ import Testing
         #expect(try steps(whole).first?.name != "context")
     }
 
+    @Test(arguments: [
+        ("prodution", Role.viewer, true), ("prodution", .developer, false),
+        ("production", .viewer, false),
+    ])
+    func aRoleNeedsItsEnvironment(environment: String, role: Role, warns: Bool) {
+        let member = TeamMember(
+            organization: "acme",
+            name: "ana",
+            role: .developer,
+            environmentRoles: [EnvironmentRole(environment: environment, role: role)]
+        )
+        let text = "organization acme has no environment 'prodution'; did you mean 'production'?"
+        let warnings = Self.log().store.warnings(about: .putMember(member))
+        #expect(warnings.map(\.english) == (warns ? [text] : []))
+    }
+
     @Test func whoRecordsNoPlansIsNotWarned() {
         var patch = FlagPatch()
         patch.plans = ["GOLD"]

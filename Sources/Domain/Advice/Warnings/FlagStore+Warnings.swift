@@ -59,6 +59,7 @@ extension FlagStore {
             return self.warnings(aboutLosing: name, of: organization)
         case .putMember(let member) where member.role != .organizationAdmin:
             return self.warnings(aboutLosing: member.name, of: member.organization)
+                + self.warnings(aboutRolesOf: member)
         case .startRelease(let place, _, let plan):
             let waves = Audience(regions: plan.steps.flatMap(\.regions))
             environment = place
@@ -101,6 +102,18 @@ extension FlagStore {
             !members.values.contains(where: { $0.role == .organizationAdmin && $0.name != name })
         else { return [] }
         return [.lastAdmin(name, organization)]
+    }
+
+    /// A role in a misspelled environment leaves the member with their usual rights in the real one.
+    private func warnings(aboutRolesOf member: TeamMember) -> [Phrase] {
+        let organization = member.organization
+        let exceptions = member.environmentRoles.filter { $0.role != member.role }
+        let unknown = exceptions.map(\.environment).filter {
+            self.environment(EnvironmentID(organization: organization, environment: $0)) == nil
+        }
+        guard !unknown.isEmpty else { return [] }
+        let known = self.environments(of: organization).map(\.id.environment)
+        return Self.warnings(unknown, .unknownRoleEnvironment, organization, known)
     }
 
     /// What a release takes from users who have the flag, and what it does too late.

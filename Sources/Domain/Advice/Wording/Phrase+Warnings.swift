@@ -203,6 +203,10 @@ extension Phrase {
         en: "organization {0} has no plan '{1}'",
         es: "la organización {0} no tiene el plan «{1}»"
     )
+    static let unknownRoleEnvironment = Phrase(
+        en: "organization {0} has no environment '{1}'",
+        es: "la organización {0} no tiene el entorno «{1}»"
+    )
     static let unknownCompany = Phrase(
         en: "organization {0} has no company '{1}'",
         es: "la organización {0} no tiene la empresa «{1}»"
