@@ -257,6 +257,13 @@ struct SwitchTests {
         #expect(steps.contains(": plan not in PREMIUM") && !steps.contains("{"))
     }
 
+    @Test func theStepsOfAReleaseCountFromOne() throws {
+        try self.admin.run("release start dark --turn-on --steps 5%:30m,25%:manual,100%")
+        #expect(try self.admin.output("release skip dark -o table").contains("step 1 -> 2"))
+        let approval = try self.admin.addMember("luis").output("release approve dark -o table")
+        #expect(approval.contains(" at step 2") && !approval.contains("{"))
+    }
+
     @Test func anArchivedFlagSaysWhatApplicationsGet() throws {
         try self.run("on dark 25%")
         let effects = try self.admin.output("flag archive dark -o table")

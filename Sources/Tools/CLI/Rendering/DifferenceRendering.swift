@@ -52,7 +52,9 @@ enum DifferenceRendering {
 
     /// The phase of a flag only tells SDKs what to report.
     private static func entries(of difference: Difference) -> [DocumentDiff.Entry] {
-        difference.entries.filter { $0.path != "phase" && !$0.path.hasPrefix("phase/") }
+        (ReleaseRendering.readable(difference) ?? difference).entries.filter {
+            $0.path != "phase" && !$0.path.hasPrefix("phase/")
+        }
     }
 
     /// What a change changed, in one line.

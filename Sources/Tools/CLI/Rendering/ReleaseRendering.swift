@@ -91,6 +91,27 @@ enum ReleaseRendering {
         return Document(text: text, json: release.document)
     }
 
+    /// The change of a release with its steps counted from 1; `nil` for other objects.
+    static func readable(_ difference: Difference) -> Difference? {
+        guard difference.kind == "release" else { return nil }
+        return Difference(
+            kind: difference.kind,
+            subject: difference.subject,
+            before: self.readable(difference.before),
+            after: self.readable(difference.after)
+        )
+    }
+
+    private static func readable(_ document: Value) -> Value {
+        guard let release = try? Release(document: document), case .object(let fields) = document
+        else { return document }
+        let approvals = release.approvals.map { "\($0.actor) at step \(Int($0.step) + 1)" }
+        let shown: [String: Value] = [
+            "step": .whole(Int(release.step) + 1), "approvals": .texts(approvals),
+        ]
+        return .object(fields.map { Value.Field(name: $0.name, value: shown[$0.name] ?? $0.value) })
+    }
+
     /// The settings of a plan that differ from the defaults.
     private static func settings(_ plan: ReleasePlan) -> [String] {
         [
