@@ -121,6 +121,8 @@ extension CommandFailure {
                 next:
                     "use 'bandera release start KEY --turn-on'; after a rollback, 'bandera release retry KEY'; before a resume, 'bandera flag on KEY'"
             )
+        case _ where error.status?.cause == .experimentFlagOff:
+            self.init(.failed, sentence, next: "use 'bandera experiment start KEY --turn-on'")
         case _ where error.status?.cause == .mustReopen:
             self.init(.failed, sentence, next: "'bandera flag reopen KEY' makes it a draft")
         default:

@@ -14,6 +14,8 @@ struct RefusalCauseTests {
         try admin.createFlag("old")
         try admin.call(WriteRequest(command: .archiveFlag(Acme.environment, FlagKey("old"))))
         #expect(try admin.refusal("flag rollout old 5").contains("bandera flag unarchive"))
+        try admin.run("flag create draft")
+        #expect(try admin.refusal("experiment start draft --goal conversion").contains("--turn-on"))
     }
 
     @Test func aNameIsNoCause() {

@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// Experiments, their metrics, and guardrails.
 extension Phrase {
@@ -14,7 +14,7 @@ extension Phrase {
         es:
             "el experimento {0} decide quién recibe el flag {1}: primero detenlo, o haz rollback del flag"
     )
-    static let experimentNeedsServing = Phrase(
+    package static let experimentNeedsServing = Phrase(
         en: "flag {0} must be active and enabled for an experiment",
         es: "el flag {0} debe estar activo y encendido para un experimento"
     )

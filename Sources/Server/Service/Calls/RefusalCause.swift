@@ -16,6 +16,8 @@ package enum RefusalCause: String, CaseIterable, Sendable {
     case mustReopen = "must_reopen"
     /// A release needs a flag that is on.
     case flagOff = "flag_off"
+    /// An experiment needs a flag that is on.
+    case experimentFlagOff = "experiment_flag_off"
     /// The history after an export is longer than a node searches.
     case longHistory = "long_history"
     /// A node's file of raw events is damaged.
@@ -32,6 +34,7 @@ package enum RefusalCause: String, CaseIterable, Sendable {
             (.changeMustBeProposed, .needsApproval), (.changeNeedsApproval, .needsApproval),
             (.somebodyElseMust, .ownApproval), (.noEnvironment, .unknownEnvironment),
             (.flagArchived, .flagArchived), (.releaseNeedsServing, .flagOff),
+            (.experimentNeedsServing, .experimentFlagOff),
         ]
         if let (_, cause) = entries.first(where: { arguments($0.0) != nil }) {
             self = cause
