@@ -156,7 +156,10 @@ class Client(Flags):
         return self._sessions.current().flush(timeout)
 
     def close(self) -> None:
-        """Stops receiving changes, and waits at most a second for the last report. Evaluations keep the last flags."""
+        """Stops receiving changes, and waits at most a second for the last report. Evaluations keep the last flags.
+
+        Flushing the log can take one more second.
+        """
         self._sessions.close()
         _process.flush_log()
 

@@ -32,7 +32,7 @@ class Read(NamedTuple):
     unit: str | None
 
     def repeats(self, other: Read) -> bool:
-        """Returns whether two reads are one evaluation. A missing unit equals any other."""
+        """Returns whether two reads are one evaluation. A missing unit equals any other, since a phase can begin or end."""
         return self[:-1] == other[:-1] and (self.unit is None or other.unit in (None, self.unit))
 
 
@@ -109,7 +109,7 @@ class Request:
         self.variants.clear()
 
     def _repeats(self, read: Read) -> bool:
-        # A phase can begin or end during the request, so a missing unit equals any other.
+        # `Read.repeats` as lookups, since every evaluation runs this and a scan grows with the number of reads.
         if read.unit is None and self.variants.get((read.flag, read.fields), "") == read.variant:
             return True
         return read in self._reads or (read.flag, read.variant, read.fields, None) in self._reads
