@@ -78,7 +78,7 @@ def test_examples(shop, page):
 
 @pytest.mark.parametrize("page", ["Guides/Events.md", "es/Guides/Events.md"])
 def test_examples_of_raw_events(shop, page):
-    shop.create_flag("new_search")
+    shop.create_flag("new_search", variations=[{"name": name, "value": name} for name in ("semantic", "words")])
     server = shop.client()
 
     def report(units):
@@ -87,7 +87,7 @@ def test_examples_of_raw_events(shop, page):
     (keep, _), *others = examples(page)
     shop.run(keep)
     shop.catch_up()
-    groups = [("PREMIUM", "off", 200, 2), ("PREMIUM", "on", 200, 12), ("FREE", "off", 100, 1), ("FREE", "on", 100, 1)]
+    groups = [("PREMIUM", "words", 200, 2), ("PREMIUM", "semantic", 200, 12), ("FREE", "words", 100, 1), ("FREE", "semantic", 100, 1)]
     for plan, variant, count, errors in groups:
         report([user(f"{plan}-{variant}-{n}", "new_search", variant, ["error"] * (n < errors), plan=plan) for n in range(count)])
     with ThreadPoolExecutor(1) as pool:
