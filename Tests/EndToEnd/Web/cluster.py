@@ -130,8 +130,8 @@ def bandera(*arguments, **variables):
 
 
 def leader():
-    """The ID of the leader."""
-    return Client(WEB_TOKEN).get("/api/v1/cluster").json()["leader"]
+    """The ID of the leader. Waits for the end of an election."""
+    return wait_until(lambda: Client(WEB_TOKEN).get("/api/v1/cluster").json().get("leader"), 60)
 
 
 def kill_node(number):
@@ -139,7 +139,10 @@ def kill_node(number):
 
 
 def start_dead_nodes():
-    """Starts the nodes that do not run, and waits until all nodes are healthy. Returns the output."""
+    """Starts the nodes that do not run, and waits until all nodes are ready. Returns the output."""
     up = Path(__file__).resolve().parents[3] / "cluster" / "up"
     environment = os.environ | {"BANDERA_PORT_BASE": str(PORT_BASE)}
-    return subprocess.check_output([up], env=environment, text=True, timeout=300)
+    output = subprocess.check_output([up], env=environment, text=True, timeout=300)
+    # A healthy node may still be applying the entries from before its start.
+    wait_until(lambda: all(Client().get(f"http://{node}/readyz").ok for node in NODES), 60)
+    return output

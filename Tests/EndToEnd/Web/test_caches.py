@@ -42,8 +42,10 @@ def cache(nodes, tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def revision(organization):
-    """The revision that created the flag of the environment."""
-    return organization.create_flag("theme", "blue", "green")
+    """The revision that created the flag of the environment. Every node has it."""
+    revision = organization.create_flag("theme", "blue", "green")
+    organization.catch_up()
+    return revision
 
 
 @pytest.fixture(scope="module")

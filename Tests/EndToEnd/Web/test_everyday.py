@@ -40,12 +40,14 @@ def test_login_saves_a_profile_and_logout_ends_its_session(organization, newcome
         assert login.process.wait(60) == 0
     organization.catch_up()
     bandera("flag", "create", "mine")
+    organization.catch_up()
     assert bandera("flag", "get", "mine")["created_by"] == f"member/{organization.name}/ana"
     (profile,) = tmp_path.rglob("default.json")
     assert profile.stat().st_mode & 0o077 == 0
     session = Client(json.loads(profile.read_text())["token"])
     assert session.get(organization.flags).ok
     bandera("logout")
+    organization.catch_up()
     assert session.get(organization.flags).status_code == 401
 
 
@@ -77,6 +79,7 @@ def test_a_terminal_offers_to_propose(organization):
         terminal.shows("Propose it?")
         terminal.press(b"y\n")
         assert terminal.process.wait(60) == 0
+        organization.catch_up()
         (proposal,) = bandera("proposal", "list", "-e", place)["proposals"]
         terminal.text()
         assert f"/panel/{place}/approvals#proposal-{proposal['id']}" in terminal.output.decode()

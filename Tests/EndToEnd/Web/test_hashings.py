@@ -22,12 +22,15 @@ def test_a_hashing_survives_an_export_and_its_change_is_announced(organization, 
     def run(*arguments):
         command = ["bandera", *map(str, arguments), "-e", f"{organization.name}/production"]
         done = subprocess.run(command, capture_output=True, text=True, check=True, timeout=60)
+        # A command passes over a first node that is slow.
+        organization.catch_up()
         return done.stdout + done.stderr
 
     def stored():
         return organization.operator.get(f"{organization.flags}/{key}").json()
 
     organization.create_flag(key := new_name(), **FIELDS)
+    organization.catch_up()
     assert stored()["level"] == 2
     assert "0–30 % sha1(unit, positions=3)" in run("flag", "get", key, "-o", "table")
 

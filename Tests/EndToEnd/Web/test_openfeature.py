@@ -52,6 +52,7 @@ def flags(organization, client, address):
     for kind, (on, off, _) in VALUES.items():
         organization.create_flag(kind, on, off)
     organization.create_flag("whole", 2, 0.5)
+    organization.catch_up()
     return connect(address, client.token)
 
 

@@ -89,6 +89,7 @@ def test_jobs_survive_the_loss_of_their_node(project, tmp_path):
     proxy = Proxy(tmp_path, f"upstream nodes {{ {servers} }}", "location / { proxy_pass http://nodes; }")
     try:
         job = project.waiting(JOB, BANDERA_ENDPOINTS=",".join(endpoints), BANDERA_REGION="")
+        project.catch_up()
         release = project.deploy.get(f"{project.flag}/release/wait?for=running").json()["id"]
         curl = project.job(REPEATING_CURL, RELEASE=str(release), BANDERA_WEB=proxy.address)
         project.control("skip")

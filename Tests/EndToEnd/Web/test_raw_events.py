@@ -361,6 +361,8 @@ def test_a_damaged_file_is_reported_until_it_is_deleted(cluster):
     page = data.rindex(b"x" * 400) // 4096 * 4096
     file.write_bytes(data[:page] + b"\xff" * 4096 + data[page + 4096 :])
     third.start()
+    wait_until(lambda: third.logged("node serves"), 60)
+    shop.catch_up(shop.nodes)
     wait_until(lambda: "is damaged" in str(shop.read(limit=1000)["gaps"]))
     assert "does not answer" in shop.run("events erase u1").stderr
 
@@ -373,4 +375,6 @@ def test_a_damaged_file_is_reported_until_it_is_deleted(cluster):
     for path in file.parent.glob("events.sqlite*"):
         path.unlink()
     third.start()
+    wait_until(lambda: third.logged("node serves"), 60)
+    shop.catch_up(shop.nodes)
     wait_until(lambda: shop.read()["gaps"]["silent_nodes"] == [] and not findings())

@@ -81,7 +81,7 @@ def test_regions_match_in_any_case_and_by_the_map(cluster, option, node):
 
 
 def test_a_thawed_leader_gives_no_old_answer_as_current(cluster):
-    leader = cluster.json("cluster status")["leader"]
+    leader = wait_until(lambda: cluster.http.get(f"{cluster.api}/cluster").json().get("leader"), 60)
     frozen, other = cluster.nodes[leader - 1], f"http://{cluster.nodes[leader % 3].web}"
     frozen.process.send_signal(signal.SIGSTOP)
     try:
