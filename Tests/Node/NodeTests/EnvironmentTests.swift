@@ -18,8 +18,9 @@ struct EnvironmentTests {
         let disk = FaultyDisk()
         let environments = [
             NodeEnvironment(), NodeEnvironment(),
-            NodeEnvironment(disk: { _, path throws(NodeEnvironment.DiskFault) in
-                try disk.use(path)
+            NodeEnvironment(disk: { step, path throws(NodeEnvironment.DiskFault) in
+                // A sync that is under way must succeed: a failed one stops the node.
+                if step == .write { try disk.use(path) }
             }),
         ]
         try await ProcessCluster.run(in: environments, log: LogBook()) { client in
