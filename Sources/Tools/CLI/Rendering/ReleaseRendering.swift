@@ -93,7 +93,7 @@ enum ReleaseRendering {
 
     /// The change of a release with its steps counted from 1; `nil` for other objects.
     static func readable(_ difference: Difference) -> Difference? {
-        guard difference.kind == "release" else { return nil }
+        guard difference.kind == ObjectHistoryRow.Kind.release.rawValue else { return nil }
         return Difference(
             kind: difference.kind,
             subject: difference.subject,
