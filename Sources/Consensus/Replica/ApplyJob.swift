@@ -34,8 +34,8 @@ struct ApplyJobs: Sendable {
         let payload: [UInt8]
     }
 
-    /// The job of a committed entry, with the committed entries that wait behind it.
-    var committed: (job: ApplyJob, behind: [Entry])?
+    /// The job of a committed entry.
+    var committed: ApplyJob?
     private(set) var speculation: Speculation?
     /// Whether the other thread has a job.
     private(set) var isBusy = false
@@ -44,7 +44,7 @@ struct ApplyJobs: Sendable {
     private var count: UInt64 = 0
 
     mutating func start(_ write: LoggedWrite, at revision: Revision, on store: FlagStore) {
-        self.committed = (self.job(write, revision, store), [])
+        self.committed = self.job(write, revision, store)
     }
 
     /// - Parameter store: the state at the announcement.
@@ -65,7 +65,7 @@ struct ApplyJobs: Sendable {
             self.dropped.append(speculation.job)
             return false
         }
-        self.committed = (speculation.job, [])
+        self.committed = speculation.job
         return true
     }
 
@@ -76,8 +76,8 @@ struct ApplyJobs: Sendable {
             self.speculation?.job = job
             return self.speculation?.index
         }
-        if self.committed?.job.number == job.number {
-            self.committed?.job = job
+        if self.committed?.number == job.number {
+            self.committed = job
         } else {
             self.dropped.append(job)
         }
@@ -89,7 +89,7 @@ struct ApplyJobs: Sendable {
 
     mutating func handOut(into turn: inout Turn) {
         if !self.dropped.isEmpty { swap(&turn.droppedJobs, &self.dropped) }
-        guard !self.isBusy, let job = self.committed?.job ?? self.speculation?.job,
+        guard !self.isBusy, let job = self.committed ?? self.speculation?.job,
             job.result == nil
         else { return }
         (turn.applyJob, self.isBusy) = (job, true)

@@ -15,12 +15,13 @@ extension Replica {
     }
 
     /// Applies committed entries, in order, and answers the calls among them.
-    mutating func apply(_ entries: [Entry]) {
-        for entry in entries where self.haltReason == nil {
-            guard self.jobs.committed == nil else {
-                self.jobs.committed?.behind.append(entry)
-                continue
-            }
+    mutating func applyBacklog() {
+        let before = self.store.applied
+        let ledTerm = self.raft.role == .leader ? self.raft.term : nil
+        self.finishApplyJob()
+        while self.haltReason == nil, self.jobs.committed == nil,
+            let entry = self.backlog.next(ledTerm: ledTerm)
+        {
             let revision = Revision(entry.index.rawValue)
             precondition(
                 entry.index.rawValue == self.store.applied.rawValue + self.reserved + 1,
@@ -32,7 +33,7 @@ extension Replica {
                 continue
             }
             if self.jobs.settleSpeculation(by: entry) {
-                self.configuration.willApply?(self.jobs.committed?.job.write.name(at: revision))
+                self.configuration.willApply?(self.jobs.committed?.write.name(at: revision))
                 self.finishApplyJob()
                 continue
             }
@@ -48,18 +49,18 @@ extension Replica {
             }
             if self.jobs.committed == nil { self.reserved = 0 }
         }
+        guard self.store.applied > before else { return }
         self.raft.applied(through: LogIndex(self.store.applied.rawValue))
     }
 
-    /// Takes over the result of another thread, and applies the entries that waited for it.
-    mutating func finishApplyJob() {
-        guard let (applied, changes) = self.jobs.committed?.job.result,
-            let (job, behind) = self.jobs.committed.take()
+    /// Takes over the result of another thread, if there is one.
+    private mutating func finishApplyJob() {
+        guard let (applied, changes) = self.jobs.committed?.result,
+            let job = self.jobs.committed.take()
         else { return }
         self.store = job.store
         self.follow(job.write, applied, changes, at: job.revision)
         self.reserved = 0
-        self.apply(behind)
     }
 
     private mutating func prepare(_ announcement: Announcement, at revision: Revision) {

@@ -150,6 +150,7 @@ extension Replica {
         self.unrecorded = []
         self.reserved = 0
         self.jobs.cancel()
+        self.backlog = ApplyBacklog()
         self.recordedThrough = store.applied
         self.ledgerApplied = store.applied
         self.compactor.reset(to: snapshot.position)

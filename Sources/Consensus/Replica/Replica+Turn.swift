@@ -33,7 +33,8 @@ extension Replica {
         var turn = Turn()
         let before = self.store.applied
         if self.haltReason == nil {
-            self.finishApplyJob()
+            self.backlog.beginTurn(now, allowance: self.configuration.turnBytesMax)
+            self.applyBacklog()
             self.returnHeld(now)
             self.followLeadership()
             self.handOverWaiting(now)
@@ -108,7 +109,9 @@ extension Replica {
             )
         }
         if let install = ready.install { turn.install = install }
-        if !ready.committed.isEmpty { self.apply(ready.committed) }
+        guard !ready.committed.isEmpty else { return }
+        self.backlog.append(ready.committed)
+        self.applyBacklog()
     }
 
     private mutating func publish(since before: Revision, into turn: inout Turn) {

@@ -90,6 +90,7 @@ package struct Replica {
     var reserved: UInt64 = 0
     /// The commands that another thread applies.
     var jobs = ApplyJobs()
+    var backlog = ApplyBacklog()
     /// What this node has taken as the leader, and not appended yet.
     var held = HeldWrites()
     var recordedThrough: Revision
@@ -150,7 +151,7 @@ package struct Replica {
         guard self.haltReason == nil else { return self.nextVitals }
         let due = min(
             self.held.announced?.deadline.flatMap { $0 > now ? $0 : nil } ?? .never,
-            self.raft.nextDeadline,
+            min(self.raft.nextDeadline, self.backlog.nextDeadline),
             self.nextVitals,
             min(self.reads.nextDeadline(after: now), self.sender.nextDeadline(after: now))
         )
@@ -161,9 +162,12 @@ package struct Replica {
     /// Whether writes must wait until the record store has caught up.
     var isLedgerBehind: Bool { self.ledgerLag > ReplicaLimits.ledgerLagEntriesMax }
 
-    /// Whether nothing more may be applied: what is applied and not recorded is held in memory,
+    /// Whether no more entries may come: they are held in memory until they are applied and recorded,
     /// and a record store whose disk is full records nothing.
-    var isApplyBlocked: Bool { self.ledgerLag > ReplicaLimits.unrecordedEntriesMax }
+    var isApplyBlocked: Bool {
+        self.ledgerLag > ReplicaLimits.unrecordedEntriesMax
+            || self.backlog.bytes > ReplicaLimits.backlogBytesMax
+    }
 
     /// The applied entries that the record store lacks.
     package var ledgerLag: UInt64 {

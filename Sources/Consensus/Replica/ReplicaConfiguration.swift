@@ -28,6 +28,8 @@ package struct ReplicaConfiguration: Sendable {
     package var compaction = CompactionPolicy()
     /// The work from which a write is heavy.
     package var heavyWorkMin = FlagsLimits.heavyWorkMin
+    /// The bytes of entries after which a turn applies no more.
+    package var turnBytesMax = 128 << 10
     /// Sees each command before it is applied, and `nil` afterwards, so that a crash can name it.
     package var willApply: (@Sendable (EntryName?) -> Void)?
     /// How many bytes of snapshots this node sends at most, in all.

@@ -79,6 +79,8 @@ package enum ReplicaLimits {
     /// How far applying may run ahead of the record store before entries from the leader are left
     /// unread: what is applied and not recorded is held in memory.
     package static let unrecordedEntriesMax: UInt64 = 2 * ledgerLagEntriesMax
+    /// The same for entries that are committed and not applied.
+    static let backlogBytesMax = 64 << 20
 
     // MARK: The network
 

@@ -96,6 +96,8 @@ extension SimulatedNode {
         configuration.startNumber = self.starts
         // Nodes must agree, whichever thread applies a set.
         if self.starts % 3 != 0 { configuration.heavyWorkMin = 2 * FlagStore.workPerPart }
+        // Likewise, a few entries make a backlog.
+        if self.starts % 2 == 0 { configuration.turnBytesMax = 300 }
         configuration.compaction = plan.parameters.snapshots.compaction
         configuration.snapshotBytesPerSecond = plan.parameters.snapshots.bytesPerSecond
         configuration.partialSnapshot = self.incoming.map {

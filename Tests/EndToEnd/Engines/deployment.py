@@ -94,7 +94,7 @@ class Deployment(Cluster):
         for node in nodes:
             node.start(program=program)
         eventually(lambda: all(node.logged("node serves") for node in nodes))
-        self.wait_until_healthy()
+        self.wait_until_healthy(PATIENCE)
 
     def __exit__(self, *_):
         super().__exit__()

@@ -125,7 +125,7 @@ class Cluster:
         wait_until(lambda: all(node.logged("node serves") for node in self.nodes), 60)
         self.wait_until_healthy()
 
-    def wait_until_healthy(self):
+    def wait_until_healthy(self, seconds=60):
         def is_healthy():
             status = self.http.get(f"{self.api}/cluster").json()
             if not status.get("leader") or any(node["health"] != "healthy" for node in status["nodes"]):
@@ -135,7 +135,7 @@ class Cluster:
             scheme = self.api.partition(":")[0]
             return all(node.is_ready(self.http, scheme) for node in self.nodes if node.number in members)
 
-        wait_until(is_healthy, 60)
+        wait_until(is_healthy, seconds)
 
     def __enter__(self):
         return self
