@@ -68,6 +68,9 @@ package enum NodeLimits {
     /// A client loop that has not run for longer was frozen, and how often it checks that.
     static let freezeMin = TimeAmount.seconds(2)
     package static let stalenessInterval = TimeAmount.milliseconds(100)
+    /// For how long after a start or a freeze calls wait for the server to find its cluster, and how often they check.
+    static let confirmationMax = TimeAmount.seconds(3)
+    static let confirmationPause = TimeAmount.milliseconds(5)
     /// The least time between two observations of the uptime.
     static let uptimeMilliseconds: UInt64 = 50
     /// The time between two writes of the `UptimeFile`, and between two counts of watches and pushes.

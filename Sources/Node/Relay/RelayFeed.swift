@@ -78,6 +78,11 @@ final class RelayFeed: WatchTap {
 
     var isStale: Bool { self.isBehind || self.staleness.isInDoubt(at: self.relay.eventLoop.now) }
 
+    /// Whether the relay has just started or was frozen, and expects current flags soon.
+    func isConfirming(at now: NIODeadline) -> Bool {
+        self.staleness.isConfirming(at: now) && self.isServing
+    }
+
     /// Asks the leader whether the flags are current, if that is in doubt.
     func checkStaleness() {
         let now = self.relay.eventLoop.now

@@ -35,18 +35,10 @@ final class RelayLoop: Dispatcher {
     /// One question asks about every environment, so the pause grows with their number.
     private lazy var catchUps = CatchUpQueue(
         on: self.eventLoop,
-        pause: .milliseconds(Int64(self.feeds.count))
-    ) { [weak self] done in
-        let feeds = self?.feeds.values.filter { $0.isServing && !$0.isBehind } ?? []
-        var missing = feeds.count
-        if missing == 0 { done() }
-        for feed in feeds {
-            feed.whenCurrent { _ in
-                missing -= 1
-                if missing == 0 { done() }
-            }
-        }
-    }
+        pause: .milliseconds(Int64(self.feeds.count)),
+        isConfirming: { [weak self] in self?.isConfirming == true },
+        ask: { [weak self] in self?.catchUpFeeds(then: $0) }
+    )
     let methods = MethodTable([FlagsFeature()])
     let runtime: any Runtime
     let executor: LoopExecutor
@@ -249,6 +241,18 @@ final class RelayLoop: Dispatcher {
         return self.sealed[SealedToken.digest(of: sha256)] == nil
     }
 
+    private func catchUpFeeds(then done: @escaping () -> Void) {
+        let feeds = self.feeds.values.filter { $0.isServing && !$0.isBehind }
+        var missing = feeds.count
+        if missing == 0 { done() }
+        for feed in feeds {
+            feed.whenCurrent { _ in
+                missing -= 1
+                if missing == 0 { done() }
+            }
+        }
+    }
+
     func catchUp(for call: any ServiceCall, then proceed: @escaping () -> Void) {
         self.catchUps.add(call, proceed)
     }
@@ -265,6 +269,11 @@ final class RelayLoop: Dispatcher {
     var isStale: Bool {
         self.feeds.values.contains { $0.isServing && $0.isStale }
             || !self.feeds.values.contains(where: \.isServing)
+    }
+
+    var isConfirming: Bool {
+        let now = self.eventLoop.now
+        return self.feeds.values.contains { $0.isConfirming(at: now) }
     }
 
     func checkCurrent() throws(Status) {

@@ -29,9 +29,9 @@ package protocol DoorHost: AnyObject {
     /// The error for an environment that `store` lacks.
     func refusal(ofUnknown environment: EnvironmentID) -> Status
 
-    /// Whether a call has a bearer token that the host lacks, and that another server may just have created.
-    func lacksToken(of call: any ServiceCall) -> Bool
-    /// Runs `proceed` when the host has all tokens that exist now, or cannot get them; never for an abandoned call.
+    /// Whether the host has just started or was frozen, or lacks the call's token, which may be new.
+    func needsCatchUp(for call: any ServiceCall) -> Bool
+    /// Runs `proceed` when the host has all acknowledged writes, or cannot get them; never for an abandoned call.
     func catchUp(for call: any ServiceCall, then proceed: @escaping () -> Void)
     /// Authenticates a call.
     func caller(of call: any ServiceCall) throws(Status) -> Caller

@@ -4,6 +4,7 @@ import json
 import re
 import signal
 import subprocess
+import time
 from pathlib import Path
 
 import pytest
@@ -90,9 +91,11 @@ def test_a_thawed_leader_gives_no_old_answer_as_current(cluster):
         command = f"flag update search --name later --endpoint {cluster.nodes[leader % 3].client}"
         revision = cluster.json(command)["revision"]
     finally:
+        thawed = time.monotonic()
         frozen.process.send_signal(signal.SIGCONT)
     metadata = evaluate(cluster, f"http://{frozen.web}").json()["metadata"]
-    assert metadata.get("stale") or metadata["revision"] >= revision
+    # On a busy machine, the node can stop waiting for the others.
+    assert metadata["revision"] >= revision or (metadata.get("stale") and time.monotonic() - thawed > 1)
     wait_until(lambda: "bandera-stale" not in evaluate(cluster, f"http://{frozen.web}").headers, 60)
 
 

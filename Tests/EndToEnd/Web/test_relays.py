@@ -1,7 +1,9 @@
 """Relays: their processes, doors and settings. RelayTests has their logic."""
 
 import json
+import signal
 import subprocess
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -63,6 +65,22 @@ def test_a_sidecar_answers_as_a_node_does_and_follows_changes(cluster, shop):
             response = relay.as_client().get(f"{shop.flags}/shop?{query}")
             assert response.json().get("enabled") is False, response.text
         assert relay.evaluate().json()["value"] is False
+
+
+def test_a_thawed_relay_catches_up_before_it_answers(cluster, shop):
+    with Relay(cluster, shop, 1) as relay:
+        assert relay.evaluate().json()["value"] is True
+        relay.process.send_signal(signal.SIGSTOP)
+        try:
+            # Long enough for the node to close the connection.
+            time.sleep(20)
+            shop.change_flag("shop", enabled=False)
+        finally:
+            thawed = time.monotonic()
+            relay.process.send_signal(signal.SIGCONT)
+        answer = relay.evaluate().json()
+        # On a busy machine, the relay can stop waiting for the cluster.
+        assert answer["value"] is False or (answer["metadata"].get("stale") and time.monotonic() - thawed > 2)
 
 
 def test_a_sidecar_needs_only_the_variables_of_an_sdk(cluster, shop):

@@ -25,6 +25,14 @@ struct StalenessWatchTests {
         #expect(watch.isInDoubt(at: self.at(5_000)))
     }
 
+    @Test func callsWaitOnlyWhileTheDoubtIsRecent() {
+        var watch = StalenessWatch(hasState: true, now: self.at(0))
+        #expect(watch.isConfirming(at: self.at(0)))
+        for second in 0...5 as ClosedRange<Int64> { _ = watch.tick(self.at(second * 1_000)) }
+        #expect(watch.isInDoubt(at: self.at(5_000)) && !watch.isConfirming(at: self.at(5_000)))
+        #expect(watch.isConfirming(at: self.at(8_000)), "a freeze is a new doubt")
+    }
+
     @Test func aFreezeShowsBeforeTheNextTick() {
         let watch = StalenessWatch(hasState: false, now: self.at(0))
         #expect(!watch.isInDoubt(at: self.at(1_000)) && watch.isInDoubt(at: self.at(3_000)))

@@ -48,6 +48,19 @@ import VirtualCluster
         }
     }
 
+    @Test func itsFirstAnswerHasWhatChangedWhileItWasDown() throws {
+        let shop = try Shop()
+        let relay = try shop.sidecar()
+        let app = shop.app.via(relay)
+        #expect(try app.evaluate().json["value"] == true)
+        try relay.stop()
+        try shop.admin.updateFlag("shop", ["enabled": false])
+        relay.isCutOff = true
+        try relay.start(until: "stale")
+        relay.isCutOff = false
+        #expect(try app.evaluate().json["value"] == false)
+    }
+
     @Test func aSubscriberMovesBetweenRelaysWithoutASnapshot() throws {
         let shop = try Shop()
         let second = try shop.sidecar("second")

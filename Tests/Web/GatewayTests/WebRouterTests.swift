@@ -107,7 +107,7 @@ private final class EmptyHost: DoorHost {
     func abandon(_ call: any ServiceCall) { self.abandoned += 1 }
     func watch(_ client: any WatchClient, _ request: WatchRequest) {}
     func resumeWatch(of call: any ServiceCall) {}
-    func lacksToken(of call: any ServiceCall) -> Bool { false }
+    func needsCatchUp(for call: any ServiceCall) -> Bool { false }
     func catchUp(for call: any ServiceCall, then proceed: @escaping () -> Void) { proceed() }
     func deliver(_ acknowledgement: StreamAcknowledgement, then finish: @escaping (Status?) -> Void)
     {}

@@ -12,6 +12,8 @@ extension ClientLoop {
     /// Whether answers from this node's state may be old.
     var isStale: Bool { self.isBehind || self.staleness.isInDoubt(at: self.eventLoop.now) }
 
+    var isConfirming: Bool { !self.isBehind && self.staleness.isConfirming(at: self.eventLoop.now) }
+
     /// Asks the leader whether the state is current, if that is in doubt.
     func checkStaleness() {
         let now = self.eventLoop.now

@@ -29,8 +29,11 @@ final class ClientLoop: Dispatcher, ServedState {
     let watches: WatchServer
     let syncs: HeldSyncs
     private(set) lazy var catchUps = CatchUpQueue(on: self.eventLoop, pause: .zero) {
-        [weak self] done in
-        self?.askReadIndex { _ in done() }
+        [weak self] in
+        self?.isConfirming == true
+    } ask: { [weak self] done in
+        guard let self, !self.isBehind else { return done() }
+        self.askReadIndex { _ in done() }
     }
     let metrics: ClientMetrics
     var usedTokens = UsedTokens()

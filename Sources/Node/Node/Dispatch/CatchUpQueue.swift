@@ -7,20 +7,24 @@ package import Service
 package final class CatchUpQueue {
     private let eventLoop: any EventLoop
     private let pause: TimeAmount
+    private let isConfirming: () -> Bool
     private let ask: (_ done: @escaping () -> Void) -> Void
     private var waiting: [() -> Void] = []
     private var isBusy = false
 
     /// - Parameters:
     ///   - pause: the time between two questions.
+    ///   - isConfirming: whether the server is still finding its cluster, so that a question could fail too early.
     ///   - ask: catches up, and reports when that has succeeded or failed.
     package init(
         on eventLoop: any EventLoop,
         pause: TimeAmount,
+        isConfirming: @escaping () -> Bool,
         ask: @escaping (_ done: @escaping () -> Void) -> Void
     ) {
         self.eventLoop = eventLoop
         self.pause = pause
+        self.isConfirming = isConfirming
         self.ask = ask
     }
 
@@ -42,17 +46,22 @@ package final class CatchUpQueue {
         self.askNext()
     }
 
+    private func askNext(in pause: TimeAmount) {
+        self.eventLoop.assumeIsolated().scheduleTask(in: pause) {
+            self.isBusy = false
+            self.askNext()
+        }
+    }
+
     private func askNext() {
         guard !self.isBusy, !self.waiting.isEmpty else { return }
         self.isBusy = true
+        guard !self.isConfirming() else { return self.askNext(in: NodeLimits.confirmationPause) }
         var asked: [() -> Void]? = exchange(&self.waiting, with: [])
         let finish = {
             guard let calls = asked.take() else { return }
             for proceed in calls { proceed() }
-            self.eventLoop.assumeIsolated().scheduleTask(in: self.pause) {
-                self.isBusy = false
-                self.askNext()
-            }
+            self.askNext(in: self.pause)
         }
         let timer = self.eventLoop.assumeIsolated().scheduleTask(
             in: NodeLimits.catchUpTimeout,

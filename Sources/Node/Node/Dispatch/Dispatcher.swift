@@ -16,6 +16,8 @@ package protocol Dispatcher: DoorHost {
     var executor: LoopExecutor { get }
     /// Rises when connections must authenticate again.
     var generation: UInt64 { get }
+    /// Whether it has just started or was frozen, and expects to be current soon.
+    var isConfirming: Bool { get }
 
     /// Finds who shows these credentials; `keep` gets a caller that a connection may reuse.
     func authenticate(_ credentials: Credentials, keep: (Caller) -> Void) throws(Status) -> Caller
@@ -54,9 +56,10 @@ extension Dispatcher {
         return try self.authenticate(call.credentials) { known?.keep($0, in: self.generation) }
     }
 
-    package func lacksToken(of call: any ServiceCall) -> Bool {
-        call.knownCaller?.isCurrent(in: self.generation) != true
-            && self.lacksToken(in: call.credentials)
+    package func needsCatchUp(for call: any ServiceCall) -> Bool {
+        self.isConfirming
+            || call.knownCaller?.isCurrent(in: self.generation) != true
+                && self.lacksToken(in: call.credentials)
     }
 
     package func dispatch(

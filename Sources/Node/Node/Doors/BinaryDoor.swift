@@ -40,7 +40,7 @@ package final class BinaryDoor: TransportService {
         {
             return founders.answer(call)
         }
-        guard self.host.lacksToken(of: call) else { return self.dispatch(call, request) }
+        guard self.host.needsCatchUp(for: call) else { return self.dispatch(call, request) }
         self.host.catchUp(for: call) { self.dispatch(call, request) }
     }
 

@@ -16,13 +16,20 @@ package struct StalenessWatch {
         self.doubtedSince = hasState ? now : nil
     }
 
-    package func isInDoubt(at now: NIODeadline) -> Bool {
-        self.doubtedSince != nil || now - self.awakeAt > NodeLimits.freezeMin
+    package func isInDoubt(at now: NIODeadline) -> Bool { self.doubtStart(at: now) != nil }
+
+    /// Whether the doubt is so recent that calls should wait for its end.
+    package func isConfirming(at now: NIODeadline) -> Bool {
+        self.doubtStart(at: now).map { now - $0 < NodeLimits.confirmationMax } ?? false
+    }
+
+    private func doubtStart(at now: NIODeadline) -> NIODeadline? {
+        now - self.awakeAt > NodeLimits.freezeMin ? now : self.doubtedSince
     }
 
     /// Notes that the process runs; returns whether a read is to begin.
     package mutating func tick(_ now: NIODeadline) -> Bool {
-        if now - self.awakeAt > NodeLimits.freezeMin { self.doubtedSince = now }
+        self.doubtedSince = self.doubtStart(at: now)
         self.awakeAt = now
         guard self.doubtedSince != nil, !self.isAsking else { return false }
         self.isAsking = true

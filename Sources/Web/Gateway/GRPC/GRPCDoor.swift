@@ -84,8 +84,9 @@ package final class GRPCDoor {
 
     private func start(_ message: GRPCMessage, to method: ClientMethod, of call: GRPCCall) {
         self.host?.collect()
-        guard let host = self.host, host.lacksToken(of: call),
+        guard let host = self.host, host.needsCatchUp(for: call),
             message.bytes.count <= GatewayLimits.anonymousMessageBytesMax
+                || (try? host.caller(of: call)) != nil
         else { return self.dispatch(message, to: method, of: call) }
         call.hasStarted = true
         host.catchUp(for: call) { self.dispatch(message, to: method, of: call) }

@@ -68,7 +68,9 @@ package final class WebRouter: GatewayService {
             let isAllowed = door?.allowsOrigin(of: call.request) ?? false
             call.respond(CrossOrigin.preflight(call.request, isAllowed: isAllowed))
         } else if let door {
-            guard door.takesTokens, self.host.lacksToken(of: call) else { return door.answer(call) }
+            guard door.takesTokens, self.host.needsCatchUp(for: call) else {
+                return door.answer(call)
+            }
             self.host.catchUp(for: call) { door.answer(call) }
         } else if call.request.address.path.isEmpty, call.request.verb == "GET",
             call.request.header("accept")?.contains("text/html") == true
