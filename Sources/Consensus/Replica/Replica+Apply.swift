@@ -17,11 +17,8 @@ extension Replica {
     /// Applies committed entries, in order, and answers the calls among them.
     mutating func applyBacklog() {
         let before = self.store.applied
-        let ledTerm = self.raft.role == .leader ? self.raft.term : nil
         self.finishApplyJob()
-        while self.haltReason == nil, self.jobs.committed == nil,
-            let entry = self.backlog.next(ledTerm: ledTerm)
-        {
+        while self.haltReason == nil, self.jobs.committed == nil, let entry = self.backlog.next() {
             let revision = Revision(entry.index.rawValue)
             precondition(
                 entry.index.rawValue == self.store.applied.rawValue + self.reserved + 1,

@@ -1,5 +1,5 @@
 internal import PeerProtocol
-internal import Raft
+package import Raft
 
 /// How long there has been a reason to hand leadership over.
 struct LeadershipWatch: Sendable {
@@ -39,13 +39,19 @@ extension Replica {
         self.links[node]?.vitals?.condition == .diskFull
     }
 
+    /// Whether a node is behind with applying the entries that it has.
+    private func hasBacklog(_ node: NodeID) -> Bool {
+        guard let vitals = self.links[node]?.vitals else { return false }
+        return vitals.condition != .well && vitals.applied < vitals.durable
+    }
+
     /// Who could lead now: healthy and caught up.
     ///
     /// Those that reach everybody come first, then the highest priority, then the longest log.
-    func successors(now: Tick) -> [NodeID] {
+    package func successors(now: Tick) -> [NodeID] {
         let able = self.otherVoters.compactMap { node -> (node: NodeID, lag: UInt64)? in
             guard self.isHealthy(node, now: now), !self.isDiskFull(of: node),
-                let lag = self.lag(of: node),
+                !self.hasBacklog(node), let lag = self.lag(of: node),
                 lag <= ReplicaLimits.transferLagEntriesMax
             else { return nil }
             return (node, lag)

@@ -110,7 +110,8 @@ extension Replica {
         }
         if let install = ready.install { turn.install = install }
         guard !ready.committed.isEmpty else { return }
-        self.backlog.append(ready.committed)
+        let ledTerm = self.raft.role == .leader ? self.raft.term : nil
+        self.backlog.append(ready.committed, ledTerm: ledTerm)
         self.applyBacklog()
     }
 
