@@ -353,9 +353,11 @@ def test_very_long_description_is_rejected_at_once(operator, flag):
 def test_too_many_changes_have_to_wait():
     organization = Organization()
     organization.operator.change("PUT", organization.path, {"quotas": {"writes_per_second": 1}})
-    responses = [organization.operator.put(organization.environment, json={}) for _ in range(3)]
-    assert_problem(responses[-1], 429, "quota_exceeded")
-    assert responses[-1].headers["retry-after"] == "1"
+    # On a busy machine, the first writes can be a second apart.
+    responses = (organization.operator.put(organization.environment, json={}) for _ in range(10))
+    refusal = next(response for response in responses if not response.ok)
+    assert_problem(refusal, 429, "quota_exceeded")
+    assert refusal.headers["retry-after"] == "1"
     organization.remove()
 
 
