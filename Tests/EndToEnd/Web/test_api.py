@@ -5,6 +5,7 @@ import json
 import os
 import resource
 import socket
+import time
 from concurrent.futures import ThreadPoolExecutor, wait
 
 import pytest
@@ -353,9 +354,11 @@ def test_very_long_description_is_rejected_at_once(operator, flag):
 def test_too_many_changes_have_to_wait():
     organization = Organization()
     organization.operator.change("PUT", organization.path, {"quotas": {"writes_per_second": 1}})
-    # On a busy machine, the first writes can be a second apart.
+    start = time.monotonic()
     responses = (organization.operator.put(organization.environment, json={}) for _ in range(10))
-    refusal = next(response for response in responses if not response.ok)
+    accepted, refusal = next((count, response) for count, response in enumerate(responses) if not response.ok)
+    # On a busy machine, each second that passes allows one more.
+    assert accepted <= 2 + int(time.monotonic() - start)
     assert_problem(refusal, 429, "quota_exceeded")
     assert refusal.headers["retry-after"] == "1"
     organization.remove()
