@@ -125,6 +125,10 @@ class Cluster:
         wait_until(lambda: all(node.logged("node serves") for node in self.nodes), 60)
         self.wait_until_healthy()
 
+    def wait_for_leader(self):
+        """Returns its ID."""
+        return wait_until(lambda: self.http.get(f"{self.api}/cluster").json().get("leader"), 60)
+
     def wait_until_healthy(self, seconds=60):
         def is_healthy():
             status = self.http.get(f"{self.api}/cluster").json()

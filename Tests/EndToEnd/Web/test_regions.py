@@ -82,7 +82,7 @@ def test_regions_match_in_any_case_and_by_the_map(cluster, option, node):
 
 
 def test_a_thawed_leader_gives_no_old_answer_as_current(cluster):
-    leader = wait_until(lambda: cluster.http.get(f"{cluster.api}/cluster").json().get("leader"), 60)
+    leader = cluster.wait_for_leader()
     frozen, other = cluster.nodes[leader - 1], f"http://{cluster.nodes[leader % 3].web}"
     frozen.process.send_signal(signal.SIGSTOP)
     try:

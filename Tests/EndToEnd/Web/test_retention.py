@@ -126,7 +126,7 @@ def test_nothing_is_deleted_by_mistake(cluster):
 def test_a_frozen_node_does_not_spoil_the_verification_of_the_others(tmp_path):
     with Cluster(tmp_path, 3) as cluster:
         start(cluster)
-        leader = wait_until(lambda: cluster.http.get(f"{cluster.api}/cluster").json().get("leader"), 60)
+        leader = cluster.wait_for_leader()
         cluster.variables["BANDERA_ENDPOINTS"] = cluster.nodes[leader - 1].client
         frozen = 2 if leader == 1 else 1
         cluster.nodes[frozen - 1].process.send_signal(signal.SIGSTOP)
