@@ -4,6 +4,7 @@ import re
 from pathlib import Path
 
 import chart
+import headlines
 import summary
 from results import Result
 
@@ -24,10 +25,6 @@ def replace_part(path: Path, part: str, content: str) -> None:
     replace(path, f"<!-- cluster/measure writes the {part} -->", f"<!-- end of the {part} -->", f"\n\n{content.strip()}\n\n")
 
 
-def replace_result(label: str, content: str) -> None:
-    replace(README, rf"\| {label}[^|]*\| ", r" \|", content)
-
-
 def write(part: str, run: Result) -> None:
     template = Path(__file__).with_name(f"{part}.md.in").read_text()
     if part == "comparisons":
@@ -35,14 +32,7 @@ def write(part: str, run: Result) -> None:
         overview = f"{run.conditions}\n\n{summary.table(rows)}"
         earlier = EARLIER.format_map(run.earlier) if "earlier" in run.value else ""
         replace_part(PAGE, part, template.format_map(Result(run.value | {"overview": overview, "earlier": earlier})))
-        replace_part(README, part, overview)
         CHART.write_text(chart.svg(rows, run.conditions.value))
-        return
-    replace_part(PAGE, part, template.format_map(run))
-    if part == "operations":
-        replace_result("Roll back after", f"{run.guardrail.rollback_ms.median:s from ms} until the flag is off in all SDKs")
     else:
-        times = sorted(run.evaluate[f"{kind}_ns"].value for kind in ("static", "targeting", "percentage"))
-        simple = f"{Result(times[0])} to {Result(times[-1]):ns}"
-        replace_result("Evaluate a flag in", f"{simple}; {run.evaluate.ten_rules_ns:ns} with ten rules")
-        replace_result("Replace a killed leader", f"{run.failover.median_ms:ms} until the next acknowledged write")
+        replace_part(PAGE, part, template.format_map(run))
+    replace_part(README, "headlines", headlines.markdown(PAGE.read_text()))

@@ -1,4 +1,4 @@
-"""The comparisons that the README and the chart show, whatever their outcome."""
+"""The comparisons that Measurements.md and the chart show, whatever their outcome."""
 
 from dataclasses import dataclass
 

@@ -1,92 +1,56 @@
-"""Compares each figure of the README with its place in Measurements.md. Needs no cluster."""
+"""Checks that the README is short, and that its figures are those of Measurements.md. Needs no cluster."""
 
 import re
 import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
+sys.path.insert(0, str(ROOT / "cluster/measuring"))
+
+import headlines  # noqa: E402
+
 README = (ROOT / "README.md").read_text()
 MEASUREMENTS = (ROOT / "Sources/Documentation/Reference/Measurements.md").read_text()
-FIGURE = re.compile(r"\d+(?:[,.]\d+)*(?: (?:[nµm]?s\b|%))?")
+MAX_LINES, MAX_WIDTH, MAX_FIGURES = 130, 120, 5
+SPEED = re.compile(r"\d (?:[nµm]?s|(?:milli)?seconds?|times|% faster|(?:\w+ )?(?:per|a) second)\b")
 
 
-def section(page, heading):
-    return page.split(f"\n## {heading}\n")[1].split("\n## ")[0]
-
-
-def tables(text):
-    for table in re.findall(r"(?:^\|.*\n)+", text, re.MULTILINE):
-        header, _, *rows = ([cell.strip() for cell in line.split("|")[1:-1]] for line in table.splitlines())
-        yield header, rows
-
-
-def cell(heading, label, column):
-    """A cell of Measurements.md, from the only row of the section that contains the label."""
-    found = [
-        row[header.index(column)]
-        for header, rows in tables(section(MEASUREMENTS, heading))
-        for row in rows
-        if column in header and any(label in text for text in row)
-    ]
-    assert len(found) == 1, f"Measurements.md, {heading}: {len(found)} rows have '{label}' and the column '{column}'"
-    return found[0]
-
-
-def measured(heading, label, column="result"):
-    return FIGURE.search(cell(heading, label, column))[0]
-
-
-def stated(heading, pattern):
-    """The conditions of a measurement, from the text of its section."""
-    match = re.search(pattern, " ".join(section(MEASUREMENTS, heading).split()))
-    assert match, f"Measurements.md, {heading}: nothing matches '{pattern}'"
-    return match.groups()
-
-
-def failover(label):
-    return [measured("Distance", label, system) + " ms" for system in ("Bandera", "etcd")]
-
-
-def minutes(command):
-    time = cell("Builds and tests", f"`{command}`", "time")
-    seconds = sum(int(count) * {"h": 3600, "min": 60, "s": 1}[unit] for count, unit in re.findall(r"(\d+) (h|min|s)\b", time))
-    return str((seconds + 30) // 60)
-
-
-def expected_figures():
-    """The figures of each line of the README, in order, by words that identify the line."""
-    (cores,) = stated("Separate measurements", r"(\d+) vCPUs")
-    times = [measured("Evaluation", f"`{case}`") for case in ("static", "targeting", "percentage")]
-    simple = [float(time.removesuffix(" ns").replace(",", "")) for time in times]
-    return {
-        "`cluster/up` takes": [cores, minutes("./cluster/up"), minutes("./cluster/test")],
-        "Medians from": [cores],
-        "Evaluate a flag in": [f"{min(simple):,g}", f"{max(simple):,g} ns", measured("Evaluation", "`ten_rules`")],
-        "Evaluate a rollout": [measured("SDKs", "Evaluate a rollout", sdk) for sdk in "Java Go Node.js Python Swift".split()],
-        "Replace a killed leader": [*stated("Failover", r"runs (\d+) writers"), measured("Failover", "`failover --by kill`")],
-        "The same with regions": [*stated("Distance", r"round trips of (\d+), \d+ and (\d+ ms)"), *failover("is killed")],
-        "region is cut off": failover("is cut off"),
-        "Roll back after": [measured("Guardrails", "until the flag is off")],
-    }
-
-
-def differences(readme):
-    expected = expected_figures()
-    for words, figures in expected.items():
-        shown = [figure for line in readme.splitlines() if words in line for figure in FIGURE.findall(line)]
-        if shown != figures:
-            yield f"README.md, '{words}': has {shown}, but Measurements.md has {figures}"
-    lines = section(readme, "Performance").splitlines()
-    comparisons = [line for line in section(MEASUREMENTS, "Comparisons").splitlines() if FIGURE.search(line)]
-    yield from (f"README.md lacks a line of the comparisons: {line}" for line in comparisons if line not in lines)
+def problems(readme):
+    lines = readme.splitlines()
+    if len(lines) > MAX_LINES:
+        yield f"README.md has more than {MAX_LINES} lines: move text to the manual"
     for line in lines:
-        if FIGURE.search(line) and line not in comparisons and not any(words in line for words in expected):
-            yield f"README.md has a line that expected_figures lacks: {line}"
+        if len(re.sub(r"\[(.*?)\]\(.*?\)", r"\1", line)) > MAX_WIDTH:
+            yield f"README.md has a line wider than {MAX_WIDTH} characters, not counting link targets: {line}"
+
+    shown, expected = headlines.part(readme, "headlines"), headlines.markdown(MEASUREMENTS)
+    if shown.strip() != expected:
+        yield f"README.md differs from Measurements.md. Its headlines must be:\n{expected}"
+    _, *rows = re.findall(r"(?m)^\| .*", shown)
+    if len(rows) > MAX_FIGURES:
+        yield f"README.md has more than {MAX_FIGURES} figures"
+    if not any(row.endswith("| behind |") for row in rows):
+        yield "README.md has no figure where Bandera is behind: choose one in cluster/measuring/headlines.py"
+
+    rest = readme.replace(shown, "\n")
+    performance = rest.split("\n## Performance\n")[1].split("\n## ")[0].splitlines()
+    for line in rest.splitlines():
+        if SPEED.search(line) or (line in performance and re.search(r"\d", line)):
+            yield f"README.md has a figure that cluster/measure does not write: {line}"
 
 
-if problems := list(differences(README)):
-    sys.exit("\n".join(problems))
-MISTAKES = (" minutes", "0 minutes"), (" ns", " ms"), ("| Durable", "| Reads | 7 | |\n| Durable"), ("etcd: ", "etcd: 1")
-for right, wrong in MISTAKES:
-    assert any(differences(README.replace(right, wrong))), f"the comparison does not notice '{wrong}'"
-print("The README's figures are those of Measurements.md")
+if found := list(problems(README)):
+    sys.exit("\n".join(found))
+MISTAKES = [
+    (README + "\n" * MAX_LINES, "lines"),
+    (README + "x" * (MAX_WIDTH + 1), "wider"),
+    (README.replace(" ns", " ms"), "differs"),
+    (README.replace("etcd: ", "etcd: 1"), "differs"),
+    (README.replace("| Durable", "| Reads | 7 | | |\n| Durable"), "figures"),
+    (README.replace("| behind |", "| tie |"), "no figure"),
+    (README + "A failover takes 16 ms.", "does not write"),
+    (README.replace("## Performance\n", "## Performance\nReads: 7\n"), "does not write"),
+]
+for wrong, words in MISTAKES:
+    assert any(words in problem.splitlines()[0] for problem in problems(wrong)), f"no check reports '{words}'"
+print("The README is within its limits, and its figures are those of Measurements.md")

@@ -1,4 +1,4 @@
-"""Follows the README as a reader does, with all nodes and then without node 1."""
+"""Follows the README and the program of Getting started as a reader does, with all nodes and then without node 1."""
 
 import os
 import re
@@ -13,10 +13,14 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 HOME = Path(os.environ["BANDERA_HOME"]).resolve()
 README = (ROOT / "README.md").read_text()
+GUIDE = (ROOT / "Sources/Documentation/Guides/GettingStarted.md").read_text()
+BLOCK = re.compile(r"(?ms)^```\w*\n(.*?)^```$")
 # Only a test that fails waits so many seconds.
 PATIENCE = 180
 # The first block has cluster/up and cluster/test, which have started this test. A new block must get a name here.
-_, LIFECYCLE, FIRST_CHANGE, FOLDER, PYTHON, RUN_PYTHON, NODE, RUN_NODE, PUSH = re.findall(r"(?ms)^```\w*\n(.*?)^```$", README)
+_, LIFECYCLE, PYTHON, RUN_PYTHON, PUSH = BLOCK.findall(README)
+NODE, RUN_NODE = BLOCK.findall(GUIDE.split("\n## Receive a change in a program\n")[1].split("\n## ")[0])
+(FIRST_CHANGE,) = re.findall(r"(?m)^\$ (bandera flag on \w+ 50%.*)", GUIDE)
 # A reader has only the variables that the README's commands set. Python does not buffer on a terminal.
 VARIABLES = {name: value for name, value in os.environ.items() if not name.startswith(("BANDERA_", "PYTHON", "NODE_PATH"))}
 VARIABLES |= {"PYTHONUNBUFFERED": "1", "NO_PROXY": "127.0.0.1", "npm_config_offline": "true"}
@@ -37,22 +41,22 @@ def run(command, env=VARIABLES, text=""):
 
 
 class Program:
-    """A program of the README, with the block that installs and starts it."""
+    """A program of a page, with the block that installs and starts it, and the page's earlier changes of its flag."""
 
-    def __init__(self, source, block, changed):
-        self.source, self.changed = source, changed
+    def __init__(self, page, source, block, changed, earlier=()):
+        self.source, self.changed, self.earlier = source, changed, earlier
         self.install, self.start = commands(block)
         self.output = "".join(re.findall(r"(?m)^[^$].*\n", block))
-        self.name = re.findall(r"save this as `(.*?)`", README[: README.index(source)])[-1]
-        assert f"`{changed}`" in README
+        self.name = re.findall(r"Save .*? as `(.*?)`", page[: page.index(source)])[-1]
+        assert f"`{changed}`" in page
 
     def prepare(self):
-        run(shell(*commands(FOLDER), f"cat >{self.name}", self.install), text=self.source)
+        run(shell(f"cat >{self.name}", self.install), text=self.source)
 
     def check(self):
-        command = shell(*(f"{{ {line}\n}} >&2" for line in commands(FIRST_CHANGE + FOLDER)), f"exec {self.start}")
         source, off, on = commands(PUSH)
-        with running(command) as expect:
+        run(shell(source, *self.earlier))
+        with running(shell(f"{source} >&2", f"exec {self.start}")) as expect:
             expect(self.output)
             run(shell(source, off))
             expect(f"{self.output}{self.changed}\n")
@@ -95,15 +99,16 @@ def check_lifecycle():
 
 
 def runnable_programs():
-    yield Program(PYTHON, RUN_PYTHON, "changed False")
+    yield Program(README, PYTHON, RUN_PYTHON, "changed False")
     version = run(["node", "--print", "process.versions.node"]).strip()
     if int(version.split(".")[0]) < 18:
-        print(f"SKIPPED: the README's Node.js program needs Node.js 18, and this is {version}")
+        print(f"SKIPPED: the program of Getting started needs Node.js 18, and this is {version}")
         return
-    node = Program(NODE, RUN_NODE, "changed false")
+    node = Program(GUIDE, NODE, RUN_NODE, "changed false", [FIRST_CHANGE])
     if not shutil.which("npm"):
-        print("SKIPPED: the README's npm install, because npm is missing; the program runs with the link that npm would make")
-        node.install = f"mkdir -p node_modules/@bandera && ln -sr {node.install.split()[-1]} node_modules/@bandera/node"
+        print("SKIPPED: the guide's npm install, because npm is missing; the program runs with the link that npm would make")
+        scope = Path(node.name).parent / "node_modules/@bandera"
+        node.install = f"mkdir -p {scope} && ln -sr {node.install.split()[-1]} {scope}/node"
     yield node
 
 
