@@ -22,12 +22,18 @@ PORT_BASE = urlsplit(WEB).port - 201
 NODES = [f"{HOST}:{PORT_BASE + 200 + number}" for number in (1, 2, 3)]
 
 
+def cpu_seconds_of_commands():
+    times = os.times()
+    return times.children_user + times.children_system
+
+
 def wait_until(condition, seconds=10):
-    """Returns the first result of `condition` that is true."""
-    deadline = time.monotonic() + seconds
+    """Returns the first result of `condition` that is true. Asks less often if it runs commands."""
+    deadline, spent = time.monotonic() + seconds, cpu_seconds_of_commands()
     while not (result := condition()):
         assert time.monotonic() < deadline, f"timed out after {seconds} s"
-        time.sleep(0.02)
+        before, spent = spent, cpu_seconds_of_commands()
+        time.sleep(min(0.02 + 3 * (spent - before), 0.4))
     return result
 
 
