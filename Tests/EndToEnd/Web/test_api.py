@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import resource
+import select
 import socket
 import time
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -46,6 +47,8 @@ def address(organization):
 
 # MARK: Slow requests
 
+SLOW_HEAD = f"POST /api/v1/tokens HTTP/1.1\r\nHost: {HOST}\r\nContent-Length: 100\r\n\r\n".encode()
+
 
 def exchange(at_once, slowly=b""):
     """Sends a request, the second part one byte a second. Returns the start of the answer."""
@@ -65,11 +68,10 @@ def exchange(at_once, slowly=b""):
 @pytest.fixture(scope="module", autouse=True)
 def slow_answers():
     """Answers to requests that arrive one byte a second, while the other tests run."""
-    head = f"POST /api/v1/tokens HTTP/1.1\r\nHost: {HOST}\r\nContent-Length: 100\r\n\r\n".encode()
     with ThreadPoolExecutor() as pool:
         yield {
-            "head": pool.submit(exchange, b"", head),
-            "body": pool.submit(exchange, head, b" " * 100),
+            "head": pool.submit(exchange, b"", SLOW_HEAD),
+            "body": pool.submit(exchange, SLOW_HEAD, b" " * 100),
         }
 
 
@@ -346,8 +348,16 @@ def test_segment_that_was_read_can_be_sent_back(operator, organization):
     assert operator.put(f"{segments}/pilots", json=document).status_code == 200
 
 
+def prompt_answer(send, *arguments, **options):
+    """The answer to a request, which must come within 30 ticks of 0.1 s. A stall of the machine takes one tick."""
+    with ThreadPoolExecutor() as pool:
+        answer = pool.submit(send, *arguments, **options)
+        assert any(wait([answer], timeout=0.1).done for _ in range(30)), "the answer is late"
+    return answer.result()
+
+
 def test_very_long_description_is_rejected_at_once(operator, flag):
-    response = operator.patch(flag, json={"description": "x" * 16_385}, timeout=3)
+    response = prompt_answer(operator.patch, flag, json={"description": "x" * 16_385})
     assert_problem(response, 409, "limit_exceeded")
 
 
@@ -450,7 +460,7 @@ def test_very_large_context_is_rejected(organization, flag, context, path):
 
 def test_very_many_members_are_rejected_at_once(organization):
     body = {f"member{number}": 0 for number in range(10_000)}
-    response = organization.client().post("/api/v1/tokens", json=body, timeout=3)
+    response = prompt_answer(organization.client().post, "/api/v1/tokens", json=body)
     assert_problem(response, 400, "invalid")
 
 
@@ -596,10 +606,12 @@ def test_request_without_host_is_rejected():
 
 
 def test_others_are_served_while_a_slow_request_gets_408(operator, organization, slow_answers):
-    while not slow_answers["body"].done():
-        response = operator.get(organization.flags, timeout=1)
-        assert response.status_code == 200
-        wait([slow_answers["body"]], timeout=0.1)
+    with socket.create_connection((HOST, PORT_BASE + 201)) as slow:
+        slow.sendall(SLOW_HEAD)
+        for _ in range(20):
+            slow.sendall(b" ")
+            assert operator.get(organization.flags).status_code == 200
+        assert not select.select([slow], [], [], 0)[0], "the slow request ended before the others"
     assert slow_answers["body"].result().startswith(b"HTTP/1.1 408 ")
 
 

@@ -1,5 +1,6 @@
 """Published addresses behind nginx as a cache."""
 
+import time
 from urllib.parse import urljoin
 
 import pytest
@@ -79,10 +80,18 @@ def read(address, status):
     return wait_until(answer)
 
 
+def assert_cached(response, since):
+    """An answer is a hit during its lifetime of one second. After that, a node must confirm it."""
+    status = response.headers["x-cache"]
+    assert status == "HIT" or (status == "REVALIDATED" and time.monotonic() - since > 1)
+
+
 def test_second_read_is_a_hit(address):
+    start = time.monotonic()
     first, second = Client().get(address), Client().get(address)
     assert (first.status_code, first.headers["x-cache"]) == (200, "MISS")
-    assert (second.status_code, second.headers["x-cache"]) == (200, "HIT")
+    assert second.status_code == 200
+    assert_cached(second, start)
     assert first.content == second.content
 
 
@@ -93,10 +102,11 @@ def test_expired_answers_are_revalidated(rules, values):
 
 
 def test_matching_etag_gets_304(address):
+    start = time.monotonic()
     tag = read(address, "MISS").headers["etag"]
     response = Client().get(address, headers={"If-None-Match": tag})
     assert (response.status_code, response.content) == (304, b"")
-    assert response.headers["x-cache"] == "HIT"
+    assert_cached(response, start)
 
 
 def test_rules_of_a_revision_do_not_expire(rules):
