@@ -14,6 +14,9 @@ from cryptography.hazmat.primitives import hashes, serialization
 
 from cluster import HOST, PORT_BASE, Client, wait_until
 
+# The settings of nodes that keep their leader through a stall of the machine. An election would fail the writes in flight.
+STEADY = {"timing": {"heartbeat_ms": 100, "election_ms_min": 3000, "election_ms_max": 4000}}
+
 
 class Node:
     """A node with its own copies of the certificate files. It logs JSON."""
@@ -62,7 +65,7 @@ class Node:
 
 
 class Cluster:
-    def __init__(self, folder, size):
+    def __init__(self, folder, size, **more_settings):
         self.folder = folder
         self.nodes = [Node(folder, number) for number in range(1, size + 1)]
         self.http = Client(secrets.token_hex(24))
@@ -90,7 +93,7 @@ class Cluster:
                 "web": {"address": node.web},
                 "tokens": [token],
             }
-            node.config.write_text(json.dumps(settings))
+            node.config.write_text(json.dumps(settings | more_settings))
 
     def set_validity(self, node, start, end, *extensions):
         """Replaces the certificate of a node with one that has these dates, and these extensions in place of its own."""

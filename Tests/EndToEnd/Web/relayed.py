@@ -11,9 +11,9 @@ from operated import Cluster, Node
 
 
 @contextlib.contextmanager
-def cluster_for_relays(folder, size):
+def cluster_for_relays(folder, size, **settings):
     """A running private cluster at the newest format level, which lists relays and keeps events."""
-    with Cluster(folder, size) as cluster:
+    with Cluster(folder, size, **settings) as cluster:
         cluster.start()
         environment = f"{cluster.api}/environments/acme/production"
         cluster.http.change("PUT", f"{cluster.api}/organizations/acme", {})

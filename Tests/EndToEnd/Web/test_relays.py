@@ -11,13 +11,14 @@ import pytest
 from cluster import NodeClient, wait_until
 from events import Stream
 from keeping import Keeper
+from operated import STEADY
 from relayed import Relay, cluster_for_relays
 from rpc import api, channel, signed, stubs
 
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
-    with cluster_for_relays(tmp_path_factory.mktemp("relays"), 3) as cluster:
+    with cluster_for_relays(tmp_path_factory.mktemp("relays"), 3, **STEADY) as cluster:
         yield cluster
 
 
@@ -50,6 +51,12 @@ def listed(shop):
     return {relay["name"]: relay for relay in relays}
 
 
+def connected(shop, node):
+    """The subscribers with an open stream that a node lists, including relays."""
+    subscribers = shop.operator.get(f"http://{node.web}{shop.environment}/subscribers").json()["subscribers"]
+    return [each for each in subscribers if each["state"] == "connected"]
+
+
 def test_a_sidecar_answers_as_a_node_does_and_follows_changes(cluster, shop):
     shop.create_flag("half", rollout_percentage=50)
     with Relay(cluster, shop, 1) as relay, channel(relay.web) as rpc:
@@ -70,10 +77,11 @@ def test_a_sidecar_answers_as_a_node_does_and_follows_changes(cluster, shop):
 def test_a_thawed_relay_catches_up_before_it_answers(cluster, shop):
     with Relay(cluster, shop, 1) as relay:
         assert relay.evaluate().json()["value"] is True
+        wait_until(lambda: connected(shop, cluster.nodes[0]), 60)
         relay.process.send_signal(signal.SIGSTOP)
         try:
-            # Long enough for the node to close the connection.
-            time.sleep(20)
+            # Until its node has closed the connection, the change would wait in the relay's socket.
+            wait_until(lambda: not any(connected(shop, node) for node in cluster.nodes), 60)
             shop.change_flag("shop", enabled=False)
         finally:
             thawed = time.monotonic()
@@ -112,8 +120,9 @@ def test_a_rollback_waits_for_every_subscriber_behind_a_chain(cluster, shop):
             deliveries = rollback.result()["deliveries"]
             assert sum(each["acknowledged"] for each in deliveries) == 3
             shop.create_flag("silent")
-            wait_until(lambda: len(listed(shop)) == 2)
-            error = shop.run("flag emergency-rollback silent --wait 5s", status=5).stderr
+            wait_until(lambda: len(listed(shop)) == 2, 60)
+            wait_until(lambda: all(sum(not each["relay"] for each in connected(shop, node)) == 3 for node in cluster.nodes), 60)
+            error = shop.run("flag emergency-rollback silent --wait 1s", status=5).stderr
             assert "did not acknowledge" in error and first.name in error and second.name in error
             shop.create_flag("hurried")
             missed = json.loads(shop.run("flag emergency-rollback hurried --wait 1s -o json", status=5).stdout)["missed"]

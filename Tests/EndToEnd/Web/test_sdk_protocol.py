@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from cluster import Client, new_name, wait_until
-from operated import Cluster
+from operated import STEADY, Cluster
 
 ENVIRONMENT = "/api/v1/environments/acme/production"
 LEVEL = {"Bandera-Level": "2", "Bandera-SDK": "test/1.0"}
@@ -20,9 +20,7 @@ LEVEL = {"Bandera-Level": "2", "Bandera-SDK": "test/1.0"}
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
     """Nodes with three client loops each, and a flag that is large enough to be compressed."""
-    with Cluster(tmp_path_factory.mktemp("sdks"), 3) as cluster:
-        for node in cluster.nodes:
-            node.config.write_text(json.dumps(json.loads(node.config.read_text()) | {"client_threads": 3}))
+    with Cluster(tmp_path_factory.mktemp("sdks"), 3, client_threads=3, **STEADY) as cluster:
         cluster.start()
         cluster.variables["BANDERA_ENVIRONMENT"] = "acme/production"
         cluster.http.change("PUT", f"{cluster.api}/organizations/acme", {})
