@@ -43,6 +43,33 @@ import Testing
         }
     }
 
+    @Test func aProfileThatAnOptionNamesComesBeforeVariables() throws {
+        let files = [self.profilePath: self.full]
+        let forgotten = [
+            "BANDERA_ENDPOINTS": "other:1", "BANDERA_CA": "other.pem", "BANDERA_TOKEN": "other",
+            "BANDERA_CLUSTER": "other", "BANDERA_ENVIRONMENT": "other/production",
+        ]
+        let named = ["--profile", "default"]
+        #expect(try self.settings(named, forgotten, files: files) == self.settings(files: files))
+        let typed = try self.settings(named + ["-e", "test"], forgotten, files: files)
+        #expect(typed.environment?.description == "acme/test")
+    }
+
+    @Test func variablesCompleteANamedProfileUnlessTheyAreForAnotherCluster() throws {
+        let files = [self.profilePath: #"{"endpoints": ["profile:1"], "ca": "/ca.pem"}"#]
+        var variables = [
+            "BANDERA_TOKEN": "secret", "BANDERA_CLUSTER": "dev", "BANDERA_ENVIRONMENT": "acme/test",
+        ]
+        let completed = try self.settings(["--profile", "default"], variables, files: files)
+        #expect(completed.credentials == .token("secret", authority: "/ca.pem"))
+        #expect(completed.environment?.description == "acme/test")
+        variables["BANDERA_ENDPOINTS"] = "profile:2,profile:1"
+        #expect(try self.settings(["--profile", "default"], variables, files: files) == completed)
+        variables["BANDERA_ENDPOINTS"] = "other:1"
+        let alone = try self.settings(["--profile", "default"], variables, files: files)
+        #expect(try alone == self.settings(files: files))
+    }
+
     @Test func optionsComeBeforeVariablesBeforeTheProfile() throws {
         let files = [self.profilePath: self.full]
         let fromProfile = try self.settings(files: files)

@@ -24,6 +24,9 @@ struct HelpTopic {
             'default' is used, if it exists. The keys in the file are endpoints (a list),
             ca, certificate, key, token, region, cluster, timeout, environment and output.
 
+            With --profile, the profile's cluster, credentials and environment come before
+            the variables. Variables add what it lacks, unless they name other endpoints.
+
             A command uses a node of its region. Without one, it uses the nodes of
             --endpoints, in order, or else the nearest node. A single endpoint of a
             variable or profile also selects the node for 'cluster status', 'health' and

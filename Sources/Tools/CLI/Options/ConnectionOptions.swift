@@ -150,7 +150,7 @@ extension ConnectionSource {
         return chosen
     }
 
-    /// The settings in force: options, then environment variables, then the profile.
+    /// The settings in force: options, a profile that they name, environment variables, any other profile.
     ///
     /// - Parameter read: gives the bytes of a file, `nil` when it does not exist.
     func settings(
@@ -168,15 +168,24 @@ extension ConnectionSource {
         read: (String) throws(CommandFailure) -> [UInt8]?,
         found: (Profile, String) -> Void = { _, _ in }
     ) throws(CommandFailure) -> GivenSettings {
-        var given = GivenSettings.variables(environment).overridden(by: self.given)
+        let variables = GivenSettings.variables(environment)
+        var given = variables.overridden(by: self.given)
         let named = self.profile ?? environment["BANDERA_PROFILE"].flatMap { $0.isEmpty ? nil : $0 }
         let name = named ?? Profile.defaultName
         let path = try Profile.path(of: name, environment: environment)
         if let bytes = try read(path) {
             let profile = try Profile.parse(bytes, path: path)
             found(profile, path)
-            given = GivenSettings.profile(profile.withKnownMembers(at: path, read), path: path)
-                .overridden(by: given)
+            let saved = GivenSettings.profile(profile.withKnownMembers(at: path, read), path: path)
+            if named != nil, self.profile == nil, saved.isForOtherCluster(than: variables) {
+                StandardStreams.warnOnce(
+                    "BANDERA_ENDPOINTS overrides the cluster of BANDERA_PROFILE: unset it, or use --profile"
+                )
+            }
+            given =
+                self.profile == nil
+                ? saved.overridden(by: given)
+                : saved.completed(by: variables).overridden(by: self.given)
         } else if named != nil {
             throw .setting("profile '\(name)' does not exist: cannot find \(path)")
         } else if given.endpoints.isEmpty {

@@ -50,6 +50,24 @@ struct GivenSettings: Equatable, Sendable {
         return merged
     }
 
+    /// These settings of a profile, with the variables for those that it lacks.
+    ///
+    /// Variables with other endpoints are for another cluster, whose token must not be sent to this one.
+    func completed(by variables: GivenSettings) -> GivenSettings {
+        var merged = self.isForOtherCluster(than: variables) ? self : variables.overridden(by: self)
+        // These do not change where a command acts, and scripts rely on them.
+        merged.region = variables.region ?? self.region
+        merged.timeout = variables.timeout ?? self.timeout
+        merged.output = variables.output ?? self.output
+        return merged
+    }
+
+    /// Whether both have endpoints, and none in common.
+    func isForOtherCluster(than other: GivenSettings) -> Bool {
+        !self.endpoints.isEmpty && !other.endpoints.isEmpty
+            && Set(self.endpoints.map(\.text)).isDisjoint(with: other.endpoints.map(\.text))
+    }
+
     /// The settings from environment variables.
     static func variables(_ environment: [String: String]) -> GivenSettings {
         func text(_ name: String) -> Text? {

@@ -68,7 +68,9 @@ struct LoginCommand: AsyncParsableCommand {
         try profile.save(at: path, authority: authority)
         for name in ["BANDERA_ENDPOINTS", "BANDERA_TOKEN", "BANDERA_CERTIFICATE"]
         where Files.environment[name]?.isEmpty == false {
-            StandardStreams.warn("\(name) is set, and overrides the profile")
+            StandardStreams.warn(
+                "\(name) is set, and overrides the profile in commands without --profile"
+            )
         }
         let place = profile.environment.map { " in \($0)" } ?? ""
         let json = Value.document([
