@@ -254,6 +254,7 @@ extension Dispatcher {
                 self.countFailure(of: asked, by: caller, status)
                 call.fail(status)
             }
+            context.afterAnswer?()
             // A large request, and the state that it has replaced, take long to free.
             guard context.hasLargeAnswer, context.hasSubmitted else { return }
             context.host.runtime.spawn { extendLifetime((asked, context)) }

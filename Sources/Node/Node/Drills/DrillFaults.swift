@@ -90,8 +90,11 @@ package final class DrillFaults: Sendable {
 
     /// Begins a fault, or ends all.
     ///
-    /// Those of the process begin a moment after this returns, so that the caller is answered.
-    func inject(_ fault: NodeFault, milliseconds: UInt32) throws(NodeError) {
+    /// - Returns: for a fault of the process, the function that begins it; call it after answering.
+    func inject(
+        _ fault: NodeFault,
+        milliseconds: UInt32
+    ) throws(NodeError) -> (@Sendable () -> Void)? {
         guard fault.concernsProcess else {
             let now = self.now
             self.state.withLock { state in
@@ -102,15 +105,16 @@ package final class DrillFaults: Sendable {
                 }
             }
             if fault == .end { self.left.end() }
-            return self.followLinks()
+            self.followLinks()
+            return nil
         }
         guard let process = self.process else {
             throw NodeError(.configuration, "this node shares its process with others")
         }
-        if fault == .pause { return process.pause(milliseconds) }
+        if fault == .pause { return { process.pause(milliseconds) } }
         let end = self.clock.wallMilliseconds() + Int64(milliseconds)
         try HeldStart(after: fault, until: end).write(to: self.folder)
-        process.restart(fault == .restart)
+        return { process.restart(fault == .restart) }
     }
 
     /// How the node is, for who rehearses.

@@ -44,7 +44,10 @@ struct DrillsFeature: Feature {
             )
         }
         do throws(NodeError) {
-            try drills.inject(request.fault, milliseconds: request.milliseconds)
+            context.afterAnswer = try drills.inject(
+                request.fault,
+                milliseconds: request.milliseconds
+            )
         } catch {
             throw Status(code: .failedPrecondition, message: error.message)
         }

@@ -13,6 +13,7 @@ package final class ServiceContext: Sendable {
         var hasLargeAnswer = false
         var encoder: (any ThreadPool)?
         var hasSubmitted = false
+        var afterAnswer: (@Sendable () -> Void)?
     }
 
     package let host: any FeatureHost
@@ -72,6 +73,12 @@ package final class ServiceContext: Sendable {
     package var hasLargeAnswer: Bool {
         get { self.progress.withLock { $0.hasLargeAnswer } }
         set { self.progress.withLock { $0.hasLargeAnswer = newValue } }
+    }
+
+    /// Work that runs on the call's event loop, once its transport has the answer.
+    package var afterAnswer: (@Sendable () -> Void)? {
+        get { self.progress.withLock { $0.afterAnswer } }
+        set { self.progress.withLock { $0.afterAnswer = newValue } }
     }
 
     /// Has the answer encoded on a feature's own threads, so that it delays no other.
