@@ -32,6 +32,7 @@ package final class Relay: Sendable {
             "relay serves",
             metadata: [
                 "relay": "\(configuration.name)",
+                "version": "\(ProductVersion.text)", "build": "\(BuildKind.current.rawValue)",
                 "client": "\(configuration.client?.address ?? "none")",
                 "web": "\(configuration.web?.address ?? "none")",
             ]

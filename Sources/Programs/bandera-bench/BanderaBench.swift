@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Flags
 internal import LocalCluster
 
 /// Measures a cluster of real processes and prints what it found as JSON.
@@ -21,6 +22,13 @@ struct BanderaBench: AsyncParsableCommand {
             RelaysCommand.self, StartsCommand.self,
         ]
     )
+
+    func validate() throws {
+        guard BuildKind.current == .development,
+            Set(CommandLine.arguments).isDisjoint(with: ["help", "--help", "-h"])
+        else { return }
+        try Program.allowDevelopmentBuild(of: "bandera-bench")
+    }
 
     static func main() async {
         BenchProcess.raiseFileLimit()

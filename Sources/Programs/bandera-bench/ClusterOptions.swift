@@ -53,7 +53,7 @@ struct ClusterOptions: ParsableArguments {
         _ configuration: LocalClusterConfiguration = LocalClusterConfiguration(cluster: "bench"),
         _ body: (LocalCluster) async throws -> Success
     ) async throws -> Success {
-        if let binary { try await Program.requireBandera(binary) }
+        try await Program.requireBandera(BanderaExecutable.locate(binary))
         var configuration = configuration
         configuration.executable = binary
         configuration.parentFolder = BenchProcess.temporaryFolder

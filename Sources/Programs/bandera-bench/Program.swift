@@ -1,3 +1,4 @@
+internal import Flags
 internal import FoundationEssentials
 internal import LocalCluster
 
@@ -10,12 +11,32 @@ enum Program {
         }
     }
 
-    /// Fails unless `path` is a bandera executable, before any cluster is started.
+    /// Fails unless `path` is an optimized bandera executable, before any cluster is started.
     static func requireBandera(_ path: String) async throws {
         let help = try? await CommandOutcome.run(path, arguments: ["--help"], limit: .seconds(10))
         guard help?.output.split(separator: " ").contains("bandera") == true else {
             throw BenchError("\(path) is not a bandera executable")
         }
+        let details = try await CommandOutcome.run(
+            path,
+            arguments: ["--version"],
+            limit: .seconds(10)
+        )
+        if details.error.split(separator: "\n").contains("build: \(BuildKind.development.rawValue)")
+        {
+            try self.allowDevelopmentBuild(of: path)
+        }
+    }
+
+    /// Fails unless the user has asked to measure development builds.
+    static func allowDevelopmentBuild(of program: String) throws {
+        guard ProcessInfo.processInfo.environment["BANDERA_MEASURE_DEVELOPMENT"] != "1" else {
+            return
+        }
+        throw BenchError(
+            "\(program) is a development build, which is several times slower: build it with "
+                + "BANDERA_OPTIMIZE=all cluster/build, or set BANDERA_MEASURE_DEVELOPMENT=1"
+        )
     }
 
     /// Runs a program that must succeed, and returns its output.

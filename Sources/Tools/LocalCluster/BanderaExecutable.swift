@@ -22,7 +22,7 @@ package enum BanderaExecutable {
             throw LocalClusterError(
                 .executable,
                 "there is no bandera executable at \(beside); build it with "
-                    + "'swift build --product bandera' or set BANDERA_BINARY to its path"
+                    + "cluster/build, or set BANDERA_BINARY to its path"
             )
         }
         return String(beside)

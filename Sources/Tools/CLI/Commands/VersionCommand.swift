@@ -7,11 +7,11 @@ internal import Node
 struct VersionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "version",
-        abstract: "Show the version, commit, format levels and protocol of bandera.",
+        abstract: "Show the version, commit, kind of build, format levels and protocol of bandera.",
         discussion: """
             Only programs from a package contain their commit.
 
-            JSON fields: program, version, commit, format_level_min, format_level_max, protocol.
+            JSON fields: program, version, commit, build, format_level_min, format_level_max, protocol.
             """
     )
 
@@ -32,6 +32,7 @@ enum ProgramVersion {
     static var details: String {
         """
         commit: \(ProductVersion.commit ?? "unknown (not built by cluster/package)")
+        build: \(BuildKind.current.rawValue)
         format levels: \(FormatLevel.first) to \(FormatLevel.newest)
         protocol: \(ProductVersion.wireProtocol)
 
@@ -47,6 +48,7 @@ enum ProgramVersion {
             "program": .string("bandera"),
             "version": .string(Self.text),
             "commit": ProductVersion.commit.map { .string($0) } ?? .null,
+            "build": .string(BuildKind.current.rawValue),
             "format_level_min": .whole(FormatLevel.first),
             "format_level_max": .whole(FormatLevel.newest),
             "protocol": .string(ProductVersion.wireProtocol),

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import BanderaValues
 internal import Glibc
 internal import Logging
 internal import Node
@@ -128,6 +129,7 @@ struct NodeCommand: AsyncParsableCommand {
             "node serves",
             metadata: [
                 "node": "\(node.id)",
+                "version": "\(ProductVersion.text)", "build": "\(BuildKind.current.rawValue)",
                 "client_port": "\(node.clientPort)", "peer_port": "\(node.peerPort)",
             ]
         )
