@@ -9220,7 +9220,7 @@ static const cgrpc_file files[] = {
         "\010Transfer\022\033.bandera.v1.TransferRequest\032\034.bandera.v1.TransferResponse\042\000B\134\012"
         "\012"
         "bandera.v1B\014ChangesProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\343m\012"
+        "Bandera.V1J\255n\012"
         "N\012"
         "\001\014\022\003\000\000\000\032D Change sets: planned, and then made, proposed or scheduled as one.\012"
         "\012"
@@ -9423,8 +9423,9 @@ static const cgrpc_file files[] = {
         "S\012"
         "\004\004\004\002\004\022\003\000\000\000\032F With `last`, the key of a flag: undo its last change, by any author.\012"
         "\012"
-        "F\012"
-        "\004\004\004\002\005\022\003\000\000\000\0329 The environment of that flag, without the organization.\012"
+        "\217\001\012"
+        "\004\004\004\002\005\022\003\000\000\000\032\201\001 The environment of the change, without the organization; required with `flag`. `last` skips the changes of\012"
+        " other environments.\012"
         "\012"
         "1\012"
         "\002\004\005\022\003\000\000\000\032& A proposal or a schedule to replace.\012"
@@ -9835,7 +9836,7 @@ static const cgrpc_file files[] = {
         "M\012"
         "\004\004\027\002\006\022\003\000\000\000\032@ The object's revision after the change; 0 until it is applied.\012"
         "P\001b\006proto3",
-        20812,
+        20886,
     },
     {
         "bandera/client/v1/notifications.proto",

@@ -81,6 +81,14 @@ extension ChangeResponse {
     package static let planned = "planned"
     /// The `state` if nothing would change.
     package static let unchanged = "unchanged"
+
+    /// The environments of the changes, such as `acme/production`.
+    package var environments: [String] {
+        let isAbridged = self.counts.reduce(0) { $0 + Int($1.count) } > self.changes.count
+        let places =
+            self.changes.map(\.environment) + (isAbridged ? self.rights.map(\.environment) : [])
+        return Set(places).subtracting([""]).sorted()
+    }
 }
 
 extension ClientMethod {

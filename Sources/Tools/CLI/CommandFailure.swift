@@ -11,9 +11,9 @@ struct CommandFailure: Error, Equatable, Sendable, CustomStringConvertible {
     /// The kind of failure, for programs.
     private(set) var code: FailureCode
     /// What failed, on which object: one sentence without a full stop.
-    let what: String
+    private(set) var what: String
     /// What the user can do next; may be empty.
-    let next: String
+    private(set) var next: String
     /// The errors of a file, if it is about one.
     var problems: [FileProblem] = []
 
@@ -53,6 +53,14 @@ struct CommandFailure: Error, Equatable, Sendable, CustomStringConvertible {
         next: String = ""
     ) -> CommandFailure {
         CommandFailure(.usage, code: .cancelled, what, next: next)
+    }
+
+    /// The same failure, whose commands act where the failed one did.
+    func completed(by suggestions: Suggestions) -> CommandFailure {
+        var failure = self
+        failure.what = suggestions.completing(self.what)
+        failure.next = suggestions.completing(self.next)
+        return failure
     }
 
     /// The text for standard error.

@@ -95,7 +95,7 @@ def check_lifecycle():
     """The commands print the lines that the README shows. Revisions differ, and `…` stands for omitted lines."""
     printed = run(shell("exec 2>&1", *commands(LIFECYCLE)), VARIABLES | {"BANDERA_OUTPUT": "table"})
     shown = "".join(re.findall(r"(?m)^[^$…].*\n", LIFECYCLE))
-    assert has_lines(*(re.sub(r"revision \d+", "revision", text) for text in (printed, shown))), printed
+    assert has_lines(*(re.sub(r"(revision|undo) \d+", r"\1 N", text) for text in (printed, shown))), printed
 
 
 def runnable_programs():

@@ -20,7 +20,7 @@ struct GuideTests {
             let output = try admin.output("", words).split(separator: "\n")
             guard lines.count > 1 else { continue }
             let texts = [output, Array(lines.dropFirst())].map {
-                $0.joined(separator: "\n").replacing(/revision \d+/, with: "revision")
+                $0.joined(separator: "\n").replacing(/(revision|undo) \d+/) { $0.1 + " N" }
             }
             #expect(texts[0] == texts[1])
         }

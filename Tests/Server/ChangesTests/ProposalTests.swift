@@ -56,7 +56,7 @@ struct ProposalTests {
         let id = try ana.run("flag rollout pay 50 --propose --at", "\(day) 09:00")["id"]
         let text = try eva.output("proposal approve \(id) -o table")
         #expect(text.contains("rollout_percentage: 100 -> 50"))
-        #expect(text.contains("scheduled change set \(id) for \(day)"))
+        #expect(text.contains("scheduled change set \(id) in acme/production for \(day)"))
         #expect(try eva.refusal("proposal reject \(id)").contains("bandera schedule cancel \(id)"))
         try eva.run("schedule cancel \(id)")
         #expect(try eva.refusal("proposal reject \(id)").contains("was cancelled"))

@@ -93,3 +93,12 @@ extension EnvironmentID {
         try self.validate()
     }
 }
+
+extension EnvironmentID {
+    /// Whether the name marks a production environment: `production`, `prod`, `eu-prod`.
+    package var isProduction: Bool {
+        let words = self.environment.split(separator: "-")
+        return words.contains { ["production", "prod", "produccion"].contains($0) }
+            && !words.contains { ["pre", "non"].contains($0) }
+    }
+}

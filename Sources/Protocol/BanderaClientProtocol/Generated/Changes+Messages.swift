@@ -469,7 +469,9 @@ package struct UndoRequest: Hashable, Sendable {
     package var isLast: Bool
     /// With `last`, the key of a flag: undo its last change, by any author.
     package var flag: String
-    /// The environment of that flag, without the organization.
+    /// The environment of the change, without the organization; required with `flag`.
+    ///
+    /// `last` skips the changes of other environments.
     package var environment: String
 
     package init(

@@ -13,6 +13,8 @@ package struct WriteAnswer: JSONAnswer {
     package let name: String
     /// The environment; `nil` for objects of the whole organization.
     package let environment: EnvironmentID?
+    /// The environments that an object of the organization concerns; only texts name them.
+    package var places: [String] = []
     /// That of the change; for a dry run, the one that it was checked at.
     package let revision: Revision
     /// What would change; `nil` if it was no dry run.

@@ -20,6 +20,14 @@ extension UndoRequest: ChangeSetRequest {
             .readHistory,
             in: EnvironmentID(organization: self.organization, environment: own)
         )
+        if !self.environment.isEmpty {
+            let place = EnvironmentID(
+                organization: self.organization,
+                environment: self.environment
+            )
+            try context.demand(.readHistory, in: place)
+            guard context.store.hasEnvironment(place) else { throw .noEnvironment(place) }
+        }
         let asked = self.isLast ? try self.lastChange(in: context) : self.id
         let phrase: Phrase =
             self.isLast && self.flag.isEmpty ? .lastChangeStays(asked) : .nothingToUndo(asked)
@@ -38,6 +46,7 @@ extension UndoRequest: ChangeSetRequest {
         else { throw nothing }
         var undoing = Undoing(context: context, ledger: ledger, organization: self.organization)
         for change in changes.reversed() { try undoing.add(change) }
+        try self.checkEnvironments(of: changes, id: asked)
         var draft = ChangeDraft(undoing.writes, source: Self.source)
         draft.warnings = undoing.warnings
         draft.undoes = id
@@ -49,6 +58,17 @@ extension UndoRequest: ChangeSetRequest {
             draft.summary = wording.summary(ifUsersChangeIn: wanted, isLater: self.terms.isLater)
         }
         return draft
+    }
+
+    /// Refuses a change outside the named environment; one that is also inside it needs its ID.
+    private func checkEnvironments(of changes: [PastChange], id: Revision) throws(Status) {
+        let changed = Set(changes.map(\.object.environment))
+        let others = changed.subtracting(["", self.environment]).sorted().joined(separator: ", ")
+        let isInside = changed.contains(self.environment)
+        guard !self.environment.isEmpty, !others.isEmpty, self.isLast || !isInside else { return }
+        let cause: Phrase =
+            isInside ? .undoAlsoElsewhere(id, others) : .undoElsewhere(id, others, self.environment)
+        throw Status(Refusal(code: .illegalTransition, message: .nothingUndone(cause)))
     }
 
     /// The ID of the last change of the caller, or of the flag, that is no undo and is not undone, as in an editor.
@@ -63,23 +83,20 @@ extension UndoRequest: ChangeSetRequest {
         if self.flag.isEmpty {
             selection.actor = context.caller.actor
         } else {
-            try context.demand(
-                .readHistory,
-                in: EnvironmentID(organization: self.organization, environment: self.environment)
-            )
             (selection.environment, selection.kind, selection.subject) = (
                 self.environment, "flag", self.flag
             )
         }
         selection.isNewestFirst = true
+        let scope = self.organization + (self.environment.isEmpty ? "" : "/\(self.environment)")
         let none = Status(
             Refusal(
                 code: .notFound,
                 message: self.flag.isEmpty
-                    ? .noOwnChange(self.organization) : .noChangeLeft(self.flag)
+                    ? .noOwnChange(scope) : .noChangeLeft(self.flag)
             )
         )
-        guard let ledger = context.ledger, self.flag.isEmpty == self.environment.isEmpty else {
+        guard let ledger = context.ledger, self.flag.isEmpty || !self.environment.isEmpty else {
             throw none
         }
         let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
@@ -98,8 +115,12 @@ extension UndoRequest: ChangeSetRequest {
                     ledger
                 )
             let id = set?.id ?? Revision(row.revision)
-            guard set == nil || set?.state == .applied else { return id }
-            passed = set?.firstRevision.rawValue ?? row.revision
+            let isApplied = set == nil || set?.state == .applied
+            if isApplied { passed = set?.firstRevision.rawValue ?? row.revision }
+            let places = set?.environments ?? [row.environment].filter { !$0.isEmpty }
+            guard self.environment.isEmpty || places.isEmpty || places.contains(self.environment)
+            else { continue }
+            guard isApplied else { return id }
             guard undone.isDisjoint(with: [id, Revision(row.revision)]) else { continue }
             guard let other = set?.undoes, other != .zero else { return id }
             undone.insert(other)

@@ -120,7 +120,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         let wanted = change.adding(to: start)
         guard wanted.targeting == change.adding(to: flag.forNobody).targeting else {
             throw Self.refusal(
-                .alsoForOthers(self.key, wording.recipients(whenOn: start), self.key)
+                .alsoForOthers(self.key, wording.recipients(whenOn: start), self.key, place)
             )
         }
         return wanted
@@ -137,7 +137,11 @@ extension SwitchFlagRequest: ChangeSetRequest {
         }
         guard !flag.isForAnybody else { return .none }
         guard past == nil, history?.hasMore == false, history?.isPruned == false else {
-            throw Self.refusal(.onForWhom(self.key, self.key))
+            let place = EnvironmentID(
+                organization: self.organization,
+                environment: self.environment
+            )
+            throw Self.refusal(.onForWhom(self.key, self.key, place))
         }
         return .all
     }

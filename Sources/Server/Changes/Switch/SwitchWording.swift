@@ -8,6 +8,7 @@ internal import TimeZones
 struct SwitchWording {
     let directory: NameDirectory
     private let flag: Flag
+    private let place: EnvironmentID
     private let source: FlagSource
     private let zone: TimeZoneRules
 
@@ -15,6 +16,7 @@ struct SwitchWording {
         let owner = place.organization
         self.directory = context.directory(of: owner)
         self.flag = flag
+        self.place = place
         self.source = source
         self.zone = (try? context.zone(of: owner)) ?? .utc
     }
@@ -66,14 +68,19 @@ struct SwitchWording {
             named[$0.level]?.contains($0.subject) == true
                 && wanted.givesFeature(variation: $0.variation) != isOn
         }.map {
-            Phrase.overrideDecides($0.subject, wanted.key, "\($0.level.rawValue)=\($0.subject)")
+            Phrase.overrideDecides(
+                $0.subject,
+                wanted.key,
+                "\($0.level.rawValue)=\($0.subject)",
+                self.place
+            )
         }
         let exclusion = wanted.targeting.rules.first {
             wanted.share(of: $0.serve) == .none && !$0.clauses.isEmpty
                 && $0.clauses.allSatisfy(change.condition.contains)
         }
         if isOn, change.share != RolloutPercentage.none, let exclusion {
-            warnings.append(.ruleExcludes(wanted.key, exclusion.id))
+            warnings.append(.ruleExcludes(wanted.key, exclusion.id, self.place))
         } else if isOn, change.namesUsers, self.flag.isServing, wanted.rollout == .all,
             self.flag.rollout == .all, wanted.rolloutAudience?.isEverybody == true
         {

@@ -35,15 +35,15 @@ extension Phrase {
     )
     package static let onForWhom = Phrase(
         en:
-            "the earlier users of flag {0} cannot be brought back: say who gets it, as in 'bandera flag on {1} 100%'",
+            "the earlier users of flag {0} cannot be brought back: say who gets it, as in 'bandera flag on {1} 100% -e {2}'",
         es:
-            "no se pueden recuperar los usuarios anteriores del flag {0}: indica quién lo recibe, como en 'bandera flag on {1} 100%'"
+            "no se pueden recuperar los usuarios anteriores del flag {0}: indica quién lo recibe, como en 'bandera flag on {1} 100% -e {2}'"
     )
     package static let alsoForOthers = Phrase(
         en:
-            "flag {0} is off, and would also come on for {1}; to include them, run 'bandera flag on {2}' first; to remove them, add --only",
+            "flag {0} is off, and would also come on for {1}; to include them, run 'bandera flag on {2} -e {3}' first; to remove them, add --only",
         es:
-            "el flag {0} está apagado, y también se encendería para {1}; para incluirlos, ejecuta antes 'bandera flag on {2}'; para quitarlos, agrega --only"
+            "el flag {0} está apagado, y también se encendería para {1}; para incluirlos, ejecuta antes 'bandera flag on {2} -e {3}'; para quitarlos, agrega --only"
     )
     static let wasRolledBack = Phrase(
         en: "{0} rolled back flag {1} at {2}",
@@ -56,15 +56,15 @@ extension Phrase {
     )
     static let overrideDecides = Phrase(
         en:
-            "an override decides for {0}; to end it, run 'bandera flag override remove {1} --for {2}'",
+            "an override decides for {0}; to end it, run 'bandera flag override remove {1} --for {2} -e {3}'",
         es:
-            "un override decide para {0}; para quitarlo, ejecuta 'bandera flag override remove {1} --for {2}'"
+            "un override decide para {0}; para quitarlo, ejecuta 'bandera flag override remove {1} --for {2} -e {3}'"
     )
     static let ruleExcludes = Phrase(
         en:
-            "a rule excludes these users; to end it, run 'bandera flag update {0} --remove-rule {1}'",
+            "a rule excludes these users; to end it, run 'bandera flag update {0} --remove-rule {1} -e {2}'",
         es:
-            "una regla excluye a estos usuarios; para quitarla, ejecuta 'bandera flag update {0} --remove-rule {1}'"
+            "una regla excluye a estos usuarios; para quitarla, ejecuta 'bandera flag update {0} --remove-rule {1} -e {2}'"
     )
     static let othersKeepFlag = Phrase(
         en: "flag {0} is already at 100 %; to take it from all other users, add --only",

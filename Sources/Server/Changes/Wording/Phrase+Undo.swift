@@ -73,6 +73,14 @@ extension Phrase {
         es:
             "la revisión {0} no cambió ningún flag, segmento, plan ni empresa; indica el cambio que quieres deshacer"
     )
+    static let undoElsewhere = Phrase(
+        en: "change {0} was made in {1}, not in {2}",
+        es: "el cambio {0} se hizo en {1}, no en {2}"
+    )
+    static let undoAlsoElsewhere = Phrase(
+        en: "change {0} also changed {1}; to undo all of it, name its ID",
+        es: "el cambio {0} también modificó {1}; para deshacerlo por completo, indica su ID"
+    )
     static let noOwnChange = Phrase(
         en: "the history of {0} has no change of yours that is left to undo; name the change",
         es: "el historial de {0} no tiene cambios tuyos por deshacer; indica el cambio"

@@ -164,7 +164,10 @@ extension ServiceContext {
     func keptStream(in environment: EnvironmentID) throws(Status) -> KeptStream {
         guard self.store.hasEnvironment(environment) else { throw .noEnvironment(environment) }
         guard let stream = self.store.keptStream(in: environment) else {
-            throw Status(code: .failedPrecondition, message: .eventsNotKept(environment))
+            throw Status(
+                code: .failedPrecondition,
+                message: .eventsNotKept(environment, environment)
+            )
         }
         return stream
     }

@@ -34,9 +34,9 @@ extension Phrase {
     )
     static let eventsNotKept = Phrase(
         en:
-            "{0} keeps no events: an administrator can turn that on with 'bandera events keep --days 30'",
+            "{0} keeps no events: an administrator can turn that on with 'bandera events keep --days 30 -e {1}'",
         es:
-            "{0} no guarda eventos: un administrador puede activarlo con 'bandera events keep --days 30'"
+            "{0} no guarda eventos: un administrador puede activarlo con 'bandera events keep --days 30 -e {1}'"
     )
     static let emptyEventPeriod = Phrase(
         en: "the period is empty: its start must be before its end",

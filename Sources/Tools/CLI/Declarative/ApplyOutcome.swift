@@ -14,7 +14,7 @@ struct ApplyOutcome: Sendable {
     /// The change set of each step; `nil` if it is in none.
     private(set) var sets: [Revision?] = []
     /// The IDs of the change sets, each with the time for which it is scheduled.
-    private(set) var times: [(id: Revision, at: Timestamp?)] = []
+    private(set) var times: [(id: Revision, at: Timestamp?, places: [String])] = []
     /// The time zone in which times are shown.
     private(set) var zone = TimeZoneRules.utc
     /// Whether the same changes were already proposed or scheduled.
@@ -51,7 +51,7 @@ struct ApplyOutcome: Sendable {
         self.state = response.state
         self.isRepeated = response.isRepeated
         if set.steps.isEmpty { self.unlisted = response.counts.reduce(0) { $0 + Int($1.count) } }
-        self.times.append((response.id, response.at))
+        self.times.append((response.id, response.at, response.environments))
         for index in set.indices { self.sets[index] = response.id }
         if response.state == Self.applied { self.add(set.revisions(in: response), of: set) }
     }

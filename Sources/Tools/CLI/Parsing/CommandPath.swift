@@ -13,6 +13,11 @@ struct CommandPath {
 
     var isGroup: Bool { !self.command.configuration.subcommands.isEmpty }
 
+    /// The command that these words run; `nil` for a group without a default.
+    var runnable: (any ParsableCommand.Type)? {
+        self.isGroup ? self.command.configuration.defaultSubcommand : self.command
+    }
+
     var children: [CommandPath] { self.command.configuration.subcommands.map(self.appending) }
 
     /// The subcommand with this name or alias.

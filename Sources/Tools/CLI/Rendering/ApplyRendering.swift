@@ -78,13 +78,13 @@ enum ApplyRendering {
 
     /// The change sets and, for those that wait, the commands that go on with them.
     private static func sets(_ outcome: ApplyOutcome) -> [String] {
-        outcome.times.map { id, at in
+        outcome.times.map { id, at, places in
             let time = at.map { " for \(outcome.zone.text($0))" } ?? ""
             let state = (outcome.isRepeated ? "was already " : "is ") + outcome.state + time
             guard outcome.isWaiting else { return "change set \(id)" }
             return outcome.state == ChangeSet.State.proposed.rawValue
-                ? "change set \(id) \(state); others approve it with 'bandera proposal approve \(id)'"
-                : "change set \(id) \(state); cancel it with 'bandera schedule cancel \(id)'"
+                ? "change set \(id) \(state); others approve it with '\(Invocation.current.suggesting("proposal approve \(id)", in: places))'"
+                : "change set \(id) \(state); cancel it with '\(Invocation.current.suggesting("schedule cancel \(id)", in: places))'"
         }
     }
 

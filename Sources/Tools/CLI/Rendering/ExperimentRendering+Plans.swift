@@ -10,7 +10,7 @@ extension ExperimentRendering {
             sections.append(self.text(sizing, of: goal))
         } else if answer.plan.bandit == nil {
             sections.append(
-                "The power and the length are unknown; 'bandera experiment plan' calculates them."
+                "The power and the length are unknown; '\(Invocation.current.suggesting("experiment plan"))' calculates them."
             )
         }
         if let goal = answer.plan.goal {

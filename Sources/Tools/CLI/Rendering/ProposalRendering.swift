@@ -143,7 +143,7 @@ enum ProposalRendering {
         case .stopExperiment(_, let key, let winner):
             return [
                 Table.printable("Stops the experiment with the winner \"\(winner)\""),
-                "  'bandera experiment show \(key)' shows whether the data support it",
+                "  '\(Invocation.current.suggesting("experiment show \(key)"))' shows whether the data support it",
             ]
         default: return [rendering.rules(proposal.plan?.guardrails ?? [])].filter { !$0.isEmpty }
         }

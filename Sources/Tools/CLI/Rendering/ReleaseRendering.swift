@@ -138,7 +138,7 @@ enum ReleaseRendering {
                 : rendering.wording.companiesOff(measured).joined(),
             obstacles.map { rendering.item($0) }.joined(separator: "\n"),
             rendering.guardrails(measured),
-            "'bandera experiment show \(release.flag) --id \(release.id)' shows all decisions",
+            "'\(Invocation.current.suggesting("experiment show \(release.flag) --id \(release.id)"))' shows all decisions",
         ]
     }
 

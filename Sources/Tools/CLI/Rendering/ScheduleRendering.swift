@@ -6,8 +6,8 @@ internal import TimeZones
 /// Prints change sets and their results, with times in the organization's zone.
 struct ScheduleRendering {
     let zone: TimeZoneRules
-    /// Whether the result is that of an undo, which a bare `undo` does not take back.
-    var isUndo = false
+    /// The environments of the request, for a result without changes.
+    var requested: [String] = []
 
     /// The objects that the result of an applied set names.
     private static let appliedChangesMax = 5
@@ -22,10 +22,12 @@ struct ScheduleRendering {
             let shown = response.changes.prefix(Self.appliedChangesMax)
             lines += shown.map { DifferenceRendering.line($0.difference, in: $0.environment) }
             // A suggested command acts in one environment, and an effect does not name its own.
-            let isInOnePlace = Set(response.changes.map(\.environment)).count <= 1
+            let places = response.environments
             lines +=
                 self.rest(of: response, after: shown.count)
-                + response.effects.map { isInOnePlace ? $0.lineWithCommand : $0.line }
+                + response.effects.map {
+                    places.count <= 1 ? $0.lineWithCommand(in: places) : $0.line
+                }
             lines.append(self.sentence(response))
         } else if lines.isEmpty || isWide {
             lines += self.lines(of: response) + [self.sentence(response)]
@@ -35,8 +37,8 @@ struct ScheduleRendering {
                 !own.isEmpty && !own.contains($0.flag) && !$0.flag.isEmpty
             }.map(\.line)
             lines.append(
-                isApplied && !self.isUndo
-                    ? "take it back: \(Invocation.current.suggesting("undo"))"
+                isApplied
+                    ? "applied\(self.place(of: response)); take it back: \(self.suggesting("undo", response))"
                     : self.sentence(response)
             )
         }
@@ -51,7 +53,8 @@ struct ScheduleRendering {
         if set.state == .applied { result.effects = [] }
         let sentence =
             set.state == .proposed
-            ? "change set \(set.id) needs more approvals" : self.sentence(result)
+            ? "change set \(set.id)\(self.place(of: plan)) needs more approvals"
+            : self.sentence(result)
         return (self.lines(of: result) + [sentence]).joined(separator: "\n")
     }
 
@@ -102,7 +105,9 @@ struct ScheduleRendering {
         let problem = response.problem.isEmpty ? set.problem : response.problem
         var lines = set.at.map { ["time: \(self.zone.text($0))"] } ?? []
         lines += plan.map { self.lines(of: $0) } ?? [Self.summary(set)]
-        lines += (plan?.warnings ?? []).map { Table.printable("warning: \($0)") }
+        lines += (plan?.warnings ?? []).map {
+            Table.printable("warning: \(Invocation.current.suggestions.completing($0))")
+        }
         let label = set.state == .cancelled ? "reason" : "problem"
         return lines + (problem.isEmpty ? [] : [Table.printable("\(label): \(problem)")])
     }
@@ -125,26 +130,39 @@ struct ScheduleRendering {
 
     private func sentence(_ response: ChangeResponse) -> String {
         let (id, time) = (response.id, response.at.map { " for \(self.zone.text($0))" } ?? "")
+        let place = self.place(of: response)
         let already = response.isRepeated ? "already " : ""
         switch ChangeSet.State(rawValue: response.state) {
         case .proposed:
-            return "\(already)proposed change set \(id)\(time): others can approve it with "
-                + "'bandera proposal approve \(id)'"
+            return "\(already)proposed change set \(id)\(place)\(time): others can approve it with "
+                + "'\(self.suggesting("proposal approve", response))'"
         case .scheduled:
-            return "\(already)scheduled change set \(id)\(time): cancel it with 'bandera schedule "
-                + "cancel \(id)'"
+            return "\(already)scheduled change set \(id)\(place)\(time): cancel it with "
+                + "'\(self.suggesting("schedule cancel", response))'"
         case .applied:
-            return "applied change set \(id), revision \(response.revision): undo it with "
-                + "'\(Invocation.current.suggesting("undo \(id)"))'"
-        case .some(let state): return "change set \(id) is \(state.rawValue)"
+            return "applied change set \(id)\(place), revision \(response.revision): undo it with "
+                + "'\(self.suggesting("undo", response))'"
+        case .some(let state): return "change set \(id)\(place) is \(state.rawValue)"
         case nil:
-            guard response.state == ChangeResponse.planned else { return "nothing to change" }
+            guard response.state == ChangeResponse.planned else {
+                return "nothing to change\(place)"
+            }
             return WriteRendering.dryRunNote(
                 at: response.revision,
+                place: place,
                 time: time,
                 approvals: response.approvals
             )
         }
+    }
+
+    private func place(of response: ChangeResponse) -> String {
+        WriteRendering.place(response.changes.isEmpty ? self.requested : response.environments)
+    }
+
+    /// A command that takes the ID of the change set.
+    private func suggesting(_ command: String, _ response: ChangeResponse) -> String {
+        Invocation.current.suggesting("\(command) \(response.id)", in: response.environments)
     }
 
     /// Such as `create 2 flags, update 1 segment`.

@@ -11,7 +11,11 @@ enum WriteRendering {
         guard let differences = answer.differences else {
             return Document(text: self.sentence(answer) + answer.effects.lines, json: answer)
         }
-        let note = self.dryRunNote(at: answer.revision, approvals: answer.approvals)
+        let note = self.dryRunNote(
+            at: answer.revision,
+            place: self.place(of: answer),
+            approvals: answer.approvals
+        )
         let text = DifferenceRendering.text(differences) + answer.effects.lines
         return Document(text: "\(text)\n\(note)", json: answer)
     }
@@ -35,16 +39,23 @@ enum WriteRendering {
                     ? DifferenceRendering.values($0) : DifferenceRendering.line($0)
             }
             .filter { !$0.isEmpty }.map(Table.fitted)
-            lines += answer.effects.map(\.lineWithCommand)
+            let places = answer.environment.map { [$0.description] } ?? []
+            lines += answer.effects.map { $0.lineWithCommand(in: places) }
         }
         return Document(text: lines.joined(separator: "\n"), json: answer)
     }
 
     /// The last line of a dry run; `time` is that of a schedule.
-    static func dryRunNote(at revision: Revision, time: String = "", approvals: UInt32) -> String {
+    static func dryRunNote(
+        at revision: Revision,
+        place: String,
+        time: String = "",
+        approvals: UInt32
+    ) -> String {
         let needs =
             approvals == 0 ? "" : "; needs \(approvals) approval\(approvals == 1 ? "" : "s")"
-        return "dry run: nothing was changed; checked at revision \(revision)\(time)\(needs)"
+        return
+            "dry run: nothing was changed; checked at revision \(revision)\(place)\(time)\(needs)"
     }
 
     /// The value of a new flag that is off, and the command that turns it on.
@@ -66,16 +77,24 @@ enum WriteRendering {
         let object =
             ["release", "experiment"].contains(kind)
             ? "the \(kind) of flag \(name)" : "\(kind) \(name)"
+        let place = self.place(of: answer)
         if kind == "proposal", answer.action == "approve" {
-            return "approved proposal \(name), revision \(answer.revision)"
+            return "approved proposal \(name)\(place), revision \(answer.revision)"
         }
-        let place = answer.environment.map { " in \($0)" } ?? ""
         guard !answer.isProposal else {
             return
-                "proposed to \(answer.action) \(object)\(place): others can approve it with 'bandera "
-                + "proposal approve \(answer.revision)'"
+                "proposed to \(answer.action) \(object)\(place): others can approve it with '\(Invocation.current.suggesting("proposal approve \(answer.revision)"))'"
         }
         return "\(self.pastTense(answer.action)) \(object)\(place), revision \(answer.revision)"
+    }
+
+    private static func place(of answer: WriteAnswer) -> String {
+        self.place(answer.environment.map { [$0.description] } ?? answer.places)
+    }
+
+    /// The end of a sentence that names environments.
+    static func place(_ environments: [String]) -> String {
+        environments.isEmpty ? "" : " in \(environments.joined(separator: ", "))"
     }
 
     /// An action in the past tense, such as `created`.

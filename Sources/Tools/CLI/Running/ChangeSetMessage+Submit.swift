@@ -13,6 +13,32 @@ extension ChangeSetMessage {
         try await session.offeringProposal(on: terms) { try await self.send(in: session, on: $0) }
     }
 
+    /// The environments that it would change.
+    func plannedEnvironments(
+        in session: ClusterSession,
+        on terms: WriteTerms
+    ) async throws -> [String] {
+        var trial = self
+        trial.terms.take(terms)
+        trial.terms.isDryRun = true
+        return try await session.client.call(trial).environments
+    }
+
+    /// The environments that it names, such as `acme/production`.
+    private var environments: [String] {
+        let names: [String] =
+            switch self {
+            case let request as ChangeRequest:
+                request.changes.compactMap(\.command.place?.environment)
+            case let request as SwitchFlagRequest: [request.environment]
+            case let request as EditSegmentRequest: [request.environment]
+            case let request as UndoRequest: [request.environment]
+            case let request as PromoteRequest: [request.to]
+            default: []
+            }
+        return Set(names).subtracting([""]).sorted().map { "\(self.organization)/\($0)" }
+    }
+
     private func send(
         in session: ClusterSession,
         on terms: WriteTerms
@@ -39,7 +65,7 @@ extension ChangeSetMessage {
         }
         let zone = response.at == nil ? .utc : await session.displayZone(of: self.organization)
         session.answer(
-            ScheduleRendering(zone: zone, isUndo: self is UndoRequest).document(
+            ScheduleRendering(zone: zone, requested: self.environments).document(
                 response,
                 isWide: session.settings.isWide
             )

@@ -11,6 +11,8 @@ struct ClusterSession: Sendable {
     let settings: ConnectionSettings
     let client: AdministrationClient
     let format: OutputFormat
+    /// The environment of --environment; a default one does not count.
+    var typedEnvironment: EnvironmentID?
     /// A JSON object whose members are added to the answer; empty for none.
     var addedJSON = ""
 
@@ -28,6 +30,7 @@ struct ClusterSession: Sendable {
             .about(subject)
         Interruption.endsProgram()
         Invocation.current.isWide.store(settings.isWide, ordering: .relaxed)
+        Invocation.current.environment.withLock { $0 = settings.environment }
         SecretWarnings.check(settings.credentials)
         if limit == .command || limit == .bulk && options.given.timeout != nil {
             CommandClock.start(settings.timeout)
@@ -42,7 +45,8 @@ struct ClusterSession: Sendable {
             let session = ClusterSession(
                 settings: settings,
                 client: client,
-                format: OutputFormat.chosen(settings.output)
+                format: OutputFormat.chosen(settings.output),
+                typedEnvironment: options.narrowing("", in: settings)
             )
             try await body(session)
             if let memory, let topology = await client.knownTopology() {

@@ -78,12 +78,13 @@ extension UserEffect {
     var line: String { "effect: \(self.message)" }
 
     /// The same after a change, with the command that it asks for.
-    var lineWithCommand: String {
+    func lineWithCommand(in places: [String]) -> String {
         let step = Phrase.turnItOn.english
         return self.kind == ChangeImpact.Note.Kind.pending.rawValue
             ? self.line.replacing(
                 "; \(step)",
-                with: "; \(step) with '\(Invocation.current.suggesting("flag on \(self.flag)"))'"
+                with:
+                    "; \(step) with '\(Invocation.current.suggesting("flag on \(self.flag)", in: places))'"
             ) : self.line
     }
 }

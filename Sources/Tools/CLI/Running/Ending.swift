@@ -11,7 +11,11 @@ struct Ending: Equatable {
 
     /// The parser also throws help and version texts, which are a success.
     init(_ error: any Error, arguments: [String]) {
-        if let failure = error as? CommandFailure {
+        let suggestions = Suggestions(
+            arguments: arguments,
+            selected: Invocation.current.suggestions.selected
+        )
+        if let failure = (error as? CommandFailure)?.completed(by: suggestions) {
             (self.failure, self.status) = (failure, failure.status)
             self.complaint = failure.description + "\n"
             return
@@ -40,9 +44,10 @@ struct Ending: Equatable {
         case .validationFailure:
             self.status = .usage
             let next = guess?.failure.next ?? OptionGuess.advice(for: arguments)
-            self.complaint = text + (next.map { "next: \($0)\n" } ?? "")
+            self.complaint = text + (next.map { "next: \(suggestions.completing($0))\n" } ?? "")
             self.failure =
-                guess?.failure ?? CommandFailure(.usage, code: .usage, Bandera.message(for: error))
+                guess?.failure.completed(by: suggestions)
+                ?? CommandFailure(.usage, code: .usage, Bandera.message(for: error))
         default:
             (self.complaint, self.status) = (text, .failed)
             self.failure = CommandFailure(.failed, Bandera.message(for: error))

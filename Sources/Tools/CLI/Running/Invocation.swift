@@ -19,16 +19,26 @@ final class Invocation: Sendable {
     let timeLimit = Mutex<(milliseconds: Int64, deadline: Moment)?>(nil)
     /// The arguments as their command has read them.
     let arguments = Mutex<[String]>([])
+    /// The environment that the settings select.
+    let environment = Mutex<EnvironmentID?>(nil)
 
     init(sandbox: CommandSandbox?) { self.sandbox = sandbox }
 
+    var suggestions: Suggestions {
+        Suggestions(
+            arguments: self.arguments.withLock { $0 },
+            selected: self.environment.withLock { $0 }
+        )
+    }
+
     /// A command to suggest, with the options that make it act in the same place as this one.
-    func suggesting(_ command: String) -> String {
-        let options = UnparsedOptions(self.arguments.withLock { $0 })
-        let place = options.target ?? options.given.environment?.text
-        return Table.printable(
-            "bandera \(command)" + (place.map { " -e \($0)" } ?? "")
-                + (options.profile.map { " --profile \($0)" } ?? "")
+    ///
+    /// - Parameter places: the environments of the answer; a file or an ID can lead to others than the selected one.
+    func suggesting(_ command: String, in places: [String] = []) -> String {
+        let isSelected = self.environment.withLock { places.contains($0?.description ?? "") }
+        return self.suggestions.command(
+            Table.printable(command),
+            in: isSelected ? nil : places.first
         )
     }
 }

@@ -24,6 +24,8 @@ struct Mutation: Sendable {
     var basis: Revision?
     /// Whether the caller tries again when the object was changed meanwhile.
     var isTriedAgain = false
+    /// The environments that an object of the organization concerns.
+    var places: [String] = []
 
     /// A change of an environment's flag, segment or release.
     init(
@@ -101,6 +103,7 @@ struct Mutation: Sendable {
             response
         )
         answer.action = self.action
+        answer.places = self.places
         return answer
     }
 

@@ -36,7 +36,9 @@ enum StandardStreams {
     static func error(_ text: String) { self.write(text, to: STDERR_FILENO) }
 
     /// Prints a warning to standard error: the command goes on.
-    static func warn(_ text: String) { self.error("warning: \(text)\n") }
+    static func warn(_ text: String) {
+        self.error("warning: \(Invocation.current.suggestions.completing(text))\n")
+    }
 
     /// Prints a warning about a change unless this command has: the write repeats those of its dry run.
     static func warnOnce(_ text: String) {

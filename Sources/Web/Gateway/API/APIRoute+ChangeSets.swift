@@ -66,14 +66,34 @@ extension APIRoute {
         .post,
         [.word("organizations"), .name("organization"), .word("undo")],
         body: .members,
-        names: ["organization"] + Self.terms
+        names: ["organization", "environment", "flag"] + Self.terms
     ) { reader throws(FlagsError) in
         let request = UndoRequest(
             organization: try reader.text("organization"),
             id: .zero,
             terms: try ChangeTerms(reading: reader),
-            isLast: true
+            isLast: true,
+            flag: try reader.text("flag", default: ""),
+            environment: try reader.text("environment", default: "")
         )
+        // An unset variable of a script must not mean any flag or environment.
+        for name in ["environment", "flag"] where reader.value(name) == "" {
+            throw FlagsError(
+                .invalidDocument,
+                "\(name) is empty: name one, or omit it",
+                member: name
+            )
+        }
+        guard !request.environment.contains("/") else {
+            throw FlagsError(
+                .invalidDocument,
+                "environment must not include the organization",
+                member: "environment"
+            )
+        }
+        guard request.flag.isEmpty || !request.environment.isEmpty else {
+            throw FlagsError(.invalidDocument, "flag needs environment", member: "environment")
+        }
         return .read(request, MethodCall.undo)
     }
 

@@ -51,7 +51,7 @@ struct AuditExport: PanelView {
             guard rows.count <= PanelLimits.auditExportRowsMax,
                 bytes <= PanelLimits.auditExportBytesMax
             else {
-                throw self.exportTooLarge(command: "bandera history export")
+                throw self.exportTooLarge(command: self.suggesting("history export"))
             }
             guard answer.hasMore, let last = answer.rows.last else { return rows }
             request.before = last.id

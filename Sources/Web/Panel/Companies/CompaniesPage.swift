@@ -44,7 +44,7 @@ struct CompaniesPage: PanelPage {
                 "Importa empresas de una hoja de cálculo para ver qué funciones recibe cada una."
             ),
             action: buttons,
-            command: "bandera company import companies.csv"
+            command: self.suggesting("company import companies.csv")
         )
         let isEmpty = self.store.size(of: self.environment.organization).companies == 0
         return """
@@ -63,7 +63,7 @@ struct CompaniesPage: PanelPage {
                 companies.reduce(0, { $0 + $1.attributes.packedBytesMax })
                     <= PanelLimits.companyExportBytesMax
             else {
-                throw self.exportTooLarge(command: "bandera company list")
+                throw self.exportTooLarge(command: self.suggesting("company list"))
             }
             let export = CompanyExport(companies)
             return CSVTable(columns: export.headings, rows: export.rows).download(as: name)

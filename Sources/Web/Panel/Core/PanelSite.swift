@@ -149,12 +149,3 @@ package struct PanelSite: Sendable {
         return PanelAddress(first, authority.environment.isEmpty ? .overview : .flags)
     }
 }
-
-extension EnvironmentID {
-    /// Whether the name marks a production environment: `production`, `prod`, `eu-prod`.
-    var isProduction: Bool {
-        let words = self.environment.split(separator: "-")
-        return words.contains { ["production", "prod", "produccion"].contains($0) }
-            && !words.contains { ["pre", "non"].contains($0) }
-    }
-}

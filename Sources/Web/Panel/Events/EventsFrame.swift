@@ -60,7 +60,7 @@ struct EventsFrame: PanelView {
                 "Keep each evaluation, error and outcome to see who had it, to split metrics by plan or region, and to export them.",
                 "Guarda cada evaluación, error y resultado para ver quién lo tuvo, dividir las métricas por plan o región y exportarlos."
             ),
-            command: "bandera events keep --days 30"
+            command: self.suggesting("events keep --days 30")
         )
         return """
             <div class="head"><h1>\(pages.first { $0.0 == current }?.1 ?? "")</h1><div class="acts">\(links)\(keep.opener)\(erase.opener)</div></div>

@@ -95,7 +95,7 @@ struct EventsPage: PanelPage {
             bytes += part.content.utf8
             if part.gaps != .none { gaps = part.gaps }
             guard bytes.count <= PanelLimits.auditExportBytesMax else {
-                throw self.exportTooLarge(command: "bandera events export")
+                throw self.exportTooLarge(command: self.suggesting("events export"))
             }
             request.after = part.next
         } while !request.after.isEmpty

@@ -28,8 +28,8 @@ struct CodeReferencesSection: PanelView {
     private func summary(_ references: FlagReferences, scans: Int) -> HTML {
         guard let count = references.count else {
             return self.tell(
-                "Never scanned for this flag in this environment. Run <code>bandera flag references . --upload REPOSITORY</code> in CI.",
-                "Nunca se buscó este flag en este entorno. Ejecuta <code>bandera flag references . --upload REPOSITORIO</code> en CI."
+                "Never scanned for this flag in this environment. Run <code>\(self.suggesting("flag references . --upload REPOSITORY"))</code> in CI.",
+                "Nunca se buscó este flag en este entorno. Ejecuta <code>\(self.suggesting("flag references . --upload REPOSITORIO"))</code> en CI."
             )
         }
         let found =

@@ -39,7 +39,7 @@ struct FlagsPage: PanelPage {
                 self.say("No flags yet", "Aún no hay flags"),
                 text,
                 action: create,
-                command: "bandera apply -f flags.yaml"
+                command: self.suggesting("apply -f flags.yaml")
             )
             return """
                 <div class="head"><h1>Flags</h1><div class="acts">\(importing.button)</div></div>

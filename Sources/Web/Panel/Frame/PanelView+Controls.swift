@@ -136,6 +136,14 @@ extension PanelView {
         """
     }
 
+    /// A command to suggest, which acts in the environment of the page.
+    func suggesting(_ command: String) -> String {
+        let place = self.environment
+        return place.environment.isEmpty
+            ? "bandera \(command) --organization \(place.organization)"
+            : "bandera \(command) -e \(place)"
+    }
+
     /// The name of an environment; production looks different from all others.
     func badge(_ id: EnvironmentID) -> HTML {
         let name = self.store.environment(id)?.name ?? ""

@@ -54,7 +54,7 @@ struct PlansPage: PanelPage {
                 "Un plan es lo que vendes, como Gratis o Premium. Después, esta página define las funciones de cada plan."
             ),
             action: create("button go"),
-            command: "bandera plan put PREMIUM"
+            command: self.suggesting("plan put PREMIUM")
         )
         return """
             <div class="head"><div><h1>\(self.title)</h1>\(if: !self.plans.isEmpty, "<p class=\"any\">\(advice)</p>")</div>\

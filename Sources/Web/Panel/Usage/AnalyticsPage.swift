@@ -119,7 +119,7 @@ struct AnalyticsPage: PanelPage {
                 "Choose a longer period, or evaluate a flag with the SDK. Evaluations appear here within seconds.",
                 "Elige un periodo más largo o evalúa un flag con el SDK. Las evaluaciones aparecen aquí en segundos."
             ),
-            command: "bandera token create my-app --role server_sdk"
+            command: self.suggesting("token create my-app --role server_sdk")
         )
     }
 }

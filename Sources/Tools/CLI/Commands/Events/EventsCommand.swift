@@ -65,7 +65,7 @@ struct EventsCommand: AsyncParsableCommand {
                 EventRendering.warn(of: page.gaps)
                 if page.hasMore, session.format == .table {
                     StandardStreams.error(
-                        "There are more: add --after \(page.next), or run 'bandera events export'.\n"
+                        "There are more: add --after \(page.next), or run '\(Invocation.current.suggesting("events export"))'.\n"
                     )
                 }
             }

@@ -160,7 +160,7 @@ struct EvaluateCommand: AsyncParsableCommand {
                 "the flag may not have existed then: see 'bandera flag history \(key)'"
             case (.flagNotFound, false) where isArchived:
                 "the flag is archived, so applications use the default in their code; "
-                    + "'\(Invocation.current.suggesting("flag unarchive \(key)"))' brings it back"
+                    + "'bandera flag unarchive \(key)' brings it back"
             case (.flagNotFound, false): Texts.nextNotFound
             default: ""
             }

@@ -56,7 +56,7 @@ struct FlagStatusCommand<Move: StatusMove>: AsyncParsableCommand {
                 code: .illegalTransition,
                 "\(doing): it is a draft",
                 next:
-                    "to give it to users, use '\(Invocation.current.suggesting("flag \(command) \(key)"))'"
+                    "to give it to users, use 'bandera flag \(command) \(key)'"
             )
         }
     }

@@ -43,6 +43,9 @@ enum TenancyChange {
                 let (organization, command, basis) = try await make(session)
                 var mutation = Mutation(action, kind, id, of: organization, command)
                 mutation.basis = basis
+                if session.format == .table {
+                    mutation.places = await session.environments(of: command)
+                }
                 if case .putEnvironment(let environment) = command {
                     mutation.recordedName = environment.id.environment
                 }

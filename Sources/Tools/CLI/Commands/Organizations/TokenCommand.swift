@@ -113,13 +113,14 @@ struct TokenCommand: AsyncParsableCommand {
                 let expiry = try self.expiry(from: now, in: zone)
                 var token = try self.token(role, secret, expiry, session.settings)
                 token.contextKey = try self.publicContextKey(for: role)
-                let mutation = Mutation(
+                var mutation = Mutation(
                     "create",
                     "token",
                     self.id,
                     of: token.organization,
                     .createToken(token)
                 )
+                mutation.places = token.places
                 let terms = self.change.terms
                 guard !terms.isDryRun else {
                     try await mutation.run(in: session, on: terms)

@@ -18,7 +18,7 @@ extension AdministrationClient {
                 code: .notFound,
                 "flag \(key.rawValue) has no releases",
                 next:
-                    "start one with '\(Invocation.current.suggesting("release start \(key.rawValue)"))'"
+                    "start one with 'bandera release start \(key.rawValue)'"
             )
         }
         return release

@@ -111,7 +111,7 @@ struct ProposalCommand: AsyncParsableCommand {
         func run() async throws {
             let doing = Texts.cannot("show", "proposal \(self.proposal.id)")
             try await ClusterSession.run(self.connection, doing: doing) { session in
-                let environment = try await self.proposal.environment(in: session)
+                let environment = try await self.proposal.environment(in: session, isRead: true)
                 let (found, plan) = try await session.client.proposal(
                     self.proposal.revision,
                     in: environment
@@ -227,10 +227,16 @@ struct ProposalArgument: ParsableArguments {
     var revision: Revision { Revision(self.id) }
 
     /// The environment that lists the proposal: that of its change set, or else the chosen one.
-    func environment(in session: ClusterSession) async throws -> EnvironmentID {
+    ///
+    /// A change is refused if an option names an environment that the proposal is not for.
+    func environment(in session: ClusterSession, isRead: Bool = false) async throws -> EnvironmentID
+    {
         let chosen = try session.settings.requiredEnvironment()
         let set = await self.changeSet(of: chosen.organization, in: session)
         guard let set, !set.home.isEmpty else { return chosen }
+        if !isRead {
+            try session.checkEnvironment(ofChange: set.id, in: set.places.map(\.description))
+        }
         return set.homeEnvironment
     }
 

@@ -129,7 +129,18 @@ struct ScheduleCommand: AsyncParsableCommand {
                 let command = Command.tenancy(
                     TenancyCommand(kind: .cancelChangeSet(organization, id))
                 )
-                return Mutation("cancel", ChangeSet.kind, id.description, of: organization, command)
+                var mutation = Mutation(
+                    "cancel",
+                    ChangeSet.kind,
+                    id.description,
+                    of: organization,
+                    command
+                )
+                // The write itself reports an unknown ID.
+                let set = try? await session.changeSet(id, of: organization).changeSets.first
+                mutation.places = set?.places.map(\.description) ?? []
+                try session.checkEnvironment(ofChange: id, in: mutation.places)
+                return mutation
             }
         }
     }

@@ -32,11 +32,19 @@ struct Resubmission: ParsableArguments {
     func run() async throws {
         let doing = Texts.cannot("replace", "change \(self.id)")
         try await ClusterSession.run(self.connection, doing: doing, limiting: .bulk) { session in
-            try await ResubmitRequest(
+            let request = ResubmitRequest(
                 organization: try self.owner.id(session.settings),
                 id: Revision(self.id),
                 terms: ChangeTerms()
-            ).submit(in: session, on: self.change.terms)
+            )
+            if session.typedEnvironment != nil {
+                let places = try await request.plannedEnvironments(
+                    in: session,
+                    on: self.change.terms
+                )
+                try session.checkEnvironment(ofChange: request.id, in: places)
+            }
+            try await request.submit(in: session, on: self.change.terms)
         }
     }
 }

@@ -13,7 +13,8 @@ struct UndoCommand: AsyncParsableCommand {
             Flags, segments, plans and companies get their earlier values back, all or none. Later \
             changes of other fields stay. Flags that were created are archived. The command fails if \
             the same fields were changed again, or a flag was rolled back. Each further \
-            'bandera undo' or 'bandera undo KEY' goes one more change back.
+            'bandera undo' or 'bandera undo KEY' goes one more change back. With --environment, the \
+            command skips the changes of other environments, and refuses their IDs.
 
             JSON fields: state (planned, unchanged, applied, proposed or scheduled), id, revision, at, \
             counts, changes (action, kind, environment, subject, before, after), warnings, effects.
@@ -47,14 +48,36 @@ struct UndoCommand: AsyncParsableCommand {
                 terms: ChangeTerms(),
                 isLast: number == nil
             )
-            if number == nil, self.id != nil {
+            let isOfFlag = number == nil && self.id != nil
+            if isOfFlag || session.typedEnvironment != nil {
                 let place = try session.settings.requiredEnvironment()
-                // An unknown key is an error, and an empty one must not mean any flag.
-                request.flag = try await session.client.getFlag(FlagKey(key), in: place).flag.key
-                    .rawValue
                 request.environment = place.environment
+                if isOfFlag {
+                    // An unknown key is an error, and an empty one must not mean any flag.
+                    request.flag = try await session.client.getFlag(FlagKey(key), in: place).flag
+                        .key.rawValue
+                }
+            } else if number == nil {
+                try await self.checkLastChange(request, in: session)
             }
             try await request.submit(in: session, on: self.change.terms)
         }
+    }
+
+    /// Refuses a last change outside the default environment: the user may mean it, or the last one inside.
+    ///
+    /// From production, without --profile, released scripts rely on undoing it wherever it was.
+    private func checkLastChange(_ request: UndoRequest, in session: ClusterSession) async throws {
+        guard let usual = session.settings.environment,
+            !usual.isProduction || self.connection.profile != nil
+        else { return }
+        let others = try await request.plannedEnvironments(in: session, on: self.change.terms)
+            .filter { $0 != usual.description }
+        guard !others.isEmpty else { return }
+        throw CommandFailure(
+            .failed,
+            "nothing was undone: your last change is\(WriteRendering.place(others)), and your settings select \(usual)",
+            next: "name the environment with -e, or the change with its ID"
+        )
     }
 }

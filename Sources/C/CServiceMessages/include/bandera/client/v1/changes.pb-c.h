@@ -301,7 +301,8 @@ struct  Bandera__V1__UndoRequest
    */
   ProtobufCBinaryData flag;
   /*
-   * The environment of that flag, without the organization.
+   * The environment of the change, without the organization; required with `flag`. `last` skips the changes of
+   * other environments.
    */
   ProtobufCBinaryData environment;
 };

@@ -1,0 +1,70 @@
+internal import Flags
+
+/// Makes the commands that the program suggests act in the same cluster and environment as the typed one.
+struct Suggestions {
+    /// The options that select a cluster, an identity or a tenant.
+    private static let kept = [
+        "--environment", "--organization", "--profile", "--endpoints", "--cluster", "--ca",
+        "--certificate", "--key",
+    ]
+
+    /// The arguments of the typed command.
+    let arguments: [String]
+    /// The environment that its settings select.
+    var selected: EnvironmentID?
+
+    /// A whole command from the words after `bandera`.
+    ///
+    /// - Parameter environment: replaces the typed environment.
+    func command(_ words: String, in environment: String? = nil) -> String {
+        let typed = UnparsedOptions(self.arguments)
+        var values = typed.values.filter { Self.kept.contains($0.key) }
+        // A variable can be set for one command, in a shell that otherwise selects production.
+        if values["--environment"] == nil, let selected = self.selected, !selected.isProduction {
+            values["--environment"] = [selected.description]
+        }
+        if let place = typed.target ?? environment { values["--environment"] = [place] }
+        guard !values.isEmpty else { return "bandera \(words)" }
+        let suggested = words.split(separator: " ").map(String.init)
+        let meant = Self.options(of: self.arguments).union(["--environment", "--profile"])
+        let missing = Self.options(of: suggested).intersection(meant)
+            .subtracting(UnparsedOptions(suggested).values.keys)
+        let options = Self.kept.filter(missing.contains).compactMap { name -> String? in
+            guard let all = values[name], let last = all.last else { return nil }
+            let value = name == "--endpoints" ? all.joined(separator: ",") : last
+            return " \(name == "--environment" ? "-e" : name) \(Self.escaped(value))"
+        }
+        return "bandera \(words)" + Table.printable(options.joined())
+    }
+
+    /// Completes the commands in a message: those in single quotes, and those that end a line.
+    func completing(_ message: String) -> String {
+        let pieces = message.split(separator: "bandera ", omittingEmptySubsequences: false)
+        return pieces.dropFirst().reduce(into: String(pieces.first ?? "")) { text, piece in
+            guard ["'", ": ", "\n  "].contains(where: text.hasSuffix) else {
+                text += "bandera \(piece)"
+                return
+            }
+            let words = piece.prefix { $0 != "'" && $0 != "\n" }
+            text += self.command(String(words)) + piece[words.endIndex...]
+        }
+    }
+
+    /// The options of a command; without a connection, names such as `--ca` have other meanings.
+    private static func options(of arguments: [String]) -> Set<String> {
+        let path = CommandPath(leading: arguments)
+        guard let command = path.runnable, let description = try? CommandDescription.of(command)
+        else { return [] }
+        let names = Set(description.parameters.map(\.longName))
+        return names.contains("--endpoints") ? names : names.intersection(["--profile"])
+    }
+
+    /// A word for the shell, without the quotes that enclose a suggestion.
+    private static func escaped(_ value: String) -> String {
+        guard !value.isEmpty else { return "\"\"" }
+        return value.map {
+            $0.isLetter || $0.isNumber || "-_./:,@+".contains($0) ? "\($0)" : "\\\($0)"
+        }
+        .joined()
+    }
+}
