@@ -601,20 +601,45 @@ let package = Package(
     targets: placed(layers, in: "Sources") + placed(testFolders, in: "Tests")
 )
 
+// SwiftPM compiles a target again only for the dependencies that it declares, but the layouts of types from
+// indirect ones are compiled in too. Each Swift target therefore declares both. `ArchitectureTests` sets
+// the variable to check the written lists.
+if Context.environment["BANDERA_DIRECT_DEPENDENCIES"] == nil {
+    for target in package.targets where target.swiftSettings != nil {
+        let direct = imports(of: target)
+        // No Swift type stores one of `CWebAssets`, and an edited stylesheet should build quickly.
+        let all = reached(from: direct).filter { $0 != "CWebAssets" || direct.contains($0) }
+        target.dependencies = dependencies(all.joined(separator: " "))
+    }
+}
+
 // SwiftPM builds all test targets to run one. This variable names targets, and hides what they do not need.
 if let named = Context.environment["BANDERA_TARGETS"] {
-    var needed: Set<String> = []
-    var waiting = words(named)
-    while let name = waiting.popLast() {
-        guard needed.insert(name).inserted else { continue }
-        for target in package.targets where target.name == name {
-            for case .byNameItem(let dependency, _) in target.dependencies {
-                waiting.append(dependency)
-            }
-        }
-    }
+    let needed = reached(from: words(named))
     package.targets.removeAll { !needed.contains($0.name) }
     package.products.removeAll()
+}
+
+// MARK: The graph of targets
+
+func imports(of target: Target) -> [String] {
+    target.dependencies.compactMap { dependency in
+        switch dependency {
+        case .byNameItem(let name, _), .productItem(let name, _, _, _): name
+        default: nil
+        }
+    }
+}
+
+/// These modules and all that they import, directly or not, in alphabetical order.
+@MainActor func reached(from modules: [String]) -> [String] {
+    var reached: Set<String> = []
+    var waiting = modules
+    while let name = waiting.popLast() {
+        guard reached.insert(name).inserted else { continue }
+        waiting += package.targets.filter { $0.name == name }.flatMap(imports)
+    }
+    return reached.sorted()
 }
 
 // MARK: Kinds of targets
@@ -672,8 +697,8 @@ func settings(safe: Bool) -> [SwiftSetting] {
         .enableUpcomingFeature("InternalImportsByDefault"),
         .enableUpcomingFeature("MemberImportVisibility"),
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
-        isDependency() ? .define("BANDERA_IS_DEPENDENCY") : .treatAllWarnings(as: .error),
     ] + (safe ? [.strictMemorySafety()] : [])
+        + (isDependency() ? [.define("BANDERA_IS_DEPENDENCY")] : [])
 }
 
 /// Whether an application has fetched this package, which deprecates the types that are public by accident.

@@ -30,6 +30,14 @@ struct ArchitectureTests {
         }
     }
 
+    @Test("SwiftPM compiles a target again if an indirect dependency changes")
+    func indirectDependenciesAreDeclared() throws {
+        for target in try TargetGraph.dump().targets where target.layer != "C" {
+            let missing = self.graph.reach(of: target.name).subtracting(target.imports)
+            #expect(missing.subtracting([target.name, "CWebAssets"]) == [], "\(target.name)")
+        }
+    }
+
     @Test("Every folder of Sources is a layer, and every folder with Swift in it a target")
     func foldersAreTheGraph() throws {
         let entries = self.graph.layers + ["Documentation", "README.md"]
@@ -167,7 +175,10 @@ struct ArchitectureTests {
     @Test("No test is left out of the release build, in which CI runs them")
     func testsAreUnconditional() throws {
         for target in self.graph.targets where target.path.hasPrefix("Tests/") {
-            for file in try target.files() {
+            for path in try Repository.files(in: target.path, suffix: ".swift") {
+                let text = try Repository.text(path)
+                guard text.mentions("#if DEBUG") else { continue }
+                let file = SourceFile(path: path, text: text)
                 #expect(!file.lines.contains { $0.hasPrefix("#if DEBUG") }, "\(file.path)")
             }
         }

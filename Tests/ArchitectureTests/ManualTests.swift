@@ -5,13 +5,17 @@ import Testing
 struct ManualTests {
     private static let folder = "Sources/Documentation"
 
+    private static let loaded = Result { try ManualTests.readPages() }
+
     private let pages: [String: Page]
 
-    init() throws {
+    init() throws { self.pages = try Self.loaded.get() }
+
+    private static func readPages() throws -> [String: Page] {
         let paths = try ["Sources", "cluster"].flatMap {
             try Repository.files(in: $0, suffix: ".md")
         }
-        self.pages = Dictionary(
+        return Dictionary(
             uniqueKeysWithValues: try (paths + ["README.md"]).map {
                 ($0, Page(try Repository.text($0)))
             }

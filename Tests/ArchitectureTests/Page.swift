@@ -1,7 +1,13 @@
+import RepositoryTestKit
+
 /// A Markdown page.
 struct Page {
     /// The lines outside code blocks.
     private let prose: [Substring]
+    /// The targets of links and images, except those with a scheme.
+    let links: [String]
+    /// The anchors that git hosts give to the headings.
+    let anchors: Set<String>
 
     init(_ text: String) {
         var isCode = false
@@ -9,26 +15,26 @@ struct Page {
             if line.drop(while: \.isWhitespace).hasPrefix("```") { isCode.toggle() }
             return !isCode
         }
+        self.links = Self.findLinks(in: self.prose)
+        self.anchors = Self.findAnchors(in: self.prose)
     }
 
-    /// The targets of links and images, except those with a scheme.
-    var links: [String] {
-        self.prose.filter { $0.contains("](") }
+    private static func findLinks(in prose: [Substring]) -> [String] {
+        prose.filter { $0.mentions("](") }
             .flatMap { $0.replacing(/`[^`]*`/, with: "").matches(of: /\]\(([^)\s]+)\)/) }
             .map { String($0.1) }.filter { !$0.contains(":") }
     }
 
     /// The paths of the repository that the page names in code spans.
     var paths: [String] {
-        self.prose.filter { $0.contains("`") && $0.contains("/") }
+        self.prose.filter { $0.mentions("`") && $0.mentions("/") }
             .flatMap { $0.matches(of: /`((?:Sources|Tests|cluster|proto)\/[^` ]*)`/) }
             .map { String($0.1) }
     }
 
-    /// The anchors that git hosts give to the headings.
-    var anchors: Set<String> {
+    private static func findAnchors(in prose: [Substring]) -> Set<String> {
         var anchors: Set<String> = []
-        for line in self.prose where line.hasPrefix("#") {
+        for line in prose where line.hasPrefix("#") {
             let words = line.drop { $0 == "#" }.dropFirst().lowercased()
                 .filter { $0.isLetter || $0.isNumber || "-_ ".contains($0) }
             let anchor = words.replacing(" ", with: "-")

@@ -41,6 +41,7 @@ struct SourceFile {
     let path: String
     let text: String
     let lines: [Substring]
+    let imports: [ImportLine]
 
     /// The targets that may hand on what they import (`@_exported`).
     static let reexporting: Set<String> = [
@@ -57,10 +58,7 @@ struct SourceFile {
         self.path = path
         self.text = text
         self.lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-    }
-
-    var imports: [ImportLine] {
-        self.lines.enumerated().compactMap { ImportLine($1, number: $0 + 1) }
+        self.imports = self.lines.enumerated().compactMap { ImportLine($1, number: $0 + 1) }
     }
 
     /// Every rule that the file breaks, as `path:line: what`.
@@ -119,8 +117,10 @@ struct SourceFile {
         let suspects = banned.filter { rule in rule.words.contains { self.text.mentions($0) } }
         guard !suspects.isEmpty else { return [] }
         return self.lines.enumerated().flatMap { index, line in
-            suspects.filter { line.contains($0.pattern) }
-                .map { "\(self.path):\(index + 1): \($0.what)" }
+            suspects.filter { rule in
+                rule.words.contains(where: { line.mentions($0) }) && line.contains(rule.pattern)
+            }
+            .map { "\(self.path):\(index + 1): \($0.what)" }
         }
     }
 

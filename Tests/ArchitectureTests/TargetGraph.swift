@@ -1,5 +1,6 @@
 import Foundation
 import RepositoryTestKit
+import Synchronization
 
 /// A target of the package, as `Package.swift` declares it.
 struct Target: Decodable, Sendable {
@@ -30,10 +31,15 @@ struct Target: Decodable, Sendable {
     /// The folder of `Sources` or `Tests` that it is in.
     var layer: String { String(self.path.split(separator: "/")[1]) }
 
+    private static let filesByPath = Mutex<[String: [SourceFile]]>([:])
+
     func files() throws -> [SourceFile] {
-        try Repository.files(in: self.path, suffix: ".swift").map { path in
+        if let known = Self.filesByPath.withLock({ $0[self.path] }) { return known }
+        let files = try Repository.files(in: self.path, suffix: ".swift").map { path in
             SourceFile(path: path, text: try Repository.text(path))
         }
+        Self.filesByPath.withLock { $0[self.path] = files }
+        return files
     }
 }
 
@@ -42,22 +48,27 @@ struct TargetGraph: Decodable, Sendable {
     /// The layers without clocks, sockets, files and random sources: the simulator runs them.
     static let deterministicLayers: Set<String> = ["Base", "Domain", "Protocol", "Consensus"]
 
-    private static let loaded = Result {
+    private static let written = Result { try Self.dump(with: ["BANDERA_DIRECT_DEPENDENCIES=1"]) }
+
+    /// The graph that SwiftPM gets, with these variables.
+    static func dump(with variables: [String] = []) throws -> TargetGraph {
         let scratch = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
         defer { try? FileManager.default.removeItem(at: scratch) }
         let (process, output) = (Process(), Pipe())
         process.executableURL = URL(filePath: "/usr/bin/env")
-        process.arguments = [
-            "-u", "BANDERA_TARGETS", "swift", "package", "--package-path", Repository.root,
-            "--scratch-path", scratch.path, "dump-package",
-        ]
+        process.arguments =
+            ["-u", "BANDERA_TARGETS"] + variables + [
+                "swift", "package", "--package-path", Repository.root,
+                "--scratch-path", scratch.path, "dump-package",
+            ]
         process.standardOutput = output
         try process.run()
         let json = output.fileHandleForReading.readDataToEndOfFile()
         return try JSONDecoder().decode(TargetGraph.self, from: json)
     }
 
-    static func load() throws -> TargetGraph { try self.loaded.get() }
+    /// The graph of the written lists.
+    static func load() throws -> TargetGraph { try self.written.get() }
 
     let targets: [Target]
 
