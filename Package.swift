@@ -351,10 +351,11 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             BanderaClientProtocol BanderaValues BanderaWire CLI Flags LocalCluster VirtualCluster
             """
         ),
-        kit("PropertyTestKit", "BanderaValues"),
+        kit("PropertyTestKit", "BanderaValues SizeTestKit"),
         kit("RepositoryTestKit"),
+        kit("SizeTestKit"),
         kit("TransportTestKit", "Logging NIOCore NIOPosix"),
-        kit("WireTestKit", "BanderaWire"),
+        kit("WireTestKit", "BanderaWire SizeTestKit"),
     ],
     "Base": [
         tests("BanderaChecksumTests", "BanderaChecksum"),
@@ -675,7 +676,7 @@ func program(_ name: String, _ imports: String) -> Target {
 func tests(_ name: String, _ imports: String = "", exclude: [String] = []) -> Target {
     .testTarget(
         name: name,
-        dependencies: dependencies(imports + " CTestDefaults"),
+        dependencies: dependencies(imports + " CTestDefaults SizeTestKit"),
         exclude: exclude,
         swiftSettings: settings(safe: false),
         // Unoptimized rounding calls libm, which nothing brings in if only pure targets are tested.

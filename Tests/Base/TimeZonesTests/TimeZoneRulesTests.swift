@@ -1,4 +1,5 @@
 import BanderaValues
+import SizeTestKit
 import Testing
 import TimeZones
 
@@ -51,7 +52,7 @@ import TimeZones
         for count in stride(from: 0, to: bytes.count - 1, by: 3) {
             #expect(TimeZoneRules(name: "x", tzif: Array(bytes[..<count])) == nil)
         }
-        for index in bytes.indices {
+        for index in TestSize.sample(bytes.indices) {
             var damaged = bytes
             damaged[index] ^= 0xFF
             let rules = TimeZoneRules(name: "x", tzif: damaged)

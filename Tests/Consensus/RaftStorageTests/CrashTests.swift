@@ -1,6 +1,7 @@
 import Raft
 import RaftStorage
 import Simulation
+import SizeTestKit
 import Testing
 
 /// What a crash may and may not do.
@@ -49,8 +50,8 @@ import Testing
         #expect(end.acknowledged == end.possible && end.step == nil)
         let operations = complete.operations
         #expect(operations > 120)
-        for seed in UInt64(0)..<6 {
-            for stop in 0...operations {
+        for seed in TestSize.sample(UInt64(0)..<6) {
+            for stop in TestSize.sample(0...operations, step: 3) {
                 let files = SimulatedFileSystem(seed: seed)
                 files.stopAtOperation = stop
                 let progress = self.run(on: files)
@@ -94,7 +95,7 @@ import Testing
 
     @Test("A crash at every operation of a recovery that finishes a removal")
     func recoveryItselfMayCrashAtEveryOperation() throws {
-        for seed in UInt64(0)..<20 {
+        for seed in TestSize.sample(UInt64(0)..<20) {
             for stop in 0..<40 {
                 let files = SimulatedFileSystem(seed: seed)
                 let log = try openLog(files)
@@ -125,7 +126,7 @@ import Testing
 
     @Test("Term and vote are one record: a crash leaves both old or both new")
     func termAndVoteNeverPart() throws {
-        for filler in stride(from: 0, to: 512, by: 8) {
+        for filler in TestSize.sample(stride(from: 0, to: 512, by: 8), step: 7) {
             for seed in UInt64(0)..<12 {
                 let files = SimulatedFileSystem(seed: seed)
                 let log = try openLog(files)
@@ -149,7 +150,7 @@ import Testing
     @Test func randomWorkloadsWithCrashesMatchTheModel() throws {
         let base = UInt64.random(in: 0...UInt64.max)
         print("randomWorkloadsWithCrashesMatchTheModel: base seed \(base)")
-        for offset in UInt64(0)..<40 {
+        for offset in TestSize.sample(UInt64(0)..<40, step: 7) {
             let seed = base &+ offset
             let error = storageError { try self.randomWorkload(seed: seed) }
             #expect(error == nil, "seed \(seed): \(String(describing: error))")

@@ -1,6 +1,7 @@
 import Raft
 import RaftStorage
 import Simulation
+import SizeTestKit
 import Testing
 
 /// Torn tails are cut, damage is refused.
@@ -25,7 +26,7 @@ import Testing
     @Test func aTailTornAtEveryByteIsCut() throws {
         let (files, tail) = try self.twoBatches()
         guard let whole = files.contents(firstSegment) else { throw Missing() }
-        for length in tail {
+        for length in TestSize.sample(tail) {
             var zeroed = whole
             for position in length..<tail.upperBound { zeroed[position] = 0 }
             for bytes in [zeroed, Array(whole[..<length])] {
@@ -66,7 +67,7 @@ import Testing
 
     @Test func aFlipInAnyByteIsRefusedWithFileOffsetAndTheWayOut() throws {
         let (files, tail) = try self.twoBatches(bytes: 300)
-        for offset in 0..<tail.upperBound {
+        for offset in TestSize.sample(0..<tail.upperBound) {
             for mask in [UInt8(0x01), 0x80, 0xFF] {
                 files.flip(firstSegment, at: offset, mask: mask)
                 let error = storageError { _ = try openLog(files) }

@@ -1,6 +1,7 @@
 import Raft
 import RaftStorage
 import Simulation
+import SizeTestKit
 import Testing
 
 /// Whatever a disk holds, opening it throws or works: it never traps and never hangs.
@@ -33,7 +34,7 @@ import Testing
         let seed = UInt64.random(in: 0...UInt64.max)
         print("randomBytes: seed \(seed)")
         var choices = Choices(seed: seed)
-        for _ in 0..<500 {
+        for _ in 0..<TestSize.count(500) {
             let count = Int.random(in: 0..<3_000, using: &choices)
             let bytes = (0..<count).map { _ in UInt8.random(in: 0...255, using: &choices) }
             LogBytes.check(bytes)
@@ -48,7 +49,7 @@ import Testing
         let originals = try [2, 8, 11, 15, 22].map { try self.valid(steps: $0) }
         #expect(originals.contains { $0.first > 1 })
         var outcomes: [LogBytes.Outcome: Int] = [:]
-        for round in 0..<3_000 {
+        for round in 0..<TestSize.count(3_000, small: 400) {
             var (first, segments) = originals[round % originals.count]
             for _ in 0..<Int.random(in: 1...4, using: &choices) {
                 self.mutate(&segments, &choices)
@@ -59,8 +60,8 @@ import Testing
         }
         // The mutations reach behind the checksums.
         let opened = outcomes.filter { if case .opened = $0.key { true } else { false } }
-        #expect(opened.count > 5, "\(outcomes)")
-        #expect(outcomes[.refused(.corrupt), default: 0] > 100)
+        #expect(opened.count > TestSize.count(5, small: 1), "\(outcomes)")
+        #expect(outcomes[.refused(.corrupt), default: 0] > TestSize.count(100, small: 13))
     }
 
     @Test("A base that leaves a gap to the first entry is refused")

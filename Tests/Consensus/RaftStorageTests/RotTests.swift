@@ -1,6 +1,7 @@
 import Raft
 import RaftStorage
 import Simulation
+import SizeTestKit
 import Testing
 
 /// Silent faults: every one is noticed, or was a batch that nothing follows.
@@ -47,7 +48,7 @@ import Testing
             for path in segments.map({ folder + "/" + $0 }) {
                 let bytes = files.contents(path) ?? []
                 let end = (bytes.lastIndex { $0 != 0 } ?? -1) + 1
-                for offset in 0..<end {
+                for offset in TestSize.sample(0..<end, step: 53) {
                     let mask = UInt8(1) << UInt8(offset % 8)
                     files.flip(path, at: offset, mask: mask)
                     let error = storageError { _ = try self.open(files) }
@@ -97,7 +98,7 @@ import Testing
     func aWriteThatWentElsewhereIsRefused() throws {
         for fault in [SimulatedFileSystem.Fault.misdirected, .lost, .flipped] {
             for skipping in 0..<12 {
-                for seed in UInt64(0)..<10 {
+                for seed in TestSize.sample(UInt64(0)..<10, step: 5) {
                     let files = SimulatedFileSystem(seed: seed)
                     let log = try self.open(files)
                     files.fail(.write, with: fault, skipping: skipping)

@@ -1,6 +1,7 @@
 import Raft
 import RaftStorage
 import Simulation
+import SizeTestKit
 import Testing
 
 /// Every call that the script makes of the disk fails once.
@@ -75,7 +76,7 @@ import Testing
         let clean = try self.run(on: SimulatedFileSystem(seed: 0), "")
         var faults = 0
         for operation in Operation.allCases {
-            for skipping in 0..<200 {
+            for skipping in TestSize.sample(0..<200, step: 11) {
                 let files = SimulatedFileSystem(seed: UInt64(skipping))
                 files.fail(operation, with: fault, skipping: skipping)
                 let context = "\(fault) at \(operation) \(skipping)"
@@ -103,8 +104,8 @@ import Testing
             #expect(run.errors.map(\.code) == [.inputOutput], "\(operation)")
             if operation == .write || operation == .synchronize { restarts += run.restarts }
         }
-        #expect(faults > 100)
-        #expect(restarts > 40)
+        #expect(faults > TestSize.count(100, small: 8))
+        #expect(restarts > TestSize.count(40, small: 2))
     }
 
     @Test("A full disk at any call harms nothing, and the same step succeeds later")
@@ -114,7 +115,7 @@ import Testing
             let isTerminal = operation == .synchronize || operation == .synchronizeDirectory
             #expect(isTerminal || run.restarts == 0, "\(operation)")
         }
-        #expect(faults > 60)
+        #expect(faults > TestSize.count(60, small: 4))
     }
 
     @Test("A full disk refuses appends but not the compaction that makes space")

@@ -1,11 +1,12 @@
 import Raft
+import SizeTestKit
 import Testing
 
 @Suite("Elections")
 struct ElectionTests {
     @Test("One leader emerges and commits an empty entry (§5.2, dissertation §6.4)")
     func electsOne() {
-        for seed in 1...20 {
+        for seed in TestSize.sample(1...20) {
             let network = TestNetwork(5, seed: UInt64(seed))
             let leader = network.elect()
             #expect(network.committed.first?.kind == .noOp, "seed \(seed)")
@@ -140,7 +141,7 @@ struct ElectionTests {
 
     @Test("A chain of five nodes keeps a stable leader (decentralizedthoughts 2020)")
     func chainTopology() {
-        for seed in 1...10 {
+        for seed in TestSize.sample(1...10) {
             let network = TestNetwork(5, seed: UInt64(seed))
             network.elect()
             // 1 - 2 - 3 - 4 - 5, with links between neighbours only.

@@ -1,4 +1,5 @@
 import Raft
+import SizeTestKit
 import Testing
 
 @Suite("Failover and check-quorum")
@@ -6,7 +7,8 @@ struct FailoverTests {
     @Test("A crashed leader whose connections closed is replaced within 100 ms (design §6)")
     func fastFailover() {
         var times: [UInt64] = []
-        for seed in 1...60 {
+        let seeds = TestSize.count(60, small: 20)
+        for seed in 1...seeds {
             let network = TestNetwork(seed % 2 == 0 ? 3 : 5, seed: UInt64(seed))
             let old = network.elect()
             network.run(seed)
@@ -16,9 +18,9 @@ struct FailoverTests {
             times.append(network.now - start)
         }
         times.sort()
-        print("failover in ms, seeds 1...60:", times)
-        #expect(times[59] <= 100)
-        #expect(times[30] <= 30)
+        print("failover in ms, seeds 1...\(seeds):", times)
+        #expect(times[seeds - 1] <= 100)
+        #expect(times[seeds / 2] <= 30)
     }
 
     @Test("A follower that still hears the leader refuses, whatever the asker lost (§4.2.3)")

@@ -1,4 +1,5 @@
 import Raft
+import SizeTestKit
 import Testing
 
 /// Members that come and go, snapshots, reads and transfers, in a network that fails at random.
@@ -10,7 +11,7 @@ import Testing
 struct MembershipFuzzTests {
     @Test("Members, snapshots, reads and transfers change at random, and no promise is broken")
     func fuzz() {
-        for seed in UInt64(1)...16 {
+        for seed in TestSize.sample(UInt64(1)...16) {
             print("membership fuzz, seed \(seed)")
             self.check(Run(seed: seed, lease: 0).network, seed: seed)
         }
@@ -18,7 +19,7 @@ struct MembershipFuzzTests {
 
     @Test("Random changes and faults break no invariant with leases and maximum clock drift")
     func leases() {
-        for seed in UInt64(1)...10 {
+        for seed in TestSize.sample(UInt64(1)...10) {
             print("lease fuzz, seed \(seed)")
             self.check(Run(seed: seed &+ 5_000, lease: 100).network, seed: seed)
         }

@@ -1,11 +1,12 @@
 import Raft
+import SizeTestKit
 import Testing
 
 @Suite("Random faults")
 struct RandomFaultTests {
     @Test("Crashes, cuts, loss, duplication and reordering break no promise; healed, all agree")
     func randomFaults() {
-        for seed in UInt64(1)...30 {
+        for seed in TestSize.sample(UInt64(1)...30) {
             print("random faults, seed \(seed)")
             let network = self.run(seed: seed)
             #expect(network.members.allSatisfy { $0.applied == network.committed }, "seed \(seed)")

@@ -1,4 +1,5 @@
 import Raft
+import SizeTestKit
 import Testing
 
 @Suite("Leadership transfer")
@@ -100,7 +101,7 @@ struct TransferTests {
 
     @Test("A transfer takes two round trips, and no acknowledged write is lost")
     func planned() {
-        for seed in UInt64(1)...20 {
+        for seed in TestSize.sample(UInt64(1)...20) {
             let network = TestNetwork(5, seed: seed)
             let old = network.elect()
             network.run(100)

@@ -5,6 +5,7 @@ import Flags
 import PeerProtocol
 import Raft
 import Replica
+import SizeTestKit
 import Testing
 
 /// Heavy writes, which nodes prepare before the leader appends them.
@@ -114,7 +115,7 @@ struct AnnouncementTests {
         self.expectAgreement()
     }
 
-    @Test func rollbacksOfOneOrganizationCannotStopASet() {
+    @Test(.fullSize) func rollbacksOfOneOrganizationCannotStopASet() {
         let set = self.submitSet()
         for _ in 0..<ReplicaLimits.interruptionsMax {
             #expect(self.revision(self.rollBack()) != nil)

@@ -2,6 +2,7 @@ import BanderaClientProtocol
 import FlagStore
 import Flags
 import Replica
+import SizeTestKit
 import Testing
 
 /// No message that a client publishes ends inside a change set.
@@ -83,7 +84,7 @@ struct ChangeSetWatchTests {
         #expect(self.marks(slot) == ["partial", "whole"])
     }
 
-    @Test mutating func aSetLargerThanTheRecentChangesComesAsASnapshot() throws {
+    @Test(.fullSize) mutating func aSetLargerThanTheRecentChangesComesAsASnapshot() throws {
         self.turn(0..<1, on: true)
         let slot = try self.watch()
         var changes: [Change] = []

@@ -4,6 +4,7 @@ import Flags
 import PeerProtocol
 import Raft
 import Replica
+import SizeTestKit
 import Testing
 
 /// Timing that follows the network, and links that break.
@@ -74,7 +75,7 @@ struct NetworkTests {
         }
     }
 
-    @Test func leadershipLeavesABrokenLinkWhateverThePriority() {
+    @Test(.fullSize) func leadershipLeavesABrokenLinkWhateverThePriority() {
         let cluster = TestCluster(voters: 3, priorities: [9, 0, 5])
         cluster.lead(1)
         let term = cluster.replica(1).raft.term

@@ -5,6 +5,7 @@ import Flags
 import PeerProtocol
 import Raft
 import Replica
+import SizeTestKit
 import Testing
 
 /// Linearizable reads at any node, and reads of at least a revision.
@@ -153,7 +154,7 @@ struct ReadTests {
         #expect(cluster.result(call)?.status?.code == .unavailable)
     }
 
-    @Test func anAbandonedReadIsNotAnsweredAndTooManyAreRefused() {
+    @Test(.fullSize) func anAbandonedReadIsNotAnsweredAndTooManyAreRefused() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()
         cluster.gate = { _, _, _ in false }

@@ -5,6 +5,7 @@ import Flags
 import PeerProtocol
 import Raft
 import Replica
+import SizeTestKit
 import Testing
 
 /// The revisions that a leader reserves for the parts of a change set.
@@ -97,7 +98,7 @@ struct ReservationTests {
         }
     }
 
-    @Test func largeSetsThatAreDueTogetherLetOtherWritesBetweenThem() {
+    @Test(.fullSize) func largeSetsThatAreDueTogetherLetOtherWritesBetweenThem() {
         let parts = ChangeSetLimits.portionPartsMax
         let at = self.cluster.wallTime.advanced(by: 5_000)
         for set in 0..<3 {

@@ -5,6 +5,7 @@ import Flags
 import PeerProtocol
 import Raft
 import Replica
+import SizeTestKit
 import Testing
 
 /// Writes across changes of the leader: applied once, and never called failed when nobody can tell.
@@ -94,7 +95,7 @@ struct SessionTests {
         #expect(Set(others).count == 1)
     }
 
-    @Test("A node whose record store takes nothing applies only so much, and follows on")
+    @Test("A node whose record store takes nothing applies only so much, and follows on", .fullSize)
     func aFullRecordStoreStopsEntriesButNotHeartbeats() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()

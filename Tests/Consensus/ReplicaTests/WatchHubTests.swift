@@ -2,6 +2,7 @@ import BanderaClientProtocol
 import FlagStore
 import Flags
 import Replica
+import SizeTestKit
 import Testing
 
 /// The promises of a watch: ordered, unique, gap-free, resumable, bookmarkable.
@@ -175,7 +176,7 @@ struct WatchHubTests {
         #expect(sink.revisions(late) == [6])
     }
 
-    @Test func aBusyEnvironmentDoesNotMakeAQuietOnesWatchersResync() {
+    @Test(.fullSize) func aBusyEnvironmentDoesNotMakeAQuietOnesWatchersResync() {
         var tenant = Tenant()
         var hub = WatchHub<WatchEvent>(store: tenant.store)
         var sink = RecordingSink()

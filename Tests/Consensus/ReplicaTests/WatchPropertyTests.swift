@@ -3,13 +3,14 @@ import FlagStore
 import Flags
 import Raft
 import Replica
+import SizeTestKit
 import Testing
 
 /// Whatever happens between turns, nobody misses a change, gets one twice, or out of order.
 struct WatchPropertyTests {
     @Test func everyWatchEndsWithTheStateOfItsEnvironment() {
         var kinds: Set<String> = []
-        for seed in 0..<150 as Range<UInt64> {
+        for seed in 0..<UInt64(TestSize.count(150)) {
             var world = RandomWatches(seed: seed)
             for _ in 0..<300 { world.step() }
             world.finish()

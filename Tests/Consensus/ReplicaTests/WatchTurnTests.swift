@@ -2,6 +2,7 @@ import BanderaClientProtocol
 import FlagStore
 import Flags
 import Replica
+import SizeTestKit
 import Testing
 
 /// Watches share what is encoded, and take turns.
@@ -109,7 +110,8 @@ struct WatchTurnTests {
 
     @Test func valuesAreEvaluatedOverManyTurns() {
         var tenant = Tenant()
-        for number in 0..<5_000 { _ = tenant.change("f\(number)") }
+        let count = TestSize.count(5_000, small: 1_500)
+        for number in 0..<count { _ = tenant.change("f\(number)") }
         var hub = WatchHub<WatchEvent>(store: tenant.store)
         var sink = RecordingSink()
         let context = EvaluationContext(targetingKey: "u")
@@ -121,7 +123,7 @@ struct WatchTurnTests {
         hub.adopt(tenant.change("f0"))
         hub.settle(to: &sink)
         let told = sink.values(slot).map(\.flag.rawValue)
-        #expect(Set(told).count == 5_000)
+        #expect(Set(told).count == count)
         #expect(told.last == "f0")
     }
 

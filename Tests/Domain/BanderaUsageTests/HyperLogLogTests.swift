@@ -1,5 +1,6 @@
 import BanderaUsage
 import Flags
+import SizeTestKit
 import Testing
 
 @Suite struct HyperLogLogTests {
@@ -15,7 +16,7 @@ import Testing
 
     /// The standard error of 1,024 registers is 3.25 %; over 60 independent sets of users the root
     /// of the mean square must come to about that, whatever their number, and none be far off.
-    @Test(arguments: [10, 100, 1_000, 3_000, 5_000, 20_000, 100_000])
+    @Test(arguments: TestSize.sample([10, 100, 1_000, 3_000, 5_000, 20_000, 100_000], step: 4))
     func theErrorIsThatOfTheTheory(count: Int) {
         let sets = count > 5_000 ? 12 : 60
         var sum = 0.0

@@ -1,5 +1,6 @@
 import BanderaUsage
 import Flags
+import SizeTestKit
 import Testing
 
 @Suite struct UsageAggregatorTests {
@@ -188,7 +189,7 @@ import Testing
         #expect(served == Set(organizations))
     }
 
-    @Test func sketchesOfAnOrganizationWithTooManyAreRefusedAndOthersAreKept() {
+    @Test(.fullSize) func sketchesOfAnOrganizationWithTooManyAreRefusedAndOthersAreKept() {
         var aggregator = UsageAggregator(node: 1)
         func sketch(_ organization: String, _ flag: Int) -> UsageSketch {
             var sketch = Fixture.sketch("on", ["ana"])

@@ -2,6 +2,7 @@ import Experiments
 import FlagStore
 import Flags
 import Markup
+import SizeTestKit
 import Testing
 
 /// An experiment with a window of 5 seconds, analyzed a minute after its exposures.
@@ -96,7 +97,10 @@ struct BiasTests {
         self.expect(late > 20 ? .lateEvents : nil, trial.phase)
     }
 
-    @Test(arguments: [0, 1], [0, 180]) func lateOutcomesEraseALead(winner: Int, late: Int) throws {
+    @Test(arguments: TestSize.sample([0, 1]), [0, 180]) func lateOutcomesEraseALead(
+        winner: Int,
+        late: Int
+    ) throws {
         var trial = try Trial("conversion")
         trial.convert(400, of: 2_000, arm: winner)
         trial.convert(200, of: 2_000 - late, arm: 1 - winner)
@@ -113,7 +117,9 @@ struct BiasTests {
         self.expect(inTreatment == 0 ? .outcomesBeforeExposure : nil, trial.phase)
     }
 
-    @Test(arguments: [140, 5_000]) func lostExposuresExplainALead(unexposed: Int) throws {
+    @Test(arguments: TestSize.sample([140, 5_000])) func lostExposuresExplainALead(
+        unexposed: Int
+    ) throws {
         var trial = try Trial("conversion")
         trial.convert(100, of: 1_860, arm: 0)
         trial.convert(240, of: 2_000, arm: 1)
@@ -121,7 +127,7 @@ struct BiasTests {
         self.expect(.unexposedUnits, trial.phase)
     }
 
-    @Test(arguments: [(UInt32(100), 20), (100, 5_000), (50, 200)])
+    @Test(arguments: TestSize.sample([(UInt32(100), 20), (100, 5_000), (50, 200)]))
     func outcomesOfOutsidersAreNormal(share: UInt32, unexposed: Int) throws {
         var trial = try Trial("conversion", share: share)
         for arm in 0...1 { trial.convert(100 + 140 * arm, of: 2_000, arm: arm) }
@@ -138,7 +144,7 @@ struct BiasTests {
         self.expect(effect == 0 ? .covariate : nil, trial.phase)
     }
 
-    @Test(arguments: ["p90", "24"], [1, 80]) func aCapMayRemoveOnlyNoise(
+    @Test(arguments: TestSize.sample(["p90", "24"]), [1, 80]) func aCapMayRemoveOnlyNoise(
         cap: String,
         large: Int
     ) throws {

@@ -3,6 +3,7 @@ import FlagStore
 import Flags
 import Markup
 import Raft
+import SizeTestKit
 import Testing
 
 /// Maximums in steps where a few units have much of the traffic.
@@ -28,7 +29,7 @@ struct BusyUnitsTests {
         return nil
     }
 
-    @Test func harmRaisesAnAlarmAndChanceDoesNot() throws {
+    @Test(.fullSize) func harmRaisesAnAlarmAndChanceDoesNot() throws {
         func alarms(_ busyErrors: [Double]) throws -> Int {
             try (1...60).compactMap { try self.firstDecision(seed: $0, busyErrors: busyErrors) }
                 .count
@@ -38,7 +39,10 @@ struct BusyUnitsTests {
         #expect(try alarms([0.05, 0.05]) <= 3)
     }
 
-    @Test(arguments: ["error_rate max=3%", "latency max=200ms"], [1, 2])
+    @Test(
+        arguments: TestSize.sample(["error_rate max=3%", "latency max=200ms"]),
+        TestSize.sample([1, 2])
+    )
     func theWarningHasTheFigures(text: String, units: Int) throws {
         var step = try ObservedPhase(guarding: text)
         for arm in 0...1 {

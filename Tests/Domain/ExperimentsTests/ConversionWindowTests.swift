@@ -2,6 +2,7 @@ import Experiments
 import FlagStore
 import Flags
 import Markup
+import SizeTestKit
 import Testing
 
 /// An experiment whose reports arrive day by day.
@@ -81,9 +82,12 @@ struct ConversionWindowTests {
         return days
     }
 
-    @Test(arguments: [
-        FlagMetric.conversion, FlagMetric(event: "order", aggregation: .count, capQuantile: 0.99),
-    ])
+    @Test(
+        arguments: TestSize.sample([
+            FlagMetric.conversion,
+            FlagMetric(event: "order", aggregation: .count, capQuantile: 0.99),
+        ])
+    )
     func outcomesBeforeTheExposureAreExcludedAndShown(goal: FlagMetric) {
         var days = Days(goal: goal)
         for arm in 0...1 { days.convert(1_200..<2_000, arm: arm) }

@@ -2,6 +2,7 @@ import Experiments
 import FlagStore
 import Flags
 import Markup
+import SizeTestKit
 import Testing
 
 /// Comparisons in a step at 100 %.
@@ -25,7 +26,7 @@ struct EarlierControlTests {
         return step
     }
 
-    @Test func clearHarmHoldsTheStepAndWarnsOnce() throws {
+    @Test(.fullSize) func clearHarmHoldsTheStepAndWarnsOnce() throws {
         for var step in [
             try self.lastStep("latency margin=10%", before: (4_000, 105), now: (4_000, 521)),
             try self.lastStep("error_rate margin=1pp", before: (20, 1), now: (600, 1)),
@@ -43,7 +44,7 @@ struct EarlierControlTests {
         }
     }
 
-    @Test func lateReportsAndTheLengthOfAStepAreNoHarm() throws {
+    @Test(.fullSize) func lateReportsAndTheLengthOfAStepAreNoHarm() throws {
         for step in [
             try self.lastStep("latency margin=10%", before: (4_000, 105), now: (4_000, 112)),
             try self.lastStep(

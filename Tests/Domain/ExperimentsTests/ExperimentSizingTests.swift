@@ -1,5 +1,6 @@
 import Experiments
 import Flags
+import SizeTestKit
 import Testing
 
 @Suite("The size of an experiment")
@@ -26,7 +27,7 @@ struct ExperimentSizingTests {
         for baseline in numbers {
             for effect in numbers {
                 for deviation in [nil] + numbers {
-                    for traffic in numbers {
+                    for traffic in TestSize.sample(numbers, step: 5) {
                         guard
                             let sizing = try? ExperimentSizing(
                                 baseline: baseline,

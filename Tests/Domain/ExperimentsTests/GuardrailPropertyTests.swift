@@ -2,6 +2,7 @@ import Experiments
 import FlagStore
 import Flags
 import Raft
+import SizeTestKit
 import Testing
 
 /// What holds for the verdicts on any data.
@@ -53,7 +54,7 @@ struct GuardrailPropertyTests {
         return step
     }
 
-    @Test(arguments: 1...40 as ClosedRange<UInt64>)
+    @Test(arguments: TestSize.sample(1...40 as ClosedRange<UInt64>))
     func fewerErrorsNeverMakeAVerdictWorse(seed: UInt64) throws {
         /// From a proof to a breach. The reasons for holding a step are equally bad.
         func rank(_ result: GuardrailResult) -> Int {
@@ -73,7 +74,7 @@ struct GuardrailPropertyTests {
         #expect(ranks == ranks.sorted(by: >))
     }
 
-    @Test(arguments: 1...40 as ClosedRange<UInt64>)
+    @Test(arguments: TestSize.sample(1...40 as ClosedRange<UInt64>))
     func aRestartChangesNothingAndTheInputsSuffice(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let step = try self.step(seed, self.reports(&random))

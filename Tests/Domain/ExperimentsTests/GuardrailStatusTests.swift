@@ -1,6 +1,7 @@
 import Experiments
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 
 struct GuardrailStatusTests {
@@ -11,7 +12,7 @@ struct GuardrailStatusTests {
         )
     }
 
-    @Test func comparisonWithoutAMargin() {
+    @Test(.fullSize) func comparisonWithoutAMargin() {
         let step = self.step(Guardrail(metric: .errorRate))
         #expect(step.with([0, 3], of: 49).status == .unknown)
         #expect(step.with([0, 0], of: 100).status == .undecided)
@@ -25,7 +26,7 @@ struct GuardrailStatusTests {
         #expect(self.step(Guardrail(metric: .errorRate), percent: 100).status == .notApplicable)
     }
 
-    @Test func margins() {
+    @Test(.fullSize) func margins() {
         let absolute = self.step(Guardrail(metric: .errorRate, margin: 0.05))
         #expect(absolute.with([30, 70], of: 3_000).status == .passed)
         #expect(absolute.with([30, 200], of: 3_000).status == .breached)
@@ -79,7 +80,7 @@ struct GuardrailStatusTests {
         #expect(rare.with([20, 10], of: 4_000).status != .breached)
     }
 
-    @Test(arguments: [FlagMetric.Aggregation.share, .count, .sum], [nil, 0.03])
+    @Test(arguments: TestSize.sample([FlagMetric.Aggregation.share, .count, .sum]), [nil, 0.03])
     func missingConversionsBreachOnlyIfTheControlHasSome(
         aggregation: FlagMetric.Aggregation,
         threshold: Double?

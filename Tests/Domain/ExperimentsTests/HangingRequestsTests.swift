@@ -3,6 +3,7 @@ import FlagStore
 import Flags
 import Markup
 import Raft
+import SizeTestKit
 import Testing
 
 /// Evaluations that no report follows: requests that hang, and extra reads of the flag.
@@ -49,7 +50,7 @@ struct HangingRequestsTests {
         #expect(alert.contains(text) && alert.contains("skip the step"), "\(alert)")
     }
 
-    @Test(arguments: [1, 20])
+    @Test(arguments: TestSize.sample([1, 20]))
     mutating func hangsHoldAStepWithoutAControlGroup(requests: Int) throws {
         var step = try ObservedPhase(guarding: "latency max=300ms", percent: 100)
         var healthy = step
@@ -60,7 +61,7 @@ struct HangingRequestsTests {
         #expect(healthy.status == .passed)
     }
 
-    @Test(arguments: [1, 20])
+    @Test(arguments: TestSize.sample([1, 20]))
     mutating func anEarlierControlGroupShowsThatValuesAreSampled(requests: Int) throws {
         var first = try ObservedPhase(guarding: "latency max=300ms")
         for arm in 0...1 { self.serve(&first, arm: arm, requests: requests, reporting: 0.2) }
@@ -73,7 +74,10 @@ struct HangingRequestsTests {
         try self.expectHold(hanging)
     }
 
-    @Test(arguments: ["latency margin=10%", "latency max=300ms"], [1, 5] as [UInt64])
+    @Test(
+        arguments: TestSize.sample(["latency margin=10%", "latency max=300ms"]),
+        TestSize.sample([1, 5] as [UInt64])
+    )
     mutating func retriesHideNoHangs(text: String, reads: UInt64) throws {
         var step = try ObservedPhase(guarding: text)
         self.serve(&step, arm: 0)
@@ -84,7 +88,7 @@ struct HangingRequestsTests {
         #expect(harmless.status == .passed)
     }
 
-    @Test(arguments: [(0.9, 3_600), (0.67, 60)])
+    @Test(arguments: TestSize.sample([(0.9, 3_600), (0.67, 60)]))
     mutating func valuesUnderWayHoldNoFeatureThatReadsMoreOften(share: Double, seconds: Int) throws
     {
         var step = try ObservedPhase(guarding: "latency max=300ms")
@@ -116,7 +120,9 @@ struct HangingRequestsTests {
         return nil
     }
 
-    @Test(arguments: [4, 8, 20]) mutating func lateReportsAreToldFromHangs(delay: Int) throws {
+    @Test(arguments: TestSize.sample([4, 8, 20])) mutating func lateReportsAreToldFromHangs(
+        delay: Int
+    ) throws {
         let harmless = try self.firstDecision(delay: delay, hangs: 0)
         let hanging = try self.firstDecision(delay: delay, hangs: 0.25)
         #expect(harmless?.cause == .passed && hanging?.isBlind == true)
@@ -136,7 +142,7 @@ struct HangingRequestsTests {
 
     @Test mutating func equalGroupsAreRarelyHeld() throws {
         var held = 0
-        for _ in 0..<20 {
+        for _ in 0..<TestSize.count(20, small: 4) {
             var step = try ObservedPhase(guarding: "latency max=300ms")
             var isHeld = false
             for _ in 0..<4 {
@@ -150,7 +156,11 @@ struct HangingRequestsTests {
         #expect(held <= 1)
     }
 
-    @Test(arguments: ["error_rate", "error_rate max=2%", "error_rate margin=1pp"], [false, true])
+    @Test(
+        .fullSize,
+        arguments: ["error_rate", "error_rate max=2%", "error_rate margin=1pp"],
+        [false, true]
+    )
     func extraEvaluationsHideNoErrors(text: String, hasBot: Bool) throws {
         func step(errors: Int) throws -> ObservedPhase {
             var step = try ObservedPhase(guarding: text)

@@ -1,6 +1,7 @@
 import Experiments
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 
 /// Harm that the plain figures of a guardrail do not show.
@@ -15,8 +16,11 @@ struct HiddenHarmTests {
     }
 
     @Test(
-        arguments: [(1_500, .breached), (170, .breached), (30, .passed)]
-            as [(Int, GuardrailResult.Status)]
+        arguments: TestSize.sample(
+            [(1_500, .breached), (170, .breached), (30, .passed)]
+                as [(Int, GuardrailResult.Status)],
+            step: 2
+        )
     )
     func aBusyUnitDilutesNoErrorRate(errors: Int, status: GuardrailResult.Status) throws {
         var step = try ObservedPhase(guarding: "error_rate max=5%").with([0, errors], of: 3_000)
@@ -24,7 +28,7 @@ struct HiddenHarmTests {
         #expect(step.status == status)
     }
 
-    @Test(arguments: ["latency max=300ms", "latency margin=50ms"])
+    @Test(arguments: TestSize.sample(["latency max=300ms", "latency margin=50ms"]))
     func botsDiluteNoLatency(text: String) throws {
         var step = try ObservedPhase(guarding: text)
         for arm in 0...1 {
@@ -34,7 +38,11 @@ struct HiddenHarmTests {
         #expect(step.status == .breached)
     }
 
-    @Test(arguments: ["error_rate max=2%", "error_rate margin=2pp"], [0, 1] as [UInt64])
+    @Test(
+        .fullSize,
+        arguments: ["error_rate max=2%", "error_rate margin=2pp"],
+        [0, 1] as [UInt64]
+    )
     func unitsThatFallBackCount(text: String, errors: UInt64) throws {
         var step = try ObservedPhase(guarding: text, percent: 5)
         step.add(arm: 0, 0, of: 19_000)
@@ -49,14 +57,14 @@ struct HiddenHarmTests {
         #expect(step.status == (errors == 0 ? .passed : .breached))
     }
 
-    @Test(arguments: ["latency cap=2s max=3s", "latency cap=100ms"])
+    @Test(arguments: TestSize.sample(["latency cap=2s max=3s", "latency cap=100ms"]))
     func aCapHidesNoHarm(text: String) throws {
         var step = try ObservedPhase(guarding: text)
         for arm in 0...1 { step.add(arm: arm, 2_000, of: 2_000, value: arm == 0 ? 300 : 30_000) }
         try self.expectHold(step, saying: "The cap hides a breach")
     }
 
-    @Test(arguments: ["latency cap=2s", "latency cap=2s max=300ms"])
+    @Test(arguments: TestSize.sample(["latency cap=2s", "latency cap=2s max=300ms"]))
     func aCapOnOutliersLetsAStepPass(text: String) throws {
         var step = try ObservedPhase(guarding: text)
         for arm in 0...1 { step.add(arm: arm, 3_000, of: 3_000, value: 100) }
@@ -64,7 +72,10 @@ struct HiddenHarmTests {
         #expect(step.status == .passed)
     }
 
-    @Test(arguments: ["latency", "latency max=300ms"], [0, 200, 1_700])
+    @Test(
+        arguments: TestSize.sample(["latency", "latency max=300ms"]),
+        TestSize.sample([0, 200, 1_700])
+    )
     func unitsWithoutAValueHoldAStep(text: String, values: Int) throws {
         let step = try ObservedPhase(guarding: text)
         try self.expectHold(step.with([2_000, values], of: 2_000), saying: "too few values")
@@ -73,7 +84,7 @@ struct HiddenHarmTests {
         #expect(step.with([20, 20], of: 2_000).status == .unknown)
     }
 
-    @Test(arguments: ["latency", "latency max=300ms"], [UInt64(14), 19])
+    @Test(arguments: TestSize.sample(["latency", "latency max=300ms"]), [UInt64(14), 19])
     func returningUnitsWithHangingRequestsHoldAStep(text: String, answered: UInt64) throws {
         var step = try ObservedPhase(guarding: text)
         step.add(arm: 0, 2_000, of: 2_000, times: 20)

@@ -2,6 +2,7 @@ import Experiments
 import FlagStore
 import Flags
 import Markup
+import SizeTestKit
 import Testing
 
 struct MissingDataTests {
@@ -46,7 +47,7 @@ struct MissingDataTests {
         #expect(phase.with([500, 500], of: 600).result.recommendation == .inconclusive)
     }
 
-    @Test(arguments: [nil, 0.1])
+    @Test(arguments: TestSize.sample([nil, 0.1] as [Double?]))
     func unreportedCustomEventDoesNotPass(threshold: Double?) {
         let metric = FlagMetric(event: "errors", aggregation: .count, lowerIsBetter: true)
         let step = ObservedPhase(
@@ -74,8 +75,11 @@ struct MissingDataTests {
 
     @Test func correctionIsNamedBesideAnIntervalWithoutZero() {
         let phase = ObservedPhase(ExperimentPlan(goal: .conversion), percentages: [25, 25, 25, 25])
-        let texts = stride(from: 140, to: 170, by: 3).map {
-            self.text(phase.with([100, 100, 100, $0], of: 1_000))
+            .with([100, 100, 100], of: 1_000)
+        let texts = stride(from: 140, to: 170, by: 3).map { (hits: Int) -> String in
+            var whole = phase
+            whole.add(arm: 3, hits, of: 1_000)
+            return self.text(whole)
         }
         #expect(texts.contains { $0.contains("correction for several variations") })
     }

@@ -1,9 +1,15 @@
 import Experiments
 import Flags
+import SizeTestKit
 import Testing
 
 struct PercentileGuardrailTests {
-    @Test(arguments: [(40, GuardrailResult.Status.passed), (500, .undecided), (1_000, .breached)])
+    @Test(
+        arguments: TestSize.sample(
+            [(40, GuardrailResult.Status.passed), (500, .undecided), (1_000, .breached)],
+            step: 2
+        )
+    )
     func theShareOfSlowRequestsDecides(slow: Int, status: GuardrailResult.Status) throws {
         var phase = try ObservedPhase(guarding: "p95(latency) max=500ms")
         phase.add(arm: 0, 4_000, of: 4_000, value: 100, times: 3)

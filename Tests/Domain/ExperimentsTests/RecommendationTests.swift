@@ -2,6 +2,7 @@ import Experiments
 import FlagStore
 import Flags
 import Raft
+import SizeTestKit
 import Testing
 
 struct RecommendationTests {
@@ -55,7 +56,7 @@ struct RecommendationTests {
     }
 
     /// The wire format rejects NaN and infinity.
-    @Test(arguments: UInt64(1)...300)
+    @Test(arguments: TestSize.sample(UInt64(1)...300, step: 61))
     func extremeDataGiveFiniteResults(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         func pick<Item>(_ items: [Item]) -> Item { items[Int(random.next() % UInt64(items.count))] }

@@ -3,6 +3,7 @@ import FlagStore
 import Flags
 import Markup
 import Raft
+import SizeTestKit
 import Testing
 
 /// Harm to few units, or to a part of them.
@@ -33,6 +34,7 @@ struct SliceTests {
     }
 
     @Test(
+        .fullSize,
         arguments: [
             "error_rate max=2%", "error_rate margin=2pp", "latency margin=20%",
             "p95(latency) max=500ms", "p95(latency) margin=20%",
@@ -237,6 +239,7 @@ struct SliceTests {
     }
 
     @Test(
+        .fullSize,
         arguments: [
             ("error_rate max=2%", 25), ("error_rate margin=1pp", 50), ("error_rate max=2%", 100),
         ] as [(String, UInt32)]
@@ -272,10 +275,15 @@ struct SliceTests {
         #expect(headline.hasPrefix("A guardrail found harm to \"tiny\""))
     }
 
-    @Test(arguments: [
-        ("p95(latency) max=500ms", 10, true), ("p95(latency) margin=10%", 10, true),
-        ("p95(latency) max=500ms", 33, false), ("p95(latency) margin=10%", 33, false),
-    ])
+    @Test(
+        arguments: TestSize.sample(
+            [
+                ("p95(latency) max=500ms", 10, true), ("p95(latency) margin=10%", 10, true),
+                ("p95(latency) max=500ms", 33, false), ("p95(latency) margin=10%", 33, false),
+            ],
+            step: 3
+        )
+    )
     func aPercentileIsAboutRequests(text: String, period: Int, isBreach: Bool) throws {
         var step = try ObservedPhase(guarding: text)
         for user in 0..<700 {

@@ -1,5 +1,6 @@
 import Experiments
 import Flags
+import SizeTestKit
 import Testing
 
 @Suite("Metrics and guardrails as text")
@@ -74,7 +75,7 @@ struct TextFormTests {
         ]
         for event in ["error", "latency", "feedback", "error_rate", "promql", "lower", "p95"] {
             for aggregation in FlagMetric.Aggregation.allCases {
-                for mask in 0..<1 << changes.count {
+                for mask in TestSize.sample(0..<(1 << changes.count), step: 5) {
                     var metric = FlagMetric(event: event, aggregation: aggregation)
                     for bit in changes.indices where mask >> bit & 1 == 1 { changes[bit](&metric) }
                     guard (try? metric.validate()) != nil else { continue }

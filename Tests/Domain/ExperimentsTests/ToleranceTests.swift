@@ -1,17 +1,20 @@
 import Experiments
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 
 /// Guardrails without a limit, and their evidence.
 struct ToleranceTests {
     @Test(
-        arguments: [
-            ("latency", [100, 150], 0), ("latency", [100, 150], 1),
-            ("latency margin=10%", [100, 150], 0),
-            ("sum(revenue) higher", [10, 5], 1), ("sum(revenue) higher", [10, 5], 0),
-        ] as [(String, [Int64], Int)],
-        [1, 5]
+        arguments: TestSize.sample(
+            [
+                ("latency", [100, 150], 0), ("latency", [100, 150], 1),
+                ("latency margin=10%", [100, 150], 0),
+                ("sum(revenue) higher", [10, 5], 1), ("sum(revenue) higher", [10, 5], 0),
+            ] as [(String, [Int64], Int)]
+        ),
+        TestSize.sample([1, 5])
     )
     func outliersHideNoRegression(scenario: (String, [Int64], Int), outliers: Int) throws {
         let (text, values, arm) = scenario
@@ -23,7 +26,7 @@ struct ToleranceTests {
         #expect(step.sentence.contains("outliers hide the harm") == isHidden)
     }
 
-    @Test(arguments: [0, 1])
+    @Test(arguments: TestSize.sample([0, 1]))
     func anOutlierNeitherWidensTheToleranceNorIsIgnored(arm: Int) throws {
         var step = try ObservedPhase(guarding: "latency")
         for arm in 0...1 { step.add(arm: arm, 3_000, of: 3_000, value: 100) }
@@ -33,7 +36,7 @@ struct ToleranceTests {
         #expect(try #require(step.result.guardrails[0].tolerance) < 10.2)
     }
 
-    @Test(arguments: [0, 1])
+    @Test(.fullSize, arguments: [0, 1])
     func aHealthCheckNeitherHidesNorCausesABreach(arm: Int) throws {
         var step = try ObservedPhase(guarding: "error_rate")
         step.add(arm: arm, 0, of: 1, times: 1_000_000)
@@ -41,12 +44,13 @@ struct ToleranceTests {
         #expect([.passed, .undecided].contains(step.with([800, 800], of: 8_000).status))
     }
 
-    @Test(arguments: ["conversion", "sum(spend) higher"])
+    @Test(arguments: TestSize.sample(["conversion", "sum(spend) higher"]))
     func halfOfRarePurchasesIsNotTolerated(text: String) throws {
         let step = try ObservedPhase(guarding: text).with([38, 27], of: 3_750)
         let result = step.result.guardrails[0]
         #expect(result.status == .undecided && !step.sentence.contains("not below"))
-        #expect(abs(try #require(result.tolerance) - 0.2 * 38 / 3_750) < 1e-12)
+        let expected: Double = 0.2 * 38 / 3_750
+        #expect(abs(try #require(result.tolerance) - expected) < 1e-12)
     }
 
     @Test func aControlGroupWithoutErrorsToleratesAQuarterPoint() throws {

@@ -2,6 +2,7 @@ import Experiments
 import FlagStore
 import Flags
 import Markup
+import SizeTestKit
 import Testing
 
 /// Events that no group of a step counts: those without an exposure, and late ones.
@@ -36,7 +37,10 @@ struct UncountedEventsTests {
         return self.wording.obstacles(step.experiment).joined()
     }
 
-    @Test(arguments: ["error_rate max=2%", "error_rate margin=1pp", "error_rate"], [false, true])
+    @Test(
+        arguments: TestSize.sample(["error_rate max=2%", "error_rate margin=1pp", "error_rate"]),
+        TestSize.sample([false, true])
+    )
     func errorsUnderAnotherKeyHoldAStep(text: String, measuresEverybody: Bool) throws {
         var step = try self.step(text, unexposed: 2_000, areEligible: !measuresEverybody)
         step.signals.measuresEverybody = measuresEverybody
@@ -46,7 +50,9 @@ struct UncountedEventsTests {
         #expect(checks.first { $0.question.contains("accepted") }?.answer == .no)
     }
 
-    @Test(arguments: [0, 20]) func usersOutsideTheAudienceSayNothing(errors: Int) throws {
+    @Test(arguments: TestSize.sample([0, 20])) func usersOutsideTheAudienceSayNothing(
+        errors: Int
+    ) throws {
         var step = try self.step("error_rate max=2%", errors: errors, unexposed: 9_000)
         #expect(step.status == .passed && step.result.guardrails[0].problem.isEmpty)
         step.signals.measuresEverybody = true
@@ -67,7 +73,11 @@ struct UncountedEventsTests {
         #expect(step.sentence.contains("120 units without an exposure"))
     }
 
-    @Test(arguments: [("error_rate max=2%", 0, 15), ("conversion margin=5pp", 400, 20_000)])
+    @Test(
+        arguments: TestSize.sample([
+            ("error_rate max=2%", 0, 15), ("conversion margin=5pp", 400, 20_000),
+        ])
+    )
     func fewErrorsAndOtherOutcomesHoldNothing(text: String, errors: Int, unexposed: Int) throws {
         var step = try self.step(text, errors: errors, unexposed: unexposed)
         step.signals.measuresEverybody = true

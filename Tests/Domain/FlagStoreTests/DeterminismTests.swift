@@ -2,14 +2,15 @@ import BanderaReleases
 import BanderaUsage
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 
 @Suite struct DeterminismTests {
     @Test func theSameCommandsGiveTheSameStoreAndOutcomes() {
-        for seed: UInt64 in 1...8 {
+        for seed in TestSize.sample(1...8 as ClosedRange<UInt64>, step: 4) {
             var first = RandomCommands(seed: seed, isCurrent: seed > 4)
             var second = RandomCommands(seed: seed, isCurrent: seed > 4)
-            for _ in 0..<2_000 {
+            for _ in 0..<TestSize.count(2_000, small: 400) {
                 #expect(first.step() == second.step(), "seed \(seed)")
             }
             #expect(first.log.store.stateHash() == second.log.store.stateHash(), "seed \(seed)")
@@ -17,9 +18,9 @@ import Testing
     }
 
     @Test func aRestoredStoreIsTheStoreAndGoesOnLikeIt() {
-        for seed: UInt64 in 10...17 {
+        for seed in TestSize.sample(10...17 as ClosedRange<UInt64>, step: 4) {
             var replayed = RandomCommands(seed: seed, isCurrent: seed > 13)
-            for _ in 0..<1_000 { _ = replayed.step() }
+            for _ in 0..<TestSize.count(1_000, small: 400) { _ = replayed.step() }
             let contents = replayed.log.store.contents()
             var restored = replayed
             restored.log.store = FlagStore(
@@ -27,7 +28,7 @@ import Testing
                 limits: replayed.log.store.limits
             )
             #expect(restored.log.store.contents() == contents, "seed \(seed)")
-            for _ in 0..<1_000 {
+            for _ in 0..<TestSize.count(1_000, small: 200) {
                 #expect(restored.step() == replayed.step(), "seed \(seed)")
             }
             #expect(
@@ -38,7 +39,7 @@ import Testing
     }
 
     @Test func aCopyOfTheStoreStaysAsItWas() {
-        for seed: UInt64 in 20...22 {
+        for seed in TestSize.sample(20...22 as ClosedRange<UInt64>) {
             var commands = RandomCommands(seed: seed)
             for _ in 0..<20 {
                 let copy = commands.log.store
@@ -79,9 +80,9 @@ import Testing
     }
 
     @Test func whatIsFoundByIndexesIsWhatIsThere() {
-        for seed: UInt64 in 40...43 {
+        for seed in TestSize.sample(40...43 as ClosedRange<UInt64>) {
             var commands = RandomCommands(seed: seed)
-            for _ in 0..<3_000 { _ = commands.step() }
+            for _ in 0..<TestSize.count(3_000, small: 1_000) { _ = commands.step() }
             let store = commands.log.store
             let contents = store.contents()
             let restored = FlagStore(restoring: contents, limits: store.limits)

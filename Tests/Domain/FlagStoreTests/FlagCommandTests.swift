@@ -1,5 +1,6 @@
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 
 @Suite struct FlagCommandTests {
@@ -176,7 +177,7 @@ import Testing
         #expect(log.flag("checkout")?.enabled == false)
     }
 
-    @Test func tenTimesAThousandFlagsFitAndTheLimitHolds() {
+    @Test(.fullSize) func tenTimesAThousandFlagsFitAndTheLimitHolds() {
         var log = Log.prepared()
         for index in 0..<FlagsLimits.flagsPerEnvironmentMax { log.create("flag-\(index)") }
         #expect(log.create("one-more").refusal == .limitExceeded)

@@ -1,5 +1,6 @@
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 
 /// The estimate of an organization's memory.
@@ -11,7 +12,7 @@ struct MemoryTests {
         return .putSegment(Log.production, definition)
     }
 
-    @Test(arguments: [1, 2, 3, 4] as [UInt64])
+    @Test(arguments: TestSize.sample([1, 2, 3, 4] as [UInt64], step: 3))
     func theRunningSumEqualsARecount(seed: UInt64) {
         var commands = RandomCommands(seed: seed, isCurrent: seed > 1)
         for _ in 0..<10 {

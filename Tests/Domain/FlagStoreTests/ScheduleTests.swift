@@ -1,6 +1,7 @@
 import FlagStore
 import Flags
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 @Suite struct ScheduleTests {
@@ -82,12 +83,13 @@ import Testing
         var generator = SeededGenerator(seed: 7)
         var dates: [FlagKey: Timestamp] = [:]
         let base = log.time + 100_000
-        for index in 0..<3_000 {
+        let count = TestSize.count(3_000, small: 300)
+        for index in 0..<count {
             let date = self.at(base + Int64(generator.next() % 50_000))
             dates[FlagKey("flag-\(index)")] = date
             log.create("flag-\(index)") { $0.start = date }
         }
-        for index in stride(from: 0, to: 3_000, by: 3) {
+        for index in stride(from: 0, to: count, by: 3) {
             let date = self.at(base + Int64(generator.next() % 50_000))
             dates[FlagKey("flag-\(index)")] = date
             log.update("flag-\(index)") { $0.start = .at(date) }
@@ -96,7 +98,7 @@ import Testing
         let expected = dates.filter { $0.value <= now }
             .sorted { ($0.value, $0.key) < ($1.value, $1.key) }
             .map { Command.recordSchedule(Log.production, $0.key, .start, date: $0.value) }
-        #expect(expected.count > 1_000)
+        #expect(expected.count > count / 3)
         #expect(log.store.due(now: now, limit: 10_000) == expected)
         #expect(log.store.due(now: now, limit: 16) == Array(expected.prefix(16)))
         let restored = FlagStore(restoring: log.store.contents())

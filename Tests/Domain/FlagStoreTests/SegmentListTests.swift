@@ -2,6 +2,7 @@ import Advice
 import FlagStore
 import Flags
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 /// Edits, abridged rows and parts of long lists.
@@ -36,7 +37,7 @@ struct SegmentListTests {
     @Test func anEditAndAnAbridgedRowLoseNothing() throws {
         var random = SeededGenerator(seed: PropertyCases.seed("segment edits"))
         var (cases, edits) = (0, 0)
-        for _ in 0..<PropertyCases.count(300) {
+        for _ in 0..<max(PropertyCases.count(300), 60) {
             var before = SegmentDefinition(key: "beta", included: (0..<300).map { "user-\($0)" })
             before.included = Self.edited(before.included, &random)
             before.excluded = Self.edited([], &random)
@@ -58,7 +59,7 @@ struct SegmentListTests {
         #expect(edits > cases / 3)
     }
 
-    @Test(arguments: [0, 16_384, 16_385, 100_000])
+    @Test(arguments: TestSize.sample([0, 16_384, 16_385, 100_000], step: 2))
     func partsJoinToTheList(count: Int) throws {
         let whole = SegmentDefinition(key: "beta", included: (0..<count).map { "user-\($0)" })
         let parts = try whole.divided().map(Self.stored)

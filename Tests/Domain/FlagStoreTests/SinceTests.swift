@@ -1,5 +1,6 @@
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 
 /// What has changed since a revision, from the state alone.
@@ -13,7 +14,7 @@ import Testing
         )
     }
 
-    @Test(arguments: UInt64(1)...6)
+    @Test(arguments: TestSize.sample(UInt64(1)...6))
     func theChangesBringAnEarlierRulesetUpToDate(seed: UInt64) {
         var commands = RandomCommands(seed: seed, isCurrent: true)
         var earlier: [Ruleset] = []

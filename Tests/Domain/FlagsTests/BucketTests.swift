@@ -2,6 +2,7 @@ import Flags
 import FoundationEssentials
 import PropertyTestKit
 import RepositoryTestKit
+import SizeTestKit
 import Testing
 
 @Suite struct BucketTests {
@@ -56,7 +57,7 @@ import Testing
     @Test func raisingARolloutNeverMovesAUserOut() {
         let seed: UInt64 = 20_260_131
         var generator = SeededGenerator(seed: seed)
-        for _ in 0..<500 {
+        for _ in 0..<TestSize.count(500) {
             let context = EvaluationContext(targetingKey: "user-\(generator.next())")
             var wasIn = false
             for percent: UInt32 in stride(from: 0, through: 100, by: 5) {
@@ -75,12 +76,15 @@ import Testing
     }
 
     @Test func aRolloutGetsAboutItsShareOfUsers() {
-        let users = 20_000
+        let users = TestSize.count(20_000, small: 5_000)
         let inside = (0..<users).count { user in
             let context = EvaluationContext(targetingKey: "user-\(user)")
             let evaluation = Fixture.evaluate(context) { $0.rollout = Fixture.percent(10) }
             return evaluation.value == .bool(true)
         }
-        #expect((1_800...2_200).contains(inside))
+        // 4.7 sigma at both sizes.
+        let tolerance = TestSize.count(200, small: 100)
+        let deviation = abs(inside - users / 10)
+        #expect(deviation <= tolerance)
     }
 }

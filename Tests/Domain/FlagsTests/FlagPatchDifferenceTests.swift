@@ -1,11 +1,12 @@
 import Flags
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 @Suite struct FlagPatchDifferenceTests {
     @Test func theLeastPatchMakesOneDefinitionTheOther() throws {
         var generator = SeededGenerator(seed: 2_026)
-        for round in 0..<2_000 {
+        for round in 0..<TestSize.count(2_000) {
             let before = try Self.definition(&generator).validatedInAnyStatus()
             let after = try Self.definition(&generator).validatedInAnyStatus()
             let patch = try FlagPatch(from: before, to: after)

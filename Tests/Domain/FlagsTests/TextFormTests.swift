@@ -1,5 +1,6 @@
 import Flags
 import FoundationEssentials
+import SizeTestKit
 import Testing
 
 @Suite struct TextFormTests {
@@ -55,7 +56,7 @@ import Testing
     }
 
     @Test func everyDayOfFourCenturiesSurvivesItsText() throws {
-        for day: Int64 in -1_000...146_097 {
+        for day in TestSize.sample(Int64(-1_000)...146_097) {
             let moment = Timestamp(milliseconds: day * 86_400_000 + 12_345_678)
             #expect(try Timestamp(parsing: moment.rfc3339) == moment)
         }

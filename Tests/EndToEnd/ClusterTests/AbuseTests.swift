@@ -4,6 +4,7 @@ import BanderaClientProtocol
 import BanderaWire
 import Flags
 import LocalCluster
+import SizeTestKit
 import Testing
 
 extension ClusterTests {
@@ -53,7 +54,7 @@ extension ClusterTests {
             }
         }
 
-        @Test(arguments: Port.allCases)
+        @Test(arguments: TestSize.sample(Port.allCases))
         func aClientThatNeverFinishesTheHandshakeIsCut(_ port: Port) async throws {
             try await ClusterTests.withCluster { cluster, client in
                 let endpoint = port.endpoint(of: try cluster.node(1))
@@ -69,7 +70,7 @@ extension ClusterTests {
             }
         }
 
-        @Test("A client that never reads slows neither writers nor watches, and is cut")
+        @Test("A client that never reads slows neither writers nor watches, and is cut", .fullSize)
         func aClientThatNeverReadsHurtsNobodyAndIsCut() async throws {
             try await ClusterTests.withCluster { cluster, client in
                 let created = try await client.write(

@@ -4,6 +4,7 @@ import BanderaClientProtocol
 import Flags
 import FoundationEssentials
 import LocalCluster
+import SizeTestKit
 import Testing
 
 extension ClusterTests {
@@ -131,7 +132,7 @@ extension ClusterTests {
             }
         }
 
-        @Test func rollbacksAreMeasuredBesideEachGreedyLoad() async throws {
+        @Test(.fullSize) func rollbacksAreMeasuredBesideEachGreedyLoad() async throws {
             try await ClusterTests.withCluster(Self.configuration) { cluster, client in
                 let loads = ["evaluations", "patterns", "change_sets"]
                 let faults = loads.map { "{greedy: leader, with: \($0), for: 500ms}" }

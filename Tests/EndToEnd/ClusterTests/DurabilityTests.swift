@@ -1,6 +1,7 @@
 import BanderaClient
 import Flags
 import LocalCluster
+import SizeTestKit
 import Testing
 
 extension ClusterTests {
@@ -10,14 +11,14 @@ extension ClusterTests {
         @Test func everyAcknowledgedWriteSurvivesTheDeathOfTheLeaderUnderLoad() async throws {
             try await ClusterTests.withCluster { cluster, _ in
                 let writes = try await BackgroundWriters.run(4, on: cluster) { writers in
-                    try await writers.acknowledged(more: 200)
+                    try await writers.acknowledged(more: TestSize.count(200, small: 50))
                     let leader = try await cluster.leader(within: .seconds(10))
                     try await cluster.kill(leader)
-                    try await writers.acknowledged(more: 200)
+                    try await writers.acknowledged(more: TestSize.count(200, small: 50))
                     try cluster.start(leader)
                     try await writers.acknowledged(more: 100)
                 }
-                #expect(writes.count >= 500)
+                #expect(writes.count >= TestSize.count(500, small: 200))
                 try await ClusterTests.expectAll(writes, on: cluster)
             }
         }
@@ -25,7 +26,7 @@ extension ClusterTests {
         @Test func everyAcknowledgedWriteSurvivesTheDeathOfAllNodesAtOnce() async throws {
             try await ClusterTests.withCluster { cluster, _ in
                 let writes = try await BackgroundWriters.run(4, on: cluster) { writers in
-                    try await writers.acknowledged(more: 300)
+                    try await writers.acknowledged(more: TestSize.count(300, small: 50))
                     for node in cluster.nodes { try cluster.killNow(node.id) }
                     for node in cluster.nodes { try await cluster.kill(node.id) }
                     for node in cluster.nodes { try cluster.start(node.id) }

@@ -3,6 +3,7 @@ import BanderaClient
 import BanderaClientProtocol
 import Flags
 import LocalCluster
+import SizeTestKit
 import Testing
 
 extension ClusterTests {
@@ -30,7 +31,10 @@ extension ClusterTests {
             }
         }
 
-        @Test(.enabled(if: TemporaryDisk.isPermitted, "only root may mount a small disk"))
+        @Test(
+            .enabled(if: TemporaryDisk.isPermitted, "only root may mount a small disk"),
+            .fullSize
+        )
         func clientsOfANodeWhoseDiskIsFullGoToAnotherAndSeeTheRollback() async throws {
             try await TemporaryDisk.with(mebibytes: 96) { disk in
                 var configuration = LocalClusterConfiguration(cluster: "tests")

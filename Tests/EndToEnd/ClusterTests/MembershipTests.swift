@@ -3,6 +3,7 @@ import BanderaClient
 import BanderaClientProtocol
 import Flags
 import LocalCluster
+import SizeTestKit
 import Testing
 
 extension ClusterTests {
@@ -105,7 +106,7 @@ extension ClusterTests {
             }
         }
 
-        @Test("A node that joins after compaction gets a snapshot")
+        @Test("A node that joins after compaction gets a snapshot", .fullSize)
         func aNodeThatJoinsAfterCompactionGetsASnapshot() async throws {
             var configuration = LocalClusterConfiguration(cluster: "tests")
             configuration.tuning.compaction = ["tail_entries": 20, "step_entries": 50]

@@ -4,6 +4,7 @@ import BanderaClientProtocol
 import Flags
 import LocalCluster
 import SQLite
+import SizeTestKit
 import Testing
 
 extension ClusterTests {
@@ -15,7 +16,7 @@ extension ClusterTests {
             var configuration = LocalClusterConfiguration(cluster: "tests")
             configuration.tuning.reads = ["lease_ms": lease]
             try await ClusterTests.withCluster(configuration) { cluster, client in
-                for number in 1...30 {
+                for number in 1...TestSize.count(30, small: 5) {
                     let key = FlagKey("flag-\(number)")
                     let revision = try await client.write(
                         .createFlag(
@@ -89,7 +90,7 @@ extension ClusterTests {
             try await ClusterTests.withCluster { cluster, _ in
                 let program = try Program(cluster)
                 _ = try await BackgroundWriters.run(2, on: cluster) { writers in
-                    for _ in 1...5 {
+                    for _ in 1...TestSize.count(5, small: 2) {
                         try await writers.acknowledged(more: 20)
                         try await program.succeed("cluster", "verify")
                     }

@@ -3,6 +3,7 @@ import BanderaClient
 import BanderaClientProtocol
 import Flags
 import LocalCluster
+import SizeTestKit
 import Synchronization
 import Testing
 
@@ -10,7 +11,7 @@ extension ClusterTests {
     /// The SDK against nodes that die and come back.
     @Suite
     struct SDKTests {
-        private static let changes = 60
+        private static let changes = TestSize.count(60, small: 15)
 
         /// What a client heard.
         private struct Heard {

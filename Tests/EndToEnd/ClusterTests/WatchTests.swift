@@ -3,13 +3,14 @@ import BanderaClient
 import BanderaClientProtocol
 import Flags
 import LocalCluster
+import SizeTestKit
 import Testing
 
 extension ClusterTests {
     /// No client misses a change.
     @Suite
     struct WatchTests {
-        private static let changes = 300
+        private static let changes = TestSize.count(300, small: 100)
         private static let key = FlagKey("watched")
 
         @Test func aFrozenNodeIsUnavailableAndNotAQuestionOfCertificates() async throws {

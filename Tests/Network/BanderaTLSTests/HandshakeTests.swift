@@ -2,6 +2,7 @@ import BanderaTLS
 import Certificates
 import NIOCore
 import NIOEmbedded
+import SizeTestKit
 import Testing
 
 @Suite struct HandshakeTests {
@@ -48,7 +49,7 @@ import Testing
     }
 
     @Test func handshakeSurvivesEveryFragmentation() throws {
-        for pieceBytes in 1...64 {
+        for pieceBytes in TestSize.sample(1...64) {
             let pair = try Pair()
             try pair.pump(pieceBytes: pieceBytes)
             #expect(pair.client.tls.isOpen && pair.server.tls.isOpen, "pieces of \(pieceBytes)")
@@ -66,13 +67,13 @@ import Testing
         let hello = try whole.client.takeOutput()
         whole.server.deliver(hello)
         let flight = try whole.server.takeOutput()
-        for cut in 1..<hello.readableBytes {
+        for cut in TestSize.sample(1..<hello.readableBytes) {
             let pair = try Pair(client: client, server: server)
             Self.deliver(try pair.client.takeOutput(), to: pair.server, cutAt: cut)
             try pair.pump()
             #expect(pair.client.tls.isOpen && pair.server.tls.isOpen, "hello cut at \(cut)")
         }
-        for cut in 1..<flight.readableBytes {
+        for cut in TestSize.sample(1..<flight.readableBytes) {
             let pair = try Pair(client: client, server: server)
             pair.server.deliver(try pair.client.takeOutput())
             Self.deliver(try pair.server.takeOutput(), to: pair.client, cutAt: cut)

@@ -1,11 +1,14 @@
 import BanderaTLS
 import NIOCore
 import NIOEmbedded
+import SizeTestKit
 import Testing
 
 @Suite struct TransferTests {
     private func pattern(_ count: Int, seed: Int = 0) -> ByteBuffer {
-        ByteBuffer(bytes: (0..<count).map { UInt8(truncatingIfNeeded: $0 &* 31 &+ seed) })
+        var bytes = (0..<256).map { UInt8(truncatingIfNeeded: $0 &* 31 &+ seed) }
+        while bytes.count < count { bytes += bytes }
+        return ByteBuffer(bytes: bytes[..<count])
     }
 
     @Test func largeWritesArriveWhole() throws {
@@ -80,7 +83,7 @@ import Testing
         }
         var expected = [ByteBuffer](repeating: ByteBuffer(), count: pairs.count)
         var held = [ByteBuffer](repeating: ByteBuffer(), count: pairs.count)
-        for turn in 0..<3_000 {
+        for turn in 0..<TestSize.count(3_000, small: 300) {
             let index = Int(random.next() % UInt64(pairs.count))
             let bytes = self.pattern(Int(random.next() % 3_000) + 1, seed: index)
             expected[index].writeImmutableBuffer(bytes)

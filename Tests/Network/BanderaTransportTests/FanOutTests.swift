@@ -3,13 +3,14 @@ import BanderaTransport
 import BanderaWire
 import NIOCore
 import NIOPosix
+import SizeTestKit
 import Testing
 
 /// Many subscribers, and one that does not read.
 @Suite struct FanOutTests {
     @Test func deliversEveryFrameToEverySubscriberInOrder() async throws {
         try await LoopbackServer.run { server in
-            let subscribers = 200
+            let subscribers = TestSize.count(200)
             let messages = 50
             let clients = MultiThreadedEventLoopGroup(numberOfThreads: 1)
             let loop = clients.any()

@@ -1,5 +1,6 @@
 import ClusterTestKit
 import PropertyTestKit
+import SizeTestKit
 import Testing
 import VirtualCluster
 
@@ -234,7 +235,7 @@ import VirtualCluster
     }
 
     /// Applications move, freeze and die while relays and a node are cut off; the list is held against what each has read.
-    @Test(arguments: UInt64(1)...3)
+    @Test(arguments: TestSize.sample(UInt64(1)...3))
     func aRollbackNamesExactlyThoseThatLackIt(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let shop = try Shop(nodes: 3)
@@ -242,7 +243,7 @@ import VirtualCluster
         let relays = try [regional, shop.sidecar(behind: regional)]
         let servers = [1, 2, 3].map(shop.app.at) + relays.map(shop.app.via)
         let apps = try servers.enumerated().map { try Application("app-\($0)", at: $1) }
-        for _ in 0..<8 {
+        for _ in 0..<TestSize.count(8, small: 2) {
             shop.cluster.advance(by: .seconds(2))
             let fault = Int.random(in: 0..<4, using: &random)
             for (index, relay) in relays.enumerated() { relay.isCutOff = index == fault }

@@ -1,6 +1,7 @@
 import BanderaClientProtocol
 import BanderaWire
 import Flags
+import SizeTestKit
 import Testing
 import WireTestKit
 
@@ -11,7 +12,7 @@ import WireTestKit
         let seed = Chance.printedSeed()
         var chance = Chance(seed: seed)
         let arena = Arena()
-        for _ in 0..<500 {
+        for _ in 0..<TestSize.count(500) {
             let flag = chance.flag()
             let answer = GetFlagResponse(flag: flag, revision: .zero).encode(using: arena)
             #expect(answer.count <= flag.packedBytesMax + 32, "seed \(seed)")

@@ -3,13 +3,14 @@ import BanderaClientProtocol
 import BanderaWire
 import Flags
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 /// Node and SDK agree: a ruleset that came through a watch, message by message and byte by byte,
 /// evaluates like one that was made of the same flags and segments.
 @Suite struct AgreementTests {
     /// 100 environments × 50 contexts × 20 flags are 100,000 pairs.
-    @Test(arguments: 0..<10 as Range<UInt64>)
+    @Test(arguments: TestSize.sample(0..<10 as Range<UInt64>))
     func evaluateTheSameForEveryPair(seed: UInt64) throws {
         var world = GeneratedWorld(seed: seed)
         var pairs = 0

@@ -1,5 +1,6 @@
 import BanderaClient
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 @Suite struct ConnectionPlanTests {
@@ -331,7 +332,7 @@ import Testing
     /// Whatever happens, no endpoint is dialled twice at one time, there is at most one probe in flight, and a
     /// plan without a connection always has something to wait for.
     @Test func neverDialsTwiceAndNeverGivesUp() {
-        for seed in 0..<200 as Range<UInt64> {
+        for seed in TestSize.sample(0..<200 as Range<UInt64>) {
             var generator = SeededGenerator(seed: seed)
             var plan = Self.makePlan(region: "CO")
             var dialing: [Endpoint] = []

@@ -12,9 +12,11 @@ struct ContextSignerTests {
             "vectors"
         )
         let digits = try vectors.text("pkcs8").compactMap(\.hexDigitValue)
-        let key = Data(
-            stride(from: 0, to: digits.count, by: 2).map { UInt8(16 * digits[$0] + digits[$0 + 1]) }
-        )
+        var key = Data()
+        for index in stride(from: 0, to: digits.count, by: 2) {
+            let byte: Int = 16 * digits[index] + digits[index + 1]
+            key.append(UInt8(byte))
+        }
         let file = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
         defer { try? FileManager.default.removeItem(at: file) }
         try Data(

@@ -2,6 +2,7 @@ import BanderaClient
 import BanderaClientProtocol
 import BanderaUsage
 import Flags
+import SizeTestKit
 import Testing
 
 @Suite struct UsageOutboxTests {
@@ -137,7 +138,7 @@ import Testing
         #expect(seen.count == count && Set(seen).count == count)
     }
 
-    @Test mutating func withoutANodeItKeepsABoundedNumberAndCountsTheRest() {
+    @Test(.fullSize) mutating func withoutANodeItKeepsABoundedNumberAndCountsTheRest() {
         var evaluations: UInt64 = 0
         for round in 0..<10 {
             let first = round * 3_000

@@ -1,5 +1,6 @@
 import BanderaChecksum
 import BanderaValues
+import SizeTestKit
 import Testing
 
 @testable import Backups
@@ -45,7 +46,7 @@ import Testing
         return data
     }
 
-    @Test(arguments: [1, chunk - 1, chunk, chunk + 1], passphrases)
+    @Test(arguments: TestSize.sample([1, chunk - 1, chunk, chunk + 1], step: 3), passphrases)
     func dataComesBack(count: Int, passphrase: String?) throws {
         let data = Array(String(repeating: "bandera", count: count / 7 + 1).utf8.prefix(count))
         let isEqual = try self.read(self.write(data, passphrase), passphrase) == data
@@ -62,7 +63,7 @@ import Testing
         }
     }
 
-    @Test(arguments: passphrases)
+    @Test(.fullSize, arguments: passphrases)
     func chunksCannotBeDroppedMovedOrMixed(passphrase: String?) throws {
         let data = [UInt8](repeating: 7, count: 2 * Self.chunk)
         let pieces = try self.write(data, passphrase) + self.write(data, passphrase)

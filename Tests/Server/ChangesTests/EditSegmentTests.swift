@@ -1,4 +1,5 @@
 import ClusterTestKit
+import SizeTestKit
 import Testing
 import VirtualCluster
 
@@ -86,7 +87,7 @@ struct EditSegmentTests {
         )
     }
 
-    @Test(arguments: [1_000, 20_000])
+    @Test(arguments: TestSize.sample([1_000, 20_000]))
     func oneMoreIDCostsLittleAndCanBeTakenBack(count: Int) throws {
         try self.add(count)
         try self.useInFlag()
@@ -116,7 +117,7 @@ struct EditSegmentTests {
         try self.admin.run("history verify")
     }
 
-    @Test func aLongListIsOneSegmentToPeopleAndFiles() throws {
+    @Test(.fullSize) func aLongListIsOneSegmentToPeopleAndFiles() throws {
         try self.add(20_000)
         #expect(try self.admin.run("segment list")["segments"].each("key") == ["beta"])
         let file = try self.admin.output("export")
@@ -126,7 +127,7 @@ struct EditSegmentTests {
         #expect(try self.admin.get("\(Acme.production)/segments")["segments"].array.isEmpty)
     }
 
-    @Test func theLimitIsNamedAndNothingIsLost() throws {
+    @Test(.fullSize) func theLimitIsNamedAndNothingIsLost() throws {
         try self.add(100_000)
         #expect(try self.admin.refusal("segment add beta ana").contains("100000"))
         #expect(try self.included().count == 100_000)

@@ -1,5 +1,6 @@
 import BanderaValues
 import ClusterTestKit
+import SizeTestKit
 import Testing
 import VirtualCluster
 
@@ -92,7 +93,7 @@ struct ReleaseMandateTests {
             "member remove ben", "token revoke ben",
             "environment put acme/production --approvals 2",
         ],
-        ["", " --turn-on", " --at 10m"]
+        TestSize.sample(["", " --turn-on", " --at 10m"])
     )
     func aReleaseDoesNotOutliveItsApproval(command: String, option: String) throws {
         let team = try ReleaseTeam()

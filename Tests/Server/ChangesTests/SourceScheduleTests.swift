@@ -1,4 +1,5 @@
 import ClusterTestKit
+import SizeTestKit
 import Testing
 import VirtualCluster
 
@@ -34,7 +35,7 @@ struct SourceScheduleTests {
         #expect(try self.state(id) == "cancelled")
     }
 
-    @Test(arguments: ["STAFF", "PRO"], ["", "--at 1d", "--at 2d"])
+    @Test(arguments: TestSize.sample(["STAFF", "PRO"]), ["", "--at 1d", "--at 2d"])
     func theOtherChangesKeepTheirTime(plan: String, options: String) throws {
         var git = self.first
         git.flags["new"] = [:]

@@ -1,4 +1,5 @@
 import ClusterTestKit
+import SizeTestKit
 import Testing
 import VirtualCluster
 
@@ -91,7 +92,7 @@ struct WorkBudgetTests {
         }
     }
 
-    @Test func theEvaluationsOfARequestShareOneBudget() throws {
+    @Test(.fullSize) func theEvaluationsOfARequestShareOneBudget() throws {
         for index in 0..<20 {
             try self.admin.createFlag("f\(index)", ["rules": self.rules(self.addresses)])
         }

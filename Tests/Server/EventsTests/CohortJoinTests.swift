@@ -3,10 +3,11 @@ import Events
 import Experiments
 import Flags
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 struct CohortJoinTests {
-    @Test(arguments: 0..<6 as Range<UInt64>, [nil, 10] as [Int64?])
+    @Test(arguments: TestSize.sample(0..<6 as Range<UInt64>), [nil, 10] as [Int64?])
     func unitsThatAreSpreadOverNodesGiveTheSumsOfOneList(seed: UInt64, window: Int64?) throws {
         var random = SeededGenerator(seed: seed)
         let nodes = [try EventNode(), try EventNode(), try EventNode()]

@@ -3,6 +3,7 @@ import Events
 import Flags
 import PropertyTestKit
 import SQLite
+import SizeTestKit
 import Synchronization
 import Testing
 
@@ -40,7 +41,7 @@ private final class PickyEngine: EventEngine {
 }
 
 struct EngineDutyTests {
-    @Test(arguments: 0..<5 as Range<UInt64>)
+    @Test(arguments: TestSize.sample(0..<5 as Range<UInt64>))
     func aBadRowCostsOneRow(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let node = try EventNode(hasEngine: true)

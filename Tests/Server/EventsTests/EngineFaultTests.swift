@@ -1,11 +1,12 @@
 import BanderaClientProtocol
 import ClusterTestKit
 import PropertyTestKit
+import SizeTestKit
 import Testing
 import VirtualCluster
 
 struct EngineFaultTests {
-    @Test func aStuckDeletionIsHiddenReportedAndRepeated() throws {
+    @Test(.fullSize) func aStuckDeletionIsHiddenReportedAndRepeated() throws {
         let engine = try SimulatedEngine(seed: 0)
         let shop = try Shop(engine: engine)
         let cluster = shop.admin.cluster
@@ -25,7 +26,7 @@ struct EngineFaultTests {
         #expect(try engine.users == ["bo"] && !warns())
     }
 
-    @Test func theLastDeliveriesOfARemovedNodeAreStillWatched() throws {
+    @Test(.fullSize) func theLastDeliveriesOfARemovedNodeAreStillWatched() throws {
         let engine = try SimulatedEngine(seed: 0)
         let shop = try Shop(nodes: 3, engine: engine)
         try engine.backUp()
@@ -42,7 +43,7 @@ struct EngineFaultTests {
         )
     }
 
-    @Test func everyNodeNamesARestoreAndTheHealthReportsItForAnHour() throws {
+    @Test(.fullSize) func everyNodeNamesARestoreAndTheHealthReportsItForAnHour() throws {
         let engine = try SimulatedEngine(seed: 0)
         let shop = try Shop(nodes: 3, engine: engine)
         let cluster = shop.admin.cluster
@@ -65,13 +66,13 @@ struct EngineFaultTests {
     }
 
     /// The restore falls between any two statements of deliveries, deletions and lists.
-    @Test(arguments: 0..<4 as Range<UInt64>)
+    @Test(arguments: TestSize.sample(0..<4 as Range<UInt64>))
     func noListHidesARestore(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let engine = try SimulatedEngine(seed: seed)
         let shop = try Shop(nodes: 3, engine: engine)
         let cluster = shop.admin.cluster
-        for statements in 0..<10 {
+        for statements in TestSize.sample(0..<10) {
             // An incident would excuse all later lists of the same stream.
             try shop.admin.run("events keep --days 0 --discard")
             cluster.advance(by: .seconds(1))

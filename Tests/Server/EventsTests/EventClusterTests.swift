@@ -1,13 +1,14 @@
 import ClusterTestKit
 import Flags
 import PropertyTestKit
+import SizeTestKit
 import Testing
 import VirtualCluster
 
 struct EventClusterTests {
     private let complete: JSON = ["silent_nodes": [], "lost": 0, "undelivered": 0]
 
-    @Test(arguments: [1, 3] as [UInt64])
+    @Test(arguments: TestSize.sample([1, 3] as [UInt64]))
     func aRemovedNodeHandsItsEventsOver(asked: UInt64) throws {
         let shop = try Shop(nodes: 3)
         // More than one parcel holds.
@@ -42,13 +43,13 @@ struct EventClusterTests {
         )
     }
 
-    @Test(arguments: 0..<3 as Range<UInt64>)
+    @Test(arguments: TestSize.sample(0..<3 as Range<UInt64>))
     func everyListIsCompleteOrSaysSo(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let shop = try Shop(nodes: 3)
         let cluster = shop.admin.cluster
         var (model, down) = ([(user: String, company: String)](), UInt64?.none)
-        for _ in 0..<40 {
+        for _ in 0..<TestSize.count(40, small: 10) {
             let (user, company) = ("u\(random.below(6))", "c\(random.below(4))")
             switch random.below(8) {
             case 0:

@@ -4,6 +4,7 @@ import FlagStore
 import Flags
 import FoundationEssentials
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 struct EventFileTests {
@@ -25,7 +26,7 @@ struct EventFileTests {
         #expect(values == [999_999_999_999.999, -1e12, 0, 0])
     }
 
-    @Test(arguments: 0..<4 as Range<UInt64>)
+    @Test(arguments: TestSize.sample(0..<4 as Range<UInt64>))
     func pagesHaveEachEventOnceWithItsTexts(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let node = try EventNode()

@@ -5,6 +5,7 @@ import FoundationEssentials
 import Glibc
 import Ledger
 import SQLite
+import SizeTestKit
 import Synchronization
 import Testing
 
@@ -166,7 +167,7 @@ import Testing
         #expect(try ledger.load() == log.store.contents())
     }
 
-    @Test("Reads that overlap do not let the log grow without bound")
+    @Test("Reads that overlap do not let the log grow without bound", .fullSize)
     func theLogStartsOverAlthoughReadsOverlap() throws {
         let folder = try TemporaryFolder()
         var limits = Self.eager

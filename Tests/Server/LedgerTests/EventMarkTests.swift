@@ -2,11 +2,12 @@ import BanderaUsage
 import FlagStore
 import Flags
 import Ledger
+import SizeTestKit
 import Testing
 
 /// Marks and uncounted events are recorded as the store has them.
 struct EventMarkTests {
-    @Test func marksExpireByAgeAndNumberAndGoWithTheirOrganization() throws {
+    @Test(.fullSize) func marksExpireByAgeAndNumberAndGoWithTheirOrganization() throws {
         let folder = try TemporaryFolder()
         let ledger = try folder.open()
         var log = RecordedLog.furnished()

@@ -1,12 +1,13 @@
 import FlagStore
 import Flags
 import Ledger
+import SizeTestKit
 import Testing
 
 @Suite struct ExperimentRecordingTests {
     @Test(
         "Among all other commands, experiments stay in step with their flags and load as they were",
-        arguments: 1...4 as ClosedRange<UInt64>
+        arguments: TestSize.sample(1...4 as ClosedRange<UInt64>)
     )
     func roundTrip(seed: UInt64) throws {
         let folder = try TemporaryFolder()

@@ -4,6 +4,7 @@ import Flags
 import FoundationEssentials
 import Glibc
 import Ledger
+import SizeTestKit
 import Synchronization
 import Testing
 
@@ -105,7 +106,7 @@ import Testing
             if case .success = outcome {
                 isMigrated = true
             } else {
-                failures += 1
+                failures += TestSize.count(1, small: 3)
                 #expect(try survivor.load() == before, "after \(failures) writes")
                 #expect(try Self.schema(of: after) == 2)
                 try log.record(in: survivor)

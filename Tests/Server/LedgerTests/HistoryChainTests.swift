@@ -4,6 +4,7 @@ import Flags
 import FoundationEssentials
 import Ledger
 import SQLite
+import SizeTestKit
 import Testing
 
 /// Rows of history that were changed behind the ledger's back.
@@ -66,7 +67,7 @@ import Testing
             let text = try station.text(column, of: victim)
             // An empty text has nothing to change; something is put into it.
             let bytes = Array((text.isEmpty ? "x" : text).utf8)
-            for index in bytes.indices {
+            for index in TestSize.sample(bytes.indices, step: 53) {
                 var changed = bytes
                 if !text.isEmpty { changed[index] ^= 1 }
                 guard let other = String(validating: changed, as: UTF8.self) else { continue }
@@ -78,7 +79,7 @@ import Testing
             }
         }
         for (column, values) in [
-            ("time_ms", (0..<63).map { "time_ms + (1 << \($0))" }),
+            ("time_ms", TestSize.sample(0..<63).map { "time_ms + (1 << \($0))" }),
             ("previous_revision", ["NULL", "0", "previous_revision - 1", "previous_revision + 1"]),
         ] {
             for value in values {
@@ -95,7 +96,7 @@ import Testing
     func aRowThatIsRemovedAddedOrMovedIsFound(format: UInt32) throws {
         let station = try Tampering(format: format)
         let rows = station.rows
-        for victim in rows {
+        for victim in TestSize.sample(rows, step: 7) {
             try station.expectBad("DELETE FROM release_history WHERE id = \(victim)", [], "gone")
         }
         let (one, two) = (rows[3], rows[4])

@@ -3,6 +3,7 @@ import FlagStore
 import Flags
 import FoundationEssentials
 import Ledger
+import SizeTestKit
 import Testing
 
 /// Files that another node sent, with the right checksum and the wrong contents.
@@ -11,12 +12,16 @@ import Testing
         let stations = try Stations(changes: 60)
         var chance = Mutation(seed: 11)
         var refused = 0
-        for _ in 0..<150 {
+        let count = TestSize.count(150, small: 20)
+        for _ in 0..<count {
             let bytes = chance.mutate(stations.bytes)
             if try !self.isTaken(bytes, stations) { refused += 1 }
         }
         // Both ends are reached: the header is refused, and a change within a text is not noticed.
-        #expect(refused > 40 && refused < 150, "seed 11: \(refused) of 150 refused")
+        #expect(
+            refused > TestSize.count(40, small: 2) && refused < count,
+            "seed 11: \(refused) of \(count) refused"
+        )
     }
 
     @Test func bytesThatAreNoDatabaseAreRefused() throws {

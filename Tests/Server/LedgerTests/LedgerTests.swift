@@ -2,6 +2,7 @@ import FlagStore
 import Flags
 import FoundationEssentials
 import Ledger
+import SizeTestKit
 import Testing
 
 @Suite struct LedgerTests {
@@ -173,7 +174,7 @@ import Testing
         let folder = try TemporaryFolder()
         let ledger = try folder.open()
         var log = RecordedLog.furnished()
-        for step in 0..<1_000 {
+        for step in 0..<TestSize.count(1_000, small: 200) {
             log.update(pick(2) == 0 ? "rich" : "plain") { patch in
                 if pick(2) == 0 {
                     patch.rollout = RolloutPercentage(thousandths: UInt32(pick(100_001)))

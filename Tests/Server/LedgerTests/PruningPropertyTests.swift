@@ -2,11 +2,12 @@ import BanderaChecksum
 import FlagStore
 import Flags
 import Ledger
+import SizeTestKit
 import Testing
 
 /// Compares pruned record stores with one that keeps everything.
 @Suite struct PruningPropertyTests {
-    @Test(arguments: UInt64(71)...74)
+    @Test(arguments: TestSize.sample(UInt64(71)...74))
     func answersAreEqualOrRefused(seed: UInt64) throws {
         let folders = try (0..<3).map { _ in try TemporaryFolder() }
         defer { withExtendedLifetime(folders) {} }

@@ -3,6 +3,7 @@ import FlagStore
 import Flags
 import FoundationEssentials
 import Ledger
+import SizeTestKit
 import Testing
 
 @Suite struct PruningTests {
@@ -20,7 +21,7 @@ import Testing
         return (ledger, log)
     }
 
-    @Test func stepsAreBoundedAndShrinkTheFile() throws {
+    @Test(.fullSize) func stepsAreBoundedAndShrinkTheFile() throws {
         var (ledger, log) = try self.filled(5_100)
         let (end, rows) = (log.store.applied, try ledger.verifyHistory("acme").rows)
         let pages = try self.folder.count("PRAGMA page_count")

@@ -2,18 +2,19 @@ import BanderaChecksum
 import FlagStore
 import Flags
 import Ledger
+import SizeTestKit
 import Testing
 
 /// Everything that a store can decide, recorded and read again.
 @Suite struct RecordingTests {
     @Test func everyEffectIsLoadedAgain() throws {
-        for seed: UInt64 in 1...6 {
+        for seed in TestSize.sample(UInt64(1)...6) {
             let folder = try TemporaryFolder()
             let ledger = try folder.open()
             var wanderer = Wanderer(seed: seed, correctsTime: seed % 2 == 0)
             for step in 0..<600 {
                 wanderer.step()
-                if step % 37 == 0 {
+                if step % TestSize.count(37, small: 148) == 0 {
                     try wanderer.log.record(in: ledger)
                     #expect(try ledger.load() == wanderer.log.store.contents(), "seed \(seed)")
                 }
@@ -33,11 +34,11 @@ import Testing
     }
 
     @Test func whereABatchEndsDoesNotMatter() throws {
-        for seed: UInt64 in 11...14 {
+        for seed in TestSize.sample(UInt64(11)...14) {
             let folders = [try TemporaryFolder(), try TemporaryFolder(), try TemporaryFolder()]
             let ledgers = try folders.map { try $0.open() }
             var wanderer = Wanderer(seed: seed, correctsTime: seed % 2 == 0)
-            for _ in 0..<500 { wanderer.step() }
+            for _ in 0..<TestSize.count(500, small: 150) { wanderer.step() }
             let records = wanderer.log.pending
             for (ledger, size) in zip(ledgers, [1, 7, records.count]) {
                 for start in stride(from: 0, to: records.count, by: size) {
@@ -56,7 +57,7 @@ import Testing
     @Test("What is deleted is gone from the records as well, wherever a batch ends")
     func removals() throws {
         var erased: UInt64 = 0
-        for seed: UInt64 in 51...56 {
+        for seed in TestSize.sample(UInt64(51)...56) {
             let folders = [try TemporaryFolder(), try TemporaryFolder()]
             let ledgers = try folders.map { try $0.open() }
             var wanderer = Wanderer(seed: seed, removing: .everything)
@@ -64,7 +65,7 @@ import Testing
             var proposals = 0
             for step in 0..<900 {
                 wanderer.step()
-                guard step % 23 == 0 else { continue }
+                guard step % TestSize.count(23, small: 69) == 0 else { continue }
                 let records = wanderer.log.pending
                 let first = wanderer.log.store.applied.rawValue - UInt64(records.count) + 1
                 for (index, record) in records.enumerated() {

@@ -1,3 +1,4 @@
+import SizeTestKit
 import Testing
 import WireTestKit
 
@@ -34,7 +35,7 @@ struct SharedTextTests {
 
     @Test func everyTextComesBack() throws {
         var chance = Chance(seed: 7)
-        for _ in 0..<20_000 {
+        for _ in 0..<TestSize.count(20_000) {
             let words = [
                 "a", "é", "è", "©", "=", ",", ":", "0", "17", "xxxxxxxxxxxxxxxx", "\u{1F600}",
             ]

@@ -1,11 +1,12 @@
 import FlagStore
 import Flags
 import Ledger
+import SizeTestKit
 import Synchronization
 import Testing
 
 @Suite struct SummaryTests {
-    @Test(arguments: [51, 52, 53] as [UInt64])
+    @Test(arguments: TestSize.sample([51, 52, 53] as [UInt64]))
     func activationsGiveTheNumberOfLiveFlagsAtEveryRevision(seed: UInt64) throws {
         let folder = try TemporaryFolder()
         let ledger = try folder.open()

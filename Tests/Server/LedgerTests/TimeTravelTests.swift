@@ -1,11 +1,12 @@
 import FlagStore
 import Flags
 import Ledger
+import SizeTestKit
 import Testing
 
 @Suite struct TimeTravelTests {
     @Test func thePastIsAsItWas() throws {
-        for seed: UInt64 in 31...33 {
+        for seed in TestSize.sample(UInt64(31)...33) {
             let folder = try TemporaryFolder()
             let ledger = try folder.open()
             var wanderer = Wanderer(seed: seed, removing: .flags)
@@ -17,7 +18,7 @@ import Testing
             }
             past.append(wanderer.log.store.contents())
             try wanderer.log.record(in: ledger)
-            for contents in past {
+            for contents in TestSize.sample(past, step: 4) {
                 try Self.compare(contents, ledger, "seed \(seed), revision \(contents.applied)")
             }
         }

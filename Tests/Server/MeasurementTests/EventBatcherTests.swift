@@ -5,6 +5,7 @@ import FlagStore
 import Flags
 import Measurement
 import PropertyTestKit
+import SizeTestKit
 import Synchronization
 import Testing
 
@@ -12,7 +13,7 @@ import Testing
 struct EventBatcherTests {
     private var cluster = EventCluster()
 
-    @Test(arguments: 0..<20 as Range<UInt64>)
+    @Test(arguments: TestSize.sample(0..<20 as Range<UInt64>))
     func aServiceThatAlsoReportsItsEvaluationsHasTheTrueErrorRate(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var cluster = self.cluster

@@ -4,6 +4,7 @@ import FlagStore
 import Flags
 import Measurement
 import PropertyTestKit
+import SizeTestKit
 import Synchronization
 import Testing
 
@@ -44,7 +45,7 @@ struct RawEventTests {
         self.cluster.apply(.tenancy(TenancyCommand(kind: .changeResources(change))))
     }
 
-    @Test(arguments: 0..<10 as Range<UInt64>)
+    @Test(arguments: TestSize.sample(0..<10 as Range<UInt64>))
     mutating func theRowsAddUpToTheUsageWhateverTheRoutesAndRetries(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var reports: [UsageReport] = []

@@ -4,6 +4,7 @@ import BanderaWire
 import Flags
 import PeerProtocol
 import Raft
+import SizeTestKit
 import Testing
 
 /// Whatever clients report, a batch of it is an entry that every node takes.
@@ -19,7 +20,8 @@ struct UsageBatchSizeTests {
         (counts.latencyMicroseconds, counts.feedbacks) = (.max, .max)
         counts.feedbackThousandths = .max
         let sketch = (0..<UInt16(1_024)).map { $0 << 6 | 55 }
-        for index in 0..<2_500 {
+        let keys = TestSize.count(2_500, small: 200)
+        for index in 0..<keys {
             let (key, environment) = (Self.key(index), Self.environment(index))
             let time = Timestamp(milliseconds: 1 << 45)
             aggregator.add(key, counts, in: environment, at: time)
@@ -48,7 +50,7 @@ struct UsageBatchSizeTests {
             batches += 1
         }
         #expect(batches > 2)
-        #expect(rows == 2_500 * UsageDimension.allCases.count)
+        #expect(rows == keys * UsageDimension.allCases.count)
     }
 
     @Test func theBoundIsNeverLessThanTheEncodingAndNotMuchMore() {

@@ -2,6 +2,7 @@ import BanderaClientProtocol
 import ClusterTestKit
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 import VirtualCluster
 
@@ -68,7 +69,7 @@ import VirtualCluster
         #expect(try admin.call(RetentionRequest()).retention == expected)
     }
 
-    @Test func theLeaderPrunesExpiredHistoryOnce() throws {
+    @Test(.fullSize) func theLeaderPrunesExpiredHistoryOnce() throws {
         let admin = try Acme.start()
         func pass(days: Int) {
             admin.cluster.skip(Self.day * days)

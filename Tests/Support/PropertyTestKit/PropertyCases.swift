@@ -1,10 +1,11 @@
 internal import FoundationEssentials
+internal import SizeTestKit
 
 /// How many cases a property is tried with, and what chance begins from.
 package enum PropertyCases {
-    /// `BANDERA_PROPERTY_CASES`, for a longer or a quicker run, else `full`.
+    /// `BANDERA_PROPERTY_CASES`, for a longer run, else the share of `full` that `TestSize` selects.
     package static func count(_ full: Int) -> Int {
-        Self.number("BANDERA_PROPERTY_CASES").map { Int(clamping: $0) } ?? full
+        Self.number("BANDERA_PROPERTY_CASES").map { Int(clamping: $0) } ?? TestSize.count(full)
     }
 
     /// `BANDERA_PROPERTY_SEED`, else any; printed, so that a failure can be replayed.

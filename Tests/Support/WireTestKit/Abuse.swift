@@ -1,4 +1,5 @@
 package import BanderaWire
+internal import SizeTestKit
 internal import Testing
 
 /// What every message must survive; the process ends if decoding traps, which fails the test run.
@@ -12,7 +13,7 @@ package func expectSurvives<Message: WireMessage & Equatable>(
     #expect(try Message.decode(valid, using: arena) == message, "seed \(seed)")
 
     // A message cut short is refused, or lacks what was cut off: never the same.
-    for count in 0..<valid.count {
+    for count in TestSize.sample(0..<valid.count) {
         let decoded = try? Message.decode(Array(valid[..<count]), using: arena)
         #expect(decoded != message, "cut to \(count) of \(valid.count) bytes, seed \(seed)")
     }
@@ -25,7 +26,7 @@ package func expectSurvives<Message: WireMessage & Equatable>(
     #expect(try Message.decode(valid + unknown, using: arena) == message, "seed \(seed)")
 
     var chance = Chance(seed: seed)
-    for _ in 0..<rounds {
+    for _ in 0..<TestSize.count(rounds) {
         _ = try? Message.decode(chance.bytes(0...64), using: arena)
         var damaged = valid
         for _ in 0..<Int.random(in: 1...4, using: &chance) where !damaged.isEmpty {

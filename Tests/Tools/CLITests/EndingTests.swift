@@ -1,5 +1,6 @@
 import ArgumentParser
 import BanderaClient
+import SizeTestKit
 import Testing
 
 @testable import CLI
@@ -59,7 +60,7 @@ import Testing
     }
 
     @Test func everyCommandHasAProblemForAnUnknownOption() throws {
-        for command in Bandera.leaves("") {
+        for command in TestSize.sample(Bandera.leaves("")) {
             let arguments = command.split(separator: " ").map(String.init) + ["--bogus"]
             let error = try #require(throws: (any Error).self) {
                 try Bandera.parseAsRoot(arguments)

@@ -1,5 +1,6 @@
 import Flags
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 @testable import CLI
@@ -141,7 +142,7 @@ import Testing
     func exports() throws {
         let place = DeclarativeFileTests.environment
         var generator = SeededGenerator(seed: 15)
-        for _ in 0..<200 {
+        for _ in 0..<TestSize.count(200, small: 40) {
             let text = Self.text(&generator)
             let name =
                 String(text.unicodeScalars.filter { $0.value >= 0x20 && $0 != "\u{7F}" }) + "."

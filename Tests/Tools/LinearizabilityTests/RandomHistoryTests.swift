@@ -1,4 +1,5 @@
 import Linearizability
+import SizeTestKit
 import Testing
 
 /// Histories that were made by an atomic object, and the same with one answer changed, judged also
@@ -9,7 +10,7 @@ struct RandomHistoryTests {
 
     @Test("What an atomic register did is linearizable, whatever overlapped", arguments: 1...3)
     func atomic(run: Int) {
-        for seed in UInt64(run) * 1_000..<UInt64(run) * 1_000 + 200 {
+        for seed in TestSize.sample(UInt64(run) * 1_000..<UInt64(run) * 1_000 + 200) {
             var maker = HistoryMaker(seed: seed)
             let history = maker.make(operations: 200, clients: 8)
             #expect(history.check().verdict == .linearizable, "seed \(seed)")
@@ -33,10 +34,13 @@ struct RandomHistoryTests {
     @Test("A long history with many unknown outcomes is judged without a search that explodes")
     func long() {
         var maker = HistoryMaker(seed: 77)
-        let history = maker.make(operations: 20_000, clients: 5)
+        let history = maker.make(operations: TestSize.count(20_000, small: 2_000), clients: 5)
         let judgement = history.check()
         #expect(judgement.verdict == .linearizable)
-        #expect(judgement.steps < 2_000_000, "\(judgement.steps) steps")
+        #expect(
+            judgement.steps < TestSize.count(2_000_000, small: 200_000),
+            "\(judgement.steps) steps"
+        )
     }
 
     /// Wing and Gong without any shortcut.

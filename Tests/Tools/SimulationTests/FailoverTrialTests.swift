@@ -1,4 +1,5 @@
 import Simulation
+import SizeTestKit
 import Testing
 
 /// Failover at a distance, in simulated time and with fixed seeds.
@@ -14,9 +15,9 @@ struct FailoverTrialTests {
         _ fault: FailoverTrial.Fault,
         _ regions: [UInt64],
         nodes: Int = 3,
-        seeds: UInt64
+        seeds: Int
     ) -> [FailoverTrial.Outcome] {
-        (1...seeds).map { seed in
+        (1...UInt64(TestSize.count(seeds))).map { seed in
             let outcome = FailoverTrial(fault, nodes: nodes, regionDelays: regions, seed: seed)
                 .run()
             #expect(outcome.violations.isEmpty && outcome.failedWrites == 0, "seed \(seed)")
@@ -26,7 +27,8 @@ struct FailoverTrialTests {
 
     @Test(arguments: [3, 5]) func aCrashCostsFiveRoundTripsAtMost(nodes: Int) {
         let outcomes = self.outcomes(.kill, Self.americas, nodes: nodes, seeds: 20)
-        #expect(outcomes.count { $0.withoutWritesAtOneNode <= 350_000 && $0.elections == 1 } >= 19)
+        let quick = outcomes.count { $0.withoutWritesAtOneNode <= 350_000 && $0.elections == 1 }
+        #expect(quick >= outcomes.count - 1)
     }
 
     @Test func aCrashInOneRackCostsNoTimeout() {
@@ -40,14 +42,14 @@ struct FailoverTrialTests {
         }
     }
 
-    @Test func leadershipLeavesABrokenLinkOnce() {
+    @Test(.fullSize) func leadershipLeavesABrokenLinkOnce() {
         for outcome in self.outcomes(.brokenLink, Self.americas, seeds: 3) {
             #expect(outcome.elections == 1 && outcome.withoutWritesAtOneNode < 6_500_000)
         }
     }
 
-    @Test(arguments: [Self.americas, Self.continents]) func lossCausesNoElection(regions: [UInt64])
-    {
+    @Test(.fullSize, arguments: [Self.americas, Self.continents])
+    func lossCausesNoElection(regions: [UInt64]) {
         #expect(self.outcomes(.loss, regions, seeds: 3).allSatisfy { $0.elections == 0 })
     }
 

@@ -1,4 +1,5 @@
 import Simulation
+import SizeTestKit
 import Testing
 
 /// Whole clusters under faults.
@@ -7,8 +8,9 @@ import Testing
 struct SimulationTests {
     @Test func invariantsHoldUnderFaults() {
         let first = UInt64.random(in: 1...1_000_000_000)
-        print("simulation: first seed \(first), 16 seeds")
-        for seed in first..<first + 16 {
+        let seeds = UInt64(TestSize.count(16))
+        print("simulation: first seed \(first), \(seeds) seeds")
+        for seed in first..<first + seeds {
             let result = SimulatedWorld(SimulationParameters(seed: seed)).run()
             #expect(
                 result.violations.isEmpty,
@@ -20,7 +22,7 @@ struct SimulationTests {
 
     @Test("One seed gives one history, whether anybody listens or not")
     func oneSeedGivesOneHistory() {
-        for seed in UInt64(1)...8 {
+        for seed in TestSize.sample(UInt64(1)...8) {
             let first = SimulatedWorld(SimulationParameters(seed: seed)).run()
             var lines = 0
             let second = SimulatedWorld(SimulationParameters(seed: seed)) { _ in lines += 1 }.run()
@@ -31,7 +33,7 @@ struct SimulationTests {
 
     @Test("One seed gives the same history in another process")
     func anotherProcessGivesTheSameHistory() async {
-        let traces = (UInt64(1)...8).map {
+        let traces = (1...UInt64(TestSize.count(8))).map {
             SimulatedWorld(SimulationParameters(seed: $0)).run().trace
         }
         // Sets and dictionaries have another order there.
@@ -45,7 +47,8 @@ struct SimulationTests {
     }
 
     @Test func differentSeedsGiveDifferentHistories() {
-        let traces = (1...8).map { SimulatedWorld(SimulationParameters(seed: $0)).run().trace }
+        let seeds = 1...UInt64(TestSize.count(8, small: 2))
+        let traces = seeds.map { SimulatedWorld(SimulationParameters(seed: $0)).run().trace }
         #expect(Set(traces).count == traces.count)
     }
 

@@ -1,3 +1,4 @@
+import SizeTestKit
 import TeamSimulation
 import Testing
 
@@ -9,7 +10,7 @@ struct GreedyRunTests {
         "waitForRelease",
     ]
 
-    @Test func aGreedyTenantUsesEveryOperationAndBreaksNoPromise() throws {
+    @Test(.fullSize) func aGreedyTenantUsesEveryOperationAndBreaksNoPromise() throws {
         let run = try GreedyRun(seed: 1, divisor: 50)
         #expect(run.violations.map(\.description) == [])
         #expect(run.tallies.count > 100)

@@ -1,4 +1,5 @@
 import ClusterTestKit
+import SizeTestKit
 import TeamSimulation
 import Testing
 
@@ -23,7 +24,7 @@ struct TeamRunTests {
         #expect(Set(operations).subtracting(Self.others) == actions)
     }
 
-    @Test(arguments: [1, 8] as [UInt64])
+    @Test(arguments: TestSize.sample([1, 8] as [UInt64]))
     func aTeamGetsWorkDoneAndIsRefusedSome(seed: UInt64) throws {
         let run = try TeamRun(seed: seed, actions: 150)
         #expect(run.servedChanges > 3)

@@ -1,5 +1,6 @@
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 import WireTestKit
 
@@ -7,7 +8,7 @@ import WireTestKit
 
 struct AdministrationTests {
     @Test func everyBrandColourHasEnoughContrast() throws {
-        for value in 0x1000..<0x2000 {
+        for value in TestSize.sample(0x1000..<0x2000) {
             let colour = try #require(BrandColour(String(String(value, radix: 16).dropFirst())))
             #expect(colour.contrasts.allSatisfy { (4.5...21.01).contains($0) }, "\(colour.text)")
         }

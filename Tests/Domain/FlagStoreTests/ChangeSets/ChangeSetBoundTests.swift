@@ -1,5 +1,6 @@
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 
 /// The bounds on the memory of one set, and on the sets that run together.
@@ -8,7 +9,7 @@ import Testing
         Override(level: .user, subject: "user-\(user)", variation: variation)
     }
 
-    @Test func aFlagWithAThousandOverridesIsChangedOnlySoOftenInASet() {
+    @Test(.fullSize) func aFlagWithAThousandOverridesIsChangedOnlySoOftenInASet() {
         var log = Log.withTwoFlags()
         let all = (0..<1_000).map { self.override($0, "on") }
         #expect(log.create("c") { $0.targeting.overrides = all }.refusal == nil)
@@ -41,7 +42,11 @@ import Testing
         #expect(log.flag("a")?.targeting.overrides == [self.override(1, "off"), users[2]])
     }
 
-    @Test(arguments: [(2, [6]), (400, [3, 3]), (1_000, [1, 1, 1, 1, 1, 1])])
+    @Test(
+        arguments: ([(2, [6]), (400, [3, 3]), (1_000, [1, 1, 1, 1, 1, 1])] as [(Int, [Int])])[
+            ..<TestSize.count(3, small: 2)
+        ]
+    )
     func setsThatAreDueTogetherRunInLots(parts: Int, lots: [Int]) {
         var log = Log.withTwoFlags()
         let ids = (0..<6).map { set in

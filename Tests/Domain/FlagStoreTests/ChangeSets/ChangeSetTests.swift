@@ -107,7 +107,7 @@ import Testing
         var changes = RandomChanges(random: SeededGenerator(seed: seed), isExact: false)
         var log = RandomChanges.start()
         var appliedCount = 0
-        for index in 0..<PropertyCases.count(200) {
+        for index in 0..<max(PropertyCases.count(200), 24) {
             if index % 20 == 0 { log = RandomChanges.start() }
             let commands = (0...index % 3).map { _ in changes.command(now: log.time) }
                 .filter { ChangePart($0).isAllowed }

@@ -1,6 +1,7 @@
 import Advice
 import FlagStore
 import Flags
+import SizeTestKit
 import Testing
 
 /// Scheduled sets that edit the same lists.
@@ -89,7 +90,10 @@ import Testing
     }
 
     /// Each edit grows by 0.7 MiB: 100 exceed the limit of a set, and 240 that of an organization.
-    @Test(arguments: [([100, 1], [true, false]), ([80, 80, 80], [false, false, true])])
+    @Test(
+        .fullSize,
+        arguments: [([100, 1], [true, false]), ([80, 80, 80], [false, false, true])]
+    )
     func aSetThatWouldOutgrowTheLimitsIsStopped(edits: [Int], areStopped: [Bool]) {
         var log = Log.withTwoFlags()
         func put(_ users: [String], segments: Int) -> [Command] {

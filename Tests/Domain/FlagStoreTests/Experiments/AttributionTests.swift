@@ -1,6 +1,7 @@
 import FlagStore
 import Flags
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 @Suite struct AttributionTests {
@@ -17,7 +18,7 @@ import Testing
         return log
     }
 
-    @Test(arguments: 1...20 as ClosedRange<UInt64>)
+    @Test(arguments: TestSize.sample(1...20 as ClosedRange<UInt64>))
     func theWindowHoldsInAnyOrderAndGrouping(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var (merged, shuffled) = (self.started(), self.started())

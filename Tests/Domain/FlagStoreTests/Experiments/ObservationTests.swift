@@ -2,10 +2,11 @@ import BanderaReleases
 import FlagStore
 import Flags
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 @Suite struct ObservationTests {
-    @Test(arguments: 1...20 as ClosedRange<UInt64>)
+    @Test(arguments: TestSize.sample(1...20 as ClosedRange<UInt64>))
     func reportsMergeInAnyOrderAndGrouping(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var start = Log.withCheckoutAtSecondLevel()

@@ -1,6 +1,7 @@
 import Flags
 import FoundationEssentials
 import PropertyTestKit
+import SizeTestKit
 import Testing
 
 @Suite struct DocumentTests {
@@ -198,7 +199,7 @@ import Testing
     @Test func anyValueIsADocumentOrRefusedWithoutATrap() {
         var generator = SeededGenerator(seed: 41)
         let names = Flag.Field.allCases.map(\.rawValue)
-        for _ in 0..<2_000 {
+        for _ in 0..<TestSize.count(2_000) {
             var fields: [Value.Field] = [.init(name: "key", value: .string("k"))]
             for name in names where name != "key" && Int.random(in: 0..<4, using: &generator) == 0 {
                 fields.append(.init(name: name, value: RandomValues.value(depth: 3, &generator)))

@@ -147,11 +147,12 @@ struct LookupTests {
             #expect(self.reason(ring) == .prerequisiteFailed)
         }
         let keys = (0..<30).map { "f\($0)" }
-        let layers = (0..<12).flatMap { layer in
-            (0..<30).map { index in
+        let layers = (0..<12).flatMap { (layer: Int) in
+            let next: [String] = (0..<30).map { "\(layer + 1)-\($0)" }
+            return keys.indices.map { index in
                 self.flag(
                     layer == 0 ? keys[index] : "\(layer)-\(index)",
-                    needs: layer == 11 ? [] : (0..<30).map { "\(layer + 1)-\($0)" }
+                    needs: layer == 11 ? [] : next
                 )
             }
         }

@@ -58,8 +58,10 @@ struct RolloutPropertyTests {
         let flag = Self.flag(1, [], salt: "tiny")
         let users = PropertyCases.count(1_000_000)
         let count = (0..<users).count { self.variation(flag, $0) == "on" }
-        // A Poisson variable with a mean of 10 is above 30 once in ten million.
-        #expect(count <= 30)
+        // A Poisson variable with a mean of 10 is above 30 once in ten million; one
+        // with a mean below 1 is above 10 more rarely still.
+        let most = users < 100_000 ? 10 : 30
+        #expect(count <= most)
         #expect(self.nothing.count == 0)
     }
 

@@ -1,5 +1,6 @@
 import FoundationEssentials
 import LocalCluster
+import SizeTestKit
 
 /// What happens to the cluster in the rounds of a crash test: the same seed plans the same faults.
 struct CrashPlan {
@@ -16,13 +17,16 @@ struct CrashPlan {
     }
 
     /// How many rounds there are: `BANDERA_CRASH_ROUNDS`.
-    static let rounds = Self.number("BANDERA_CRASH_ROUNDS").map { Int(clamping: $0) } ?? 12
+    static let rounds =
+        Self.number("BANDERA_CRASH_ROUNDS").map { Int(clamping: $0) }
+        ?? TestSize.count(12, small: 3)
     /// What chance is derived from: `BANDERA_CRASH_SEED`, to plan the same again.
     static let seed = Self.number("BANDERA_CRASH_SEED") ?? UInt64.random(in: 1...999_999)
     /// Ample for the rounds, so that a test that hangs ends.
-    static let minutesMax = 3 + Self.rounds / 6 + Self.changeSets / 500
+    static let minutesMax = TestSize.count(3, small: 5) + Self.rounds / 6 + Self.changeSets / 500
     /// The change sets that are applied while nodes are killed.
-    static let changeSets = Int(Self.number("BANDERA_SETS") ?? 200)
+    static let changeSets =
+        Self.number("BANDERA_SETS").map { Int(clamping: $0) } ?? TestSize.count(200, small: 30)
 
     /// Half of all seeds read with leases; every log is compacted often, so that a node which was
     /// down, or is new, may need a snapshot.

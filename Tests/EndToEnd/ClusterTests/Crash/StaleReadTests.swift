@@ -3,6 +3,7 @@ import BanderaClient
 import BanderaClientProtocol
 import Flags
 import LocalCluster
+import SizeTestKit
 import Synchronization
 import Testing
 
@@ -11,7 +12,7 @@ extension ClusterTests {
     @Suite
     struct StaleReadTests {
         private static let key = FlagKey("watched-clock")
-        private static let rounds = 4
+        private static let rounds = TestSize.count(4)
         private static let readers = 16
 
         @Test(

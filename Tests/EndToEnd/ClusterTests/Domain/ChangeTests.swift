@@ -5,6 +5,7 @@ import Flags
 import FoundationEssentials
 import LocalCluster
 import SQLite
+import SizeTestKit
 import Testing
 
 extension ClusterTests {
@@ -29,7 +30,7 @@ extension ClusterTests {
             }
         }
 
-        @Test("Lists that are longer than an answer come whole")
+        @Test("Lists that are longer than an answer come whole", .fullSize)
         func listsInPages() async throws {
             try await ClusterTests.withCluster { _, client in
                 let place = ClusterTests.environment

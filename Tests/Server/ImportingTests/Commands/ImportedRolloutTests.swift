@@ -1,4 +1,5 @@
 import ClusterTestKit
+import SizeTestKit
 import Testing
 
 /// Ordinary commands on the imported flag `f`.
@@ -91,7 +92,7 @@ struct ImportedRolloutTests {
             "unleash", "unleash variants", "unleash userId", "growthbook", "launchdarkly",
             "launchdarkly reversed", "flagd",
         ],
-        [[100, 20], [20, 100], [100, 0], [50, 20]]
+        TestSize.sample([[100, 20], [20, 100], [100, 0], [50, 20]])
     )
     func aPromotionAndTheNextImportMoveNobody(form: String, percentages: [Int]) throws {
         try self.load(form, percentages[0], to: "staging")
@@ -104,7 +105,7 @@ struct ImportedRolloutTests {
         #expect(try self.admin.flag("f")["tags"] == ["new"])
     }
 
-    @Test(arguments: ["unleash", "unleash variants", "launchdarkly"], [0, 100])
+    @Test(arguments: ["unleash", "unleash variants", "launchdarkly"], TestSize.sample([0, 100]))
     func theHashingOutlastsAnImportAtEitherEnd(form: String, percent: Int) throws {
         try self.load(form, 40)
         let users = try self.users()
@@ -159,7 +160,10 @@ struct ImportedRolloutTests {
         #expect(try !self.admin.flag("g")["description"].string.contains("Imported"))
     }
 
-    @Test(arguments: [[100, 20], [20, 100], [100, 0], [0, 100]], ["staging", "production"])
+    @Test(
+        arguments: TestSize.sample([[100, 20], [20, 100], [100, 0], [0, 100]]),
+        ["staging", "production"]
+    )
     func releasedImportsKeepTheirUsers(percentages: [Int], renewed: String) throws {
         try self.loadAsReleased(percentages[0], to: "staging")
         try self.loadAsReleased(percentages[1])
@@ -182,7 +186,7 @@ struct ImportedRolloutTests {
     }
 
     @Test(
-        arguments: [[100, 0], [0, 100]],
+        arguments: TestSize.sample([[100, 0], [0, 100]]),
         ["flag rollout f 30", "flag update f --description new"]
     )
     func anEditedReleasedImportKeepsTheTargetsUsers(percentages: [Int], edit: String) throws {
