@@ -1,16 +1,32 @@
 # How the scripts call SwiftPM. Sourced after common.sh, never run.
 # shellcheck shell=bash
 
+# Prints the folder of the build that BANDERA_OPTIMIZE selects.
+build_folder() {
+    case "${BANDERA_OPTIMIZE:-none}" in
+        none) echo .build ;;
+        hot) echo .build-hot ;;
+        all) echo .build-optimized ;;
+        *) fail "BANDERA_OPTIMIZE must be none, hot or all, not '$BANDERA_OPTIMIZE'" ;;
+    esac
+}
+
 # Calls swift build with the options of all scripts: others would compile everything again.
 # The first argument is the folder of the build.
-swift_build() {
-    local compiler="$root/cluster/lib/swiftc"
+swift_build() (
+    compiler="$root/cluster/lib/swiftc"
+    # SwiftPM compiles the manifests of all packages again if any variable has changed.
+    for name in "${!BANDERA_@}" OLDPWD; do
+        [[ "$name" =~ ^BANDERA_(TARGETS|WARNINGS)$ ]] || export -n "$name"
+    done
+    export BANDERA_OPTIMIZE="${BANDERA_OPTIMIZE:-none}" SWIFT_EXEC="$compiler"
+    # The scripts read the files of the native build system, which Swift 6.4 no longer uses by default.
     # SwiftPM does not notice a change of the compiler, only of its options.
-    SWIFT_EXEC="$compiler" SWIFT_EXEC_MANIFEST="$(command -v swiftc)" swift build \
+    SWIFT_EXEC_MANIFEST="$(command -v swiftc)" env -u SHLVL swift build --build-system native \
         --package-path "$root" --scratch-path "$root/$1" -j "$jobs" --disable-index-store \
         -debug-info-format "${BANDERA_DEBUG_INFO:-none}" \
         -Xswiftc "-DCOMPILER_$(cksum <"$compiler" | cut -d ' ' -f 1)" "${@:2}"
-}
+)
 
 # Prints how many Swift modules a program has. The arguments are SwiftPM's build plan and the program.
 count_modules() {
@@ -53,16 +69,14 @@ show_progress() {
 
 time_since() { printf '%d:%02d' $(((SECONDS - $1) / 60)) $(((SECONDS - $1) % 60)); }
 
-# Builds a program, and leaves its path in $program.
+# Builds a program, and leaves its path in $program. A second argument replaces the folder of the build.
 build_release() {
-    local folder=.build
-    # It measures the SDK, which the quick build does not optimize.
-    [[ "$1" != bandera-bench ]] || local -x BANDERA_OPTIMIZE=all
-    case "${BANDERA_OPTIMIZE:-hot}" in
-        hot) ;;
-        all) folder=.build-optimized ;;
-        *) fail "BANDERA_OPTIMIZE must be hot or all, not '$BANDERA_OPTIMIZE'" ;;
+    local folder
+    case "$1" in
+        bandera-bench | bandera-start) local BANDERA_OPTIMIZE=all ;;
+        bandera-sim) local BANDERA_OPTIMIZE="${BANDERA_OPTIMIZE:-hot}" ;;
     esac
+    folder="${2:-$(build_folder)}"
     echo "Building $1"
     swift_build "$folder" -c release --product "$1" 2>&1 | show_progress "$root/$folder/release.yaml" "$1" ||
         fail "cannot build $1: see the errors above"
@@ -73,9 +87,10 @@ build_release() {
 lazy_libraries() { grep -o 'lib[a-z]*\.so\.[0-9]*' "$root/Sources/Network/WebClient/LazyLibrary.swift"; }
 
 # Leaves the path of bandera in $program. BANDERA_BINARY names one that is built already.
+# An argument replaces the folder of the build.
 build_program() {
     if [[ -z "${BANDERA_BINARY:-}" ]]; then
-        build_release bandera
+        build_release bandera "$@"
         return
     fi
     program="$BANDERA_BINARY"
@@ -89,4 +104,11 @@ Install them, or the .deb of cluster/package: it contains Swift's libraries, and
     help="$("$program" --help 2>&1)" || fail "BANDERA_BINARY does not run on this machine: $program
 $help"
     [[ "$help" == *"USAGE: bandera "* ]] || fail "BANDERA_BINARY is not bandera: $program"
+}
+
+require_full_optimization() {
+    local kind
+    kind="$(build_kind "$1")"
+    [[ "${kind:-optimized}" == optimized ]] ||
+        fail "$1 is a $kind build: unset BANDERA_BINARY, or name the program of BANDERA_OPTIMIZE=all cluster/build"
 }

@@ -11,12 +11,23 @@ install_lint() {
 lint() {
     local python
     python="$(python_environment proto/generator/requirements.txt)"
-    counted swift format lint --strict --parallel --configuration .swift-format -r Package.swift Sources Tests
+    counted check_swift_format
     counted proto/generate --check
     counted check_shell_syntax
     counted "$python/bin/ruff" check --quiet --no-cache cluster proto Tests
     counted "$python/bin/mypy" --strict --cache-dir .build/mypy proto/generator
     counted "$python/bin/mypy" --strict --cache-dir .build/mypy Tests/EndToEnd/Allocations cluster/measuring
+}
+
+# At the small size, checks only the files that differ from the upstream branch: CI has checked the others.
+check_swift_format() {
+    local base
+    local -a files=(Sources Tests)
+    if [[ "$BANDERA_TEST_SIZE" == small ]] && base="$(git merge-base HEAD '@{upstream}' 2>/dev/null)"; then
+        mapfile -t files < <(git diff --name-only --diff-filter=d "$base" '*.swift' &&
+            git ls-files --others --exclude-standard '*.swift')
+    fi
+    swift format lint --strict --parallel --configuration .swift-format -r Package.swift "${files[@]}"
 }
 
 check_shell_syntax() {

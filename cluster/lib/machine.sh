@@ -81,4 +81,5 @@ require_swift() {
     version="$(sed -n 's/.*Swift version \([0-9.]*\).*/\1/p' <<<"$output")"
     printf '6.3\n%s\n' "$version" | sort -V -C ||
         fail "Swift 6.3 or newer is needed; this is ${version:-unknown}"
+    [[ "$version." == 6.3.* ]] || echo "Bandera is tested with Swift 6.3; this is $version" >&2
 }

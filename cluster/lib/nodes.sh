@@ -209,10 +209,22 @@ start_cluster() {
     write_configs
     link_drill_reports
     write_environment
+    # With BANDERA_BINARY, the caller decides which nodes change their version.
+    [[ -n "${BANDERA_BINARY:-}" ]] || stop_other_builds
     for id in $(node_ids); do start_node "$id"; done
     wait_until_up
     touch "$home/initialized"
     quietly "cannot load the example" "$program" example load --with-activity
+}
+
+stop_other_builds() {
+    local id
+    for id in $(node_ids); do
+        if is_running "$id" && [[ ! "/proc/$(pid_of "$id")/exe" -ef "$program" ]]; then
+            echo "Restarting the nodes, which run another build"
+            stop_cluster >/dev/null
+        fi
+    done
 }
 
 stop_cluster() {

@@ -54,7 +54,9 @@ count_tests() {
 
 # The skips of scripts, pytest and Swift Testing, with their reasons.
 skips_in() {
-    sed -nE -e 's/^SKIPPED: //p' \
+    local large='skipped: "only with BANDERA_TEST_SIZE=full"' count
+    if count="$(grep -ac "$large" "$1")"; then echo "$count large tests run only with BANDERA_TEST_SIZE=full"; fi
+    sed -nE -e "/$large/d" -e 's/^SKIPPED: //p' \
         -e 's/^SKIPPED \[1\] ([^:]*\/)?//p' \
         -e 's/^SKIPPED \[([0-9]+)\] ([^:]*\/)?/\1 tests at /p' \
         -e 's/^[^ ]+ ((Test|Suite) .*) skipped(: .*|\.)$/\1\3/p' "$1"

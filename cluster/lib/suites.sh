@@ -6,7 +6,20 @@
 sanitized_targets=(BanderaTransportTests BanderaTLSTests LedgerTests SQLiteTests)
 
 package_folder="$root/.build/tested-packages"
-tested_program="$root/.build/release/bandera"
+
+# Sets $build, $products and $tested_program. The arguments are the defaults of the optimization and the size.
+select_build() {
+    export BANDERA_OPTIMIZE="${BANDERA_OPTIMIZE:-$1}" BANDERA_TEST_SIZE="${BANDERA_TEST_SIZE:-$2}"
+    # Tests cannot import the modules of the fully optimized build; the packages have suites of their own.
+    [[ "$BANDERA_OPTIMIZE" != all ]] || BANDERA_OPTIMIZE=hot
+    [[ "$BANDERA_TEST_SIZE" =~ ^(small|full)$ ]] || fail "BANDERA_TEST_SIZE must be small or full, not '$BANDERA_TEST_SIZE'"
+    build="$(build_folder)"
+    products="$root/$build/release"
+    tested_program="$products/bandera"
+}
+
+# Prints the first argument for tests of the full size, and the second otherwise.
+sized() { if [[ "$BANDERA_TEST_SIZE" == full ]]; then echo "$1"; else echo "$2"; fi; }
 
 # Installs the Debian packages of these suites. Each suite installs its Python packages itself, beside other work.
 install_for() {
@@ -34,15 +47,18 @@ build_for() {
         case "$name" in
             Lint | Conformance | Sanitizer | Package* | Containers) ;;
             Linkage) targets+=" bandera bandera-bench bandera-sim" ;;
-            Units) targets+=" $(test_targets) bandera bandera-bench bandera-start" ;;
+            Units) targets+=" Units" ;;
             ClusterTests) targets+=" ClusterTests bandera" ;;
+            *Tests) targets+=" $name" ;;
             Statistics | *Simulation) targets+=" bandera-sim" ;;
             *) targets+=" bandera" ;;
         esac
     done
     [[ -n "$targets" ]] || return 0
-    [[ "$targets" != *Tests* ]] || options=(--build-tests --disable-xctest)
-    BANDERA_TARGETS="$targets" swift_build .build -c release "${options[@]}"
+    [[ ! "$targets" =~ Tests|Units ]] || options=(--build-tests --disable-xctest)
+    # Units needs every target. Without the variable, SwiftPM reuses the manifests that cluster/up compiled.
+    [[ "$targets" == *Units* ]] || local -x BANDERA_TARGETS="$targets"
+    swift_build "$build" -c release "${options[@]}"
     # Writing the build's files could delay a node's fsync beyond the election timeout.
     sync --file-system "$root"
 }
@@ -62,12 +78,13 @@ run_suite() {
         "$name"/*) pattern="${1#*/}" ;;
         "$name":*) local -x BANDERA_TEST_PART="${1#*:}" ;;
     esac
+    local -x BANDERA_BINARY="$tested_program" BANDERA_SIM="$products/bandera-sim"
     case "$name" in
         Lint) lint ;;
         Linkage) counted check_linkage ;;
-        Units) run_tests .build/release --skip '^ClusterTests\.' ${pattern:+--filter "$pattern"} ;;
-        ClusterTests) run_tests .build/release --filter "^ClusterTests\..*$pattern" ;;
-        Simulation) simulate 500 ;;
+        Units) run_tests "$products" --skip '^ClusterTests\.' ${pattern:+--filter "$pattern"} ;;
+        *Tests) run_tests "$products" --filter "^$name\..*$pattern" ;;
+        Simulation) simulate "$(sized 500 10)" ;;
         LongSimulation) simulate 2000 ;;
         TeamSimulation) simulate_teams 40 ;;
         Sanitizer) run_sanitized ;;
@@ -75,23 +92,13 @@ run_suite() {
         Package) Tests/EndToEnd/Package/run "$package_folder" ;;
         Containers) BANDERA_PACKAGES="$package_folder" Tests/EndToEnd/Containers/run ${pattern:+-k "$pattern"} ;;
         Up | Readme | SDKPage) counted with_cluster "Tests/EndToEnd/$name/run" ;;
-        Conformance | Statistics | Distance | Released) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
+        Conformance) BANDERA_RACE="${BANDERA_RACE:-$(sized 1 0)}" Tests/EndToEnd/Conformance/run ${pattern:+-k "$pattern"} ;;
+        Statistics | Distance | Released) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
         Engines) (claim_ports && Tests/EndToEnd/Engines/run ${pattern:+-k "$pattern"} 8>&-) ;;
         Allocations) (claim_ports && Tests/EndToEnd/Allocations/run 8>&-) ;;
         ShortEngines) (claim_ports && Tests/EndToEnd/Engines/run --short 8>&-) ;;
         *) with_cluster "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
     esac
-}
-
-# Builds test targets in debug mode and runs them: NAME, or NAME/PATTERN.
-run_targets() {
-    local name filter=""
-    for name in "$@"; do
-        [[ "$name" == */* ]] || name+=/
-        filter+="${filter:+|}^${name%%/*}\..*${name#*/}"
-    done
-    BANDERA_TARGETS="${*%%/*}" swift_build .build-test --build-tests --disable-xctest
-    run_tests .build-test/debug --filter "$filter"
 }
 
 # Runs the test program of a build folder. Omits the lines of tests that pass, and the SDK's log.
@@ -114,14 +121,14 @@ run_sanitized() {
 
 simulate() {
     echo "TESTS: ${BANDERA_SIM_SEEDS:-$1}"
-    .build/release/bandera-sim run --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" \
+    "$products/bandera-sim" run --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" \
         --seeds "${BANDERA_SIM_SEEDS:-$1}"
 }
 
 simulate_teams() {
     echo "TESTS: $(($1 + 1))"
-    .build/release/bandera-sim teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1"
-    .build/release/bandera-sim greedy --first-seed "${BANDERA_SIM_FIRST_SEED:-1}"
+    "$products/bandera-sim" teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1"
+    "$products/bandera-sim" greedy --first-seed "${BANDERA_SIM_FIRST_SEED:-1}"
 }
 
 # Sets BANDERA_PORT_BASE to ports that no other suite takes until the calling subshell ends.
@@ -139,7 +146,7 @@ claim_ports() {
 with_cluster() (
     claim_ports
     BANDERA_HOME="$(mktemp -d)"
-    export BANDERA_HOME BANDERA_BINARY="$tested_program"
+    export BANDERA_HOME
     trap '"$root/cluster/up" --stop >/dev/null; rm -rf "$BANDERA_HOME"' EXIT
     output="$("$root/cluster/up" 2>&1 8>&-)" || fail "$output"
     source "$BANDERA_HOME/env"
@@ -166,6 +173,6 @@ check_linkage() {
 
 links() {
     local needed
-    needed="$(readelf -d "$root/.build/release/$1")"
+    needed="$(readelf -d "$products/$1")"
     grep -q "NEEDED.*\[$2\.so" <<<"$needed"
 }

@@ -19,7 +19,6 @@ def build(folder):
     manifest, *blocks = examples()
     sources = folder / "Sources/Shop"
     shutil.copytree(HERE / "Driver", sources, dirs_exist_ok=True)
-    # With a path, warnings in the client are errors.
     (folder / "Package.swift").write_text(re.sub(r'url: "[^"]+", from: "[^"]+"', f'name: "bandera", path: "{ROOT}"', manifest))
     code = "".join(block for block in blocks if "import SwiftUI" not in block).replace("import BanderaApp", "")
     code = re.sub(r"urls: \[.*\]", "urls: urls", code).replace('"TOKEN"', "token").replace('"acme/production"', "environment")
@@ -28,5 +27,5 @@ def build(folder):
     options = ["--product", "Shop", "--disable-index-store", "-debug-info-format", "none", "--jobs", "1"]
     # SwiftPM compiles all manifests again if any variable has changed.
     stable = {name: value for name, value in os.environ.items() if not re.match("BANDERA_|PYTEST_|(OLD)?PWD$", name)}
-    subprocess.run(["swift", "build", *options], cwd=folder, env=stable, check=True)
+    subprocess.run(["swift", "build", "--build-system", "native", *options], cwd=folder, env=stable, check=True)
     return folder / ".build/debug/Shop"

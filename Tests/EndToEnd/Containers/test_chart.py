@@ -3,6 +3,7 @@
 import contextlib
 import itertools
 import json
+import os
 import random
 import re
 import shlex
@@ -10,6 +11,7 @@ import shutil
 import subprocess
 import threading
 import time
+from pathlib import Path
 from urllib.parse import urlsplit
 
 import pytest
@@ -59,7 +61,9 @@ def test_relays_are_restricted_and_have_valid_settings(control, production, tmp_
     (relays,) = [item for item in render(production, f"--values={tmp_path}/relays.yaml") if item["kind"] == "Deployment"]
     control.kubectl("apply", "--server-side", "--dry-run=server", "--validate=strict", "-f", "-", input=yaml.dump(relays))
     (container,) = relays["spec"]["template"]["spec"]["containers"]
-    program = ROOT / ".build/release/bandera"
+    (archive,) = Path(os.environ["BANDERA_PACKAGES"]).glob("bandera_*.tar.gz")
+    run("tar", "-xzf", archive, "-C", tmp_path, "bandera/bin/bandera")
+    program = tmp_path / "bandera/bin/bandera"
     run(program, "certificates", "init", "--cluster", "bandera", "--directory", tmp_path / "pki")
     variables = {item["name"]: item["value"] for item in container["env"]} | {"BANDERA_CA": f"{tmp_path}/pki/ca.pem"}
     subprocess.run([program, *container["args"], "--check"], env=variables, check=True)

@@ -8,9 +8,7 @@ struct MutationCopy {
 
     /// Copies what changed since the last time, and patches it.
     func prepare() throws {
-        // Mutants may well cause warnings.
         let manifest = try self.text("Package.swift")
-            .replacing("treatAllWarnings(as: .error)", with: "treatAllWarnings(as: .warning)")
         try Folder.write(Array(manifest.utf8), to: self.folder + "/Package.swift")
         var unpatched = Set(MutantTable.all.flatMap { $0.patches.map(\.file) })
         var written: Set<String> = []
@@ -51,8 +49,10 @@ struct MutationCopy {
     func build() throws {
         let arguments = [
             "env", "BANDERA_TARGETS=bandera-sim", "SWIFT_EXEC=\(self.root)/cluster/lib/swiftc",
-            "SWIFT_EXEC_MANIFEST=swiftc",
-            "swift", "build", "-c", "release", "-debug-info-format", "none", "--product",
+            // Mutants may well cause warnings.
+            "SWIFT_EXEC_MANIFEST=swiftc", "BANDERA_OPTIMIZE=hot", "BANDERA_WARNINGS=",
+            "swift", "build", "--build-system", "native", "-c", "release", "-debug-info-format",
+            "none", "--product",
             "bandera-sim", "--package-path",
             self.folder, "-Xswiftc", "-assert-config", "-Xswiftc", "Debug",
         ]
