@@ -1,0 +1,304 @@
+internal import Advice
+internal import BanderaChecksum
+internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import Service
+
+/// Collects the writes that take changes back, field by field.
+struct Undoing {
+    /// The order of the writes: an object returns before, and goes after, those that refer to it.
+    enum Stage: CaseIterable {
+        case restorePlans, restoreObjects, unarchiveFlags, updateFlags, restoreGuardrails
+        case archiveFlags, removeObjects, removePlans
+    }
+
+    /// The members that every change sets.
+    static let stamps: Set = [
+        "revision", "level", "created_at", "created_by", "updated_at", "updated_by",
+    ]
+
+    let context: PlanningContext
+    let ledger: Ledger
+    let organization: String
+    var stages: [Stage: [WriteRequest]] = [:]
+    var warnings: [Phrase] = []
+    /// The last flag that gets earlier values, as it is and as it will be.
+    var reverted: (place: EnvironmentID, flag: Flag, wanted: Flag)?
+
+    var writes: [WriteRequest] { Stage.allCases.flatMap { self.stages[$0] ?? [] } }
+
+    mutating func add(_ change: PastChange) throws(Status) {
+        let store = self.context.store
+        let id = change.object.subject
+        let environment = EnvironmentID(
+            organization: self.organization,
+            environment: change.object.environment
+        )
+        let isPlaced = !change.object.environment.isEmpty
+        // Refusals tell of the object, so the right to see it comes first.
+        try self.context.demand(isPlaced ? .readFlags : .manageTenancy, in: environment)
+        switch change.object.kind {
+        case .flag: try self.addFlag(change, in: environment)
+        case .segment:
+            let present = store.segment(environment, id)
+            let (change, conflicts) = change.withLists(of: present)
+            try change.checkUnchanged(conflicts)
+            try self.add(change, present, present?.revision, .removeSegment(environment, key: id)) {
+                .putSegment(environment, $0.definition)
+            }
+        case .company:
+            let present = store.company(id, of: self.organization)
+            let removal = Command.removeCompany(self.organization, id)
+            try self.add(change, present, present?.revision, removal) { .putCompany($0) }
+        case .plan:
+            let present = store.plans(of: self.organization).first { $0.id == id }
+            let removal = Command.removePlan(self.organization, id)
+            try self.add(change, present, present?.revision, removal) { .putPlan($0) }
+        case .organization, .environment: self.warnings.append(.notUndone(change.object.phrase))
+        }
+    }
+
+    /// Takes back the change of an object whose rows hold whole documents.
+    private mutating func add<Object: Documented>(
+        _ change: PastChange,
+        _ object: Object?,
+        _ revision: Revision?,
+        _ removal: Command,
+        put: (Object) -> Command
+    ) throws(Status) {
+        func members(_ object: Object?) -> PastChange.Members {
+            object?.document.fields.filter { !Self.stamps.contains($0.key) } ?? [:]
+        }
+        // Written and read again, equal numbers have one form.
+        let earlier: Object? = try change.before?.object()
+        let before = members(earlier)
+        let after = members(try change.after?.object())
+        let present = members(object)
+        var merge = ThreeWayMerge(undoing: before, after, in: present)
+        guard merge.merged != present || !merge.conflicts.isEmpty else { return }
+        guard object != nil || change.after == nil else { throw change.refusal(.undoRemoved) }
+        var conflicts = merge.conflicts
+        // An object that comes or goes as a whole conflicts with every later change.
+        if earlier == nil || change.after == nil {
+            conflicts = Set(present.keys).union(after.keys).filter { present[$0] != after[$0] }
+        }
+        try change.checkUnchanged(conflicts.sorted())
+        let isPlan = change.object.kind == .plan
+        guard let earlier else {
+            self.stages[isPlan ? .removePlans : .removeObjects, default: []]
+                .append(WriteRequest(command: removal, basedOn: revision))
+            return
+        }
+        for (name, stamp) in (object ?? earlier).document.fields where Self.stamps.contains(name) {
+            merge.merged[name] = stamp
+        }
+        self.stages[isPlan ? .restorePlans : .restoreObjects, default: []]
+            .append(
+                WriteRequest(command: put(try merge.merged.object()), basedOn: revision ?? .zero)
+            )
+    }
+
+    private mutating func addFlag(
+        _ change: PastChange,
+        in environment: EnvironmentID
+    ) throws(Status) {
+        let last = change.revisions.upperBound
+        guard let after = change.after else { throw change.refusal(.undoDeletion) }
+        guard
+            let present = self.context.store.flag(environment, FlagKey(change.object.subject))?
+                .flag,
+            present.createdRevision <= last
+        else {
+            if change.before == nil { return }
+            throw change.refusal(.undoRemoved)
+        }
+        guard let before = change.before else {
+            return try self.archive(present, created: try after.object(), change, in: environment)
+        }
+        let ledger = self.ledger
+        let rollback = try Status.reading { () throws(LedgerError) in
+            try ledger.rollback(of: present, in: environment, after: last)
+        }
+        if let rollback {
+            throw change.refusal(.undoRolledBack, rollback.actor, rollback.revision.description)
+        }
+        let members = present.document.fields
+        let earlier: Flag = try members.merging(before) { $1 }.object()
+        let later: Flag = try members.merging(after) { $1 }.object()
+        if earlier.isArchived, !later.isArchived {
+            return try self.archive(present, created: later, change, in: environment)
+        }
+        try self.checkProcesses(earlier, later, present, change)
+        if let id = later.release, id == earlier.release, earlier.phase != later.phase {
+            try self.addGuardrails(ofRelease: id, change, in: environment)
+        }
+        var current = present.definition
+        var wanted = try self.reverting(current, from: later.definition, to: earlier, change)
+        if present.isArchived {
+            if !later.isArchived, wanted == current { return }
+            guard later.isArchived else { throw change.refusal(.undoConflict, "archived") }
+            let past = Revision(present.revision.rawValue - 1)
+            self.stages[.unarchiveFlags, default: []].append(
+                WriteRequest(
+                    command: .restoreFlag(environment, present.key, current, from: past),
+                    basedOn: present.revision
+                )
+            )
+            // A flag leaves the archive disabled.
+            current.enabled = false
+        }
+        if wanted.status == .draft, [.active, .paused].contains(current.status) {
+            wanted.status = current.status
+            wanted.enabled = false
+            self.warnings.append(.draftNoMore(change.object.phrase))
+        }
+        var result = present
+        result.definition = wanted
+        self.reverted = (environment, present, result)
+        self.stages[.updateFlags, default: []] += try wanted.writes(
+            from: current,
+            at: present.revision,
+            in: environment
+        )
+    }
+
+    /// Gives a release the guardrails that it had before the change, if that replaced them.
+    private mutating func addGuardrails(
+        ofRelease id: Revision,
+        _ change: PastChange,
+        in environment: EnvironmentID
+    ) throws(Status) {
+        func same(_ one: ReleasePlan, _ other: ReleasePlan) -> Bool {
+            one.guardrails == other.guardrails && one.requireProof == other.requireProof
+        }
+        guard
+            let (before, after) = try change.plans(
+                ofRelease: id,
+                in: self.organization,
+                self.ledger
+            ),
+            !same(before, after)
+        else { return }
+        guard let release = self.context.store.release(id, of: self.organization),
+            release.isUnfinished, !same(release.plan, before)
+        else { return }
+        try change.checkUnchanged(same(release.plan, after) ? [] : ["guardrails"])
+        let kind = TenancyCommand.Kind.changeGuardrails(
+            environment,
+            release.flag,
+            before.guardrails,
+            requireProof: before.requireProof
+        )
+        self.stages[.restoreGuardrails, default: []].append(
+            WriteRequest(command: .tenancy(TenancyCommand(kind: kind)))
+        )
+    }
+
+    /// Archives a flag that was created, unless somebody changed more than its descriptions since.
+    private mutating func archive(
+        _ present: Flag,
+        created: Flag,
+        _ change: PastChange,
+        in environment: EnvironmentID
+    ) throws(Status) {
+        guard !present.isArchived else { return }
+        guard present.release == nil else { throw change.refusal(.undoRelease) }
+        var since = present.definition.changes(since: created.definition)
+        since.subtract([.name, .description, .tags, .owner, .temporaryUntil])
+        try change.checkUnchanged(since.inOrder.map(\.rawValue))
+        self.stages[.archiveFlags, default: []].append(
+            WriteRequest(command: .archiveFlag(environment, present.key), basedOn: present.revision)
+        )
+    }
+
+    /// Refuses to undo rollbacks, releases and experiments, which have their own ways back.
+    private mutating func checkProcesses(
+        _ earlier: Flag,
+        _ later: Flag,
+        _ present: Flag,
+        _ change: PastChange
+    ) throws(Status) {
+        if present.status == .rolledBack, earlier.status != .rolledBack {
+            throw change.refusal(.undoRollback)
+        }
+        guard earlier.release != later.release else {
+            if earlier.phase?.experiment != later.phase?.experiment {
+                throw change.refusal(.undoExperiment)
+            }
+            return
+        }
+        guard present.release == nil else { throw change.refusal(.undoRelease) }
+        if let id = later.release,
+            self.context.store.release(id, of: self.organization)?.step ?? 0 > 0
+        {
+            self.warnings.append(
+                .laterStepsStay(change.object.phrase, change.revisions.lowerBound.rawValue - 1)
+            )
+        }
+        if earlier.release != nil { self.warnings.append(.releaseStaysEnded(change.object.phrase)) }
+    }
+
+    /// The definition with the earlier values of the fields and overrides that the change set.
+    private func reverting(
+        _ present: FlagDefinition,
+        from later: FlagDefinition,
+        to earlier: Flag,
+        _ change: PastChange
+    ) throws(Status) -> FlagDefinition {
+        let changed = later.changes(since: earlier.definition)
+        let fields = changed.inOrder.filter { $0 != .overrides }
+        func byField(_ flag: FlagDefinition) -> [Flag.Field: Value] {
+            Dictionary(uniqueKeysWithValues: fields.map { ($0, flag.value(of: $0)) })
+        }
+        let merge = ThreeWayMerge(
+            undoing: byField(earlier.definition),
+            byField(later),
+            in: byField(present)
+        )
+        try change.checkUnchanged(fields.filter(merge.conflicts.contains).map(\.rawValue))
+        var wanted = present
+        for field in fields { wanted.take(field, from: earlier.definition) }
+        guard changed.contains(.overrides) else { return wanted }
+        func byPlace(_ flag: FlagDefinition) -> [[String]: Override] {
+            Dictionary(flag.targeting.overrides.map { ([$0.level.rawValue, $0.subject], $0) }) {
+                $1
+            }
+        }
+        let overrides = ThreeWayMerge(
+            undoing: byPlace(earlier.definition),
+            byPlace(later),
+            in: byPlace(present)
+        )
+        try change.checkUnchanged(
+            overrides.conflicts.isEmpty ? [] : [Flag.Field.overrides.rawValue]
+        )
+        wanted.targeting.overrides = overrides.merged.values.sorted { $0.precedes($1) }
+        return wanted
+    }
+}
+
+extension PastChange {
+    /// A refusal whose first argument is the object.
+    fileprivate func refusal(
+        _ phrase: Phrase,
+        _ first: some CustomStringConvertible = "",
+        _ second: String = ""
+    ) -> Status {
+        let name: Phrase =
+            self.object.environment.isEmpty
+            ? self.object.phrase : .objectOf(self.object.phrase, self.object.environment)
+        let cause = phrase(name, first, second)
+        return Status(Refusal(code: .illegalTransition, message: .nothingUndone(cause)))
+    }
+
+    /// Refuses if there are fields that somebody changed since.
+    fileprivate func checkUnchanged(_ fields: [String]) throws(Status) {
+        guard fields.isEmpty else {
+            throw self.refusal(.undoConflict, Phrase.fieldNames(fields.joined(separator: ", ")))
+        }
+    }
+}
