@@ -136,9 +136,13 @@ struct ScheduleCommand: AsyncParsableCommand {
                     of: organization,
                     command
                 )
-                // The write itself reports an unknown ID.
-                let set = try? await session.changeSet(id, of: organization).changeSets.first
-                mutation.places = set?.places.map(\.description) ?? []
+                do {
+                    let sets = try await session.changeSet(id, of: organization).changeSets
+                    mutation.places = sets.flatMap(\.places).map(\.description)
+                } catch {
+                    // Without an environment to check, the write reports the problem.
+                    if session.typedEnvironment != nil { throw error }
+                }
                 try session.checkEnvironment(ofChange: id, in: mutation.places)
                 return mutation
             }
