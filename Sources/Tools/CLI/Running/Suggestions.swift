@@ -1,4 +1,5 @@
 internal import Flags
+internal import Synchronization
 
 /// Makes the commands that the program suggests act in the same cluster and environment as the typed one.
 struct Suggestions {
@@ -7,6 +8,9 @@ struct Suggestions {
         "--environment", "--organization", "--profile", "--endpoints", "--cluster", "--ca",
         "--certificate", "--key",
     ]
+
+    /// The parser is slow to export them, and one message can suggest thousands of commands.
+    private static let optionsByCommand = Mutex<[[String]: Set<String>]>([:])
 
     /// The arguments of the typed command.
     let arguments: [String]
@@ -53,9 +57,13 @@ struct Suggestions {
     /// The options of a command; without a connection, names such as `--ca` have other meanings.
     private static func options(of arguments: [String]) -> Set<String> {
         let path = CommandPath(leading: arguments)
-        guard let command = path.runnable, let description = try? CommandDescription.of(command)
-        else { return [] }
-        let names = Set(description.parameters.map(\.longName))
+        let names: Set<String> = self.optionsByCommand.withLock { known in
+            if let names = known[path.names] { return names }
+            let description = path.runnable.flatMap { try? CommandDescription.of($0) }
+            let names = Set((description?.parameters ?? []).map(\.longName))
+            known[path.names] = names
+            return names
+        }
         return names.contains("--endpoints") ? names : names.intersection(["--profile"])
     }
 
