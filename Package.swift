@@ -619,6 +619,11 @@ if let named = Context.environment["BANDERA_TARGETS"] {
     let needed = reached(from: words(named))
     package.targets.removeAll { !needed.contains($0.name) }
     package.products.removeAll()
+    // Without the target whose trait hides it, SwiftPM would fetch Hummingbird and all that it needs.
+    package.dependencies.removeAll { dependency in
+        guard case .sourceControl(_, let url, _) = dependency.kind else { return false }
+        return url.hasSuffix("/hummingbird") && !needed.contains("Hummingbird")
+    }
 }
 
 // MARK: The graph of targets
