@@ -15,7 +15,17 @@ MAX_LINES, MAX_WIDTH, MAX_FIGURES = 130, 120, 5
 SPEED = re.compile(r"\d (?:[nµm]?s|(?:milli)?seconds?|times|% faster|(?:\w+ )?(?:per|a) second)\b")
 
 
+def minutes(command):
+    time = headlines.cells(MEASUREMENTS, f"| `./{command}` |")[1]
+    whole, seconds = map(int, re.fullmatch(r"(\d+) min (\d+) s", time).groups())
+    return whole + (seconds >= 30)
+
+
 def problems(readme):
+    for command in ("cluster/up", "cluster/test"):
+        if not re.search(rf"`{command}` (then )?takes about {minutes(command)}\b", readme):
+            yield f"README.md must say that {command} takes about {minutes(command)} minutes, as Measurements.md does"
+
     lines = readme.splitlines()
     if len(lines) > MAX_LINES:
         yield f"README.md has more than {MAX_LINES} lines: move text to the manual"
@@ -42,6 +52,7 @@ def problems(readme):
 if found := list(problems(README)):
     sys.exit("\n".join(found))
 MISTAKES = [
+    (README.replace(" minutes", "0 minutes"), "takes about"),
     (README + "\n" * MAX_LINES, "lines"),
     (README + "x" * (MAX_WIDTH + 1), "wider"),
     (README.replace(" ns", " ms"), "differs"),
