@@ -97,7 +97,7 @@ extension MutantTable {
             "undoKeepsRollout",
             "An undo leaves the percentage as it is.",
             .init(
-                "Changes/UndoAnswer.swift",
+                "Changes/Undoing.swift",
                 "changed.inOrder.filter { $0 != .overrides }",
                 "changed.inOrder.filter { $0 != .overrides && ($0 != .rollout || !Mutation.is(.undoKeepsRollout)) }"
             )
