@@ -13,7 +13,9 @@ struct ImpactPropertyTests {
         var changes = RandomChanges(random: SeededGenerator(seed: seed), isExact: isExact)
         var log = Log.prepared(isCurrent: true)
         var count = 0
-        for index in 0..<PropertyCases.count(200) {
+        let cases = PropertyCases.count(200)
+        // A short run continues until it has checked a change of values.
+        for index in 0..<max(cases, 200) where index < cases || count == 0 {
             if index % 30 == 0 { log = RandomChanges.start() }
             let (before, command) = (log.store, changes.command(now: log.time))
             let impact = log.impact(of: command)
@@ -40,7 +42,7 @@ struct ImpactPropertyTests {
                 }
             }
         }
-        #expect(count > 0 || PropertyCases.count(200) < 200)
+        #expect(count > 0)
     }
 
     /// A write of values is described without a plan, in the same words.
