@@ -5,10 +5,10 @@ title:
 hypothesis:
   en: >-
     An emergency rollback takes at most 50 ms longer beside costly evaluations, costly patterns
-    and sets of 25,000 changes. The leader stays.
+    and sets of thousands of changes. The leader stays.
   es: >-
     Un rollback de emergencia tarda como máximo 50 ms más junto a evaluaciones costosas, patrones
-    costosos y conjuntos de 25,000 cambios. El líder se mantiene.
+    costosos y conjuntos de miles de cambios. El líder se mantiene.
 quiet: 5s
 faults:
   - greedy: leader

@@ -1,7 +1,7 @@
 drill: reconnect-storm
 title:
-  en: "10,000 subscribers lose their node"
-  es: "10,000 suscriptores pierden su nodo"
+  en: Thousands of subscribers lose their node
+  es: Miles de suscriptores pierden su nodo
 hypothesis:
   en: >-
     All of them connect to the other nodes, which continue to accept writes.

@@ -20,6 +20,13 @@ struct DrillFilesTests {
         }
     }
 
+    @Test(arguments: [(BuildKind.development, 2_000), (.optimized, 10_000)])
+    func theLoadFitsTheBuild(build: BuildKind, watchers: Int) throws {
+        #expect(try DrillFiles.all(build: build).map(\.load.watchers).max() == watchers)
+        let file = try DrillFiles.named(["\(Self.folder)/reconnect-storm.yaml"], .standard)
+        #expect(file.map(\.load.watchers) == [10_000])
+    }
+
     @Test func drillsAreNamedOrInFiles() throws {
         let all = try DrillFiles.named(["all"], .standard)
         #expect(all.count == DrillFiles.builtIn.count)

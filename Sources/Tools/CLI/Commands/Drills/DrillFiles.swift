@@ -33,16 +33,25 @@ enum DrillFiles {
         PackageResources.corrupt_log_yaml,
     ]
 
-    /// The drills that the program has.
+    /// How many times slower a development build runs, roughly.
+    private static let developmentSlowdown = 5
+
+    /// The drills that the program has, with a load that its build can carry.
     static func all(
-        _ objectives: DrillObjectives = .standard
+        _ objectives: DrillObjectives = .standard,
+        build: BuildKind = .current
     ) throws(CommandFailure) -> [DrillPlan] {
         var plans: [DrillPlan] = []
         for bytes in Self.builtIn {
             let file = try CommandFailure.catching {
                 try DeclarativeFile.parse(bytes, path: "a drill of the program")
             }
-            plans.append(try self.plan(file, objectives))
+            var plan = try self.plan(file, objectives)
+            if build == .development {
+                plan.load.watchers /= Self.developmentSlowdown
+                plan.load.changes /= Self.developmentSlowdown
+            }
+            plans.append(plan)
         }
         return plans
     }

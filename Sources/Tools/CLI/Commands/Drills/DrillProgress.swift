@@ -12,6 +12,8 @@ enum DrillProgress {
     private static func text(_ plan: DrillPlan, _ phase: DrillPhase) -> String {
         switch phase {
         case .checking: "checking the cluster"
+        case .loading where plan.load.watchers > 0:
+            "connecting clients and \(plan.load.watchers) subscribers"
         case .loading: "connecting clients"
         case .quiet: "measuring without a fault"
         case .failing(let fault, let nodes): "\(fault.rawValue) \(Texts.nodes(nodes))"
