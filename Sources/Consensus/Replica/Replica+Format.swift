@@ -12,22 +12,28 @@ extension Replica {
         let next = self.store.cluster.format + 1
         guard next <= self.configuration.formatMax else { return nil }
         let members = self.raft.membership.configuration.members
-        let isSupported = members.allSatisfy { self.knows(next, $0) }
         let raise = ClusterCommand(.raiseFormat(to: next, epoch: self.configuration.incarnation))
         guard next > FormatLevel.immediateMax, !self.isFounder else {
-            return isSupported ? .cluster(raise) : nil
+            return members.allSatisfy { self.knows(next, $0) } ? .cluster(raise) : nil
         }
+        // An upgrade that skips a version waits once, for the highest level of all members.
+        let level = members.compactMap { self.links[$0]?.format }.reduce(
+            self.configuration.formatMax,
+            min
+        )
+        let isSupported = members.allSatisfy { self.knows(level, $0) }
         let countdown = UpgradeCountdown(in: self.store)
-        guard !members.contains(where: { (self.links[$0]?.format ?? next) < next }) else {
-            return countdown == nil ? nil : UpgradeCountdown.command(ending: nil, for: next)
+        if let countdown, countdown.level > level {
+            return UpgradeCountdown.command(ending: nil, for: countdown.level)
         }
+        guard level >= next else { return nil }
         // A later end was set while the clocks were ahead.
         let latest = time.advanced(by: self.configuration.finalizationMilliseconds)
-        guard let countdown, countdown.end <= latest else {
-            return isSupported ? UpgradeCountdown.command(ending: latest, for: next) : nil
+        guard let countdown, countdown.level == level, countdown.end <= latest else {
+            return isSupported ? UpgradeCountdown.command(ending: latest, for: level) : nil
         }
         guard countdown.isConfirmed else {
-            return UpgradeCountdown.command(ending: countdown.end, for: next)
+            return UpgradeCountdown.command(ending: countdown.end, for: level)
         }
         return isSupported && countdown.end <= time ? .cluster(raise) : nil
     }

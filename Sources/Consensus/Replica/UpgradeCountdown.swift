@@ -11,16 +11,25 @@ package struct UpgradeCountdown: Sendable {
 
     /// The time from which the format level may rise.
     package let end: Timestamp
+    /// The level that the cluster then reaches.
+    let level: UInt32
     /// Whether the leader of the last epoch has written it.
     let isConfirmed: Bool
 
-    /// The countdown to the next format level; `nil` if none runs.
+    /// The countdown to the highest format level; `nil` if none runs.
     package init?(in store: FlagStore) {
+        let levels = stride(from: FormatLevel.newest, to: store.cluster.format, by: -1)
+        guard let highest = levels.compactMap({ Self(to: $0, in: store) }).first else { return nil }
+        self = highest
+    }
+
+    private init?(to level: UInt32, in store: FlagStore) {
         let epochs = store.cluster.epochs
-        guard let resource = store.resource(Self.kind, String(store.cluster.format + 1), of: ""),
+        guard let resource = store.resource(Self.kind, String(level), of: ""),
             resource.revision >= epochs.dropLast().last?.start ?? .zero,
             case .number(let number) = resource.unrecorded, let end = Int64(exactly: number)
         else { return nil }
+        self.level = level
         self.end = Timestamp(milliseconds: end)
         self.isConfirmed = resource.revision >= epochs.last?.start ?? .zero
     }

@@ -19,4 +19,4 @@
 package bandera
 
 // Version is the version of this SDK.
-const Version = "0.4.0"
+const Version = "0.5.0"

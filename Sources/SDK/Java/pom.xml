@@ -4,7 +4,7 @@
 
     <groupId>bandera</groupId>
     <artifactId>bandera-sdk</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
     <name>Bandera SDK</name>
     <description>Evaluates the feature flags of a Bandera cluster in memory.</description>
     <licenses>

@@ -48,8 +48,8 @@ def test_the_first_program_after_an_installation_from_git(shell, repository, tmp
     shell(commands)
     assert "Sources/SDK/Go v0.0.0-" in shell("cat go.mod")
 
-    run("git", "tag", "Sources/SDK/Go/v0.4.0", cwd=copy)
-    shell(commands.replace("Go@main", "Go@v0.4.0"))
+    run("git", "tag", "Sources/SDK/Go/v0.5.0", cwd=copy)
+    shell(commands.replace("Go@main", "Go@v0.5.0"))
     assert shell("go run .") == FIRST_OUTPUT
 
 
@@ -60,7 +60,7 @@ def test_the_examples_of_the_page_with_a_folder(shell, tmp_path):
     (module / "main.go").write_text("\n".join([imports, "ctx := context.Background()", *STATEMENTS, flush, "}"]))
     (module / "main_test.go").write_text(f'package main\nimport ("testing"; bandera "bandera.example/sdk")\n{UNIT_TEST}')
     (module / "flags.json").write_text(*code_blocks("Go.md", "json"))
-    shell(f"go mod edit -require bandera.example/sdk@v0.4.0 -replace bandera.example/sdk={ROOT}/Sources/SDK/Go")
+    shell(f"go mod edit -require bandera.example/sdk@v0.5.0 -replace bandera.example/sdk={ROOT}/Sources/SDK/Go")
     shell("go mod tidy; go test; go build")
 
     shop = 'CONTEXT_KEY="$(openssl genpkey -algorithm ed25519)" ./shop'

@@ -69,10 +69,10 @@ def site(wheel, tmp_path_factory):
 
 
 def test_the_wheel_is_typed_and_licensed(wheel):
-    assert wheel.name == "bandera-0.4.0-py3-none-any.whl"
+    assert wheel.name == "bandera-0.5.0-py3-none-any.whl"
     with zipfile.ZipFile(wheel) as archive:
         assert "bandera/py.typed" in archive.namelist()
-        assert archive.read("bandera-0.4.0.dist-info/licenses/LICENSE") == (ROOT / "LICENSE").read_bytes()
+        assert archive.read("bandera-0.5.0.dist-info/licenses/LICENSE") == (ROOT / "LICENSE").read_bytes()
 
 
 def test_the_first_program_after_an_installation_from_git(repository, tmp_path):

@@ -35,7 +35,7 @@ def command(language, programs, folder):
         return ["bash", "-c", f'source "{ROOT}/Tests/SDK/Java/toolchain.sh"; java -XX:TieredStopAtLevel=1 Main.java']
     (folder / "main.go").write_text(programs["Go"])
     module = "bandera.example/sdk"
-    (folder / "go.mod").write_text(f"module shop\ngo 1.19\nrequire {module} v0.4.0\nreplace {module} => {SDKS}/Go\n")
+    (folder / "go.mod").write_text(f"module shop\ngo 1.19\nrequire {module} v0.5.0\nreplace {module} => {SDKS}/Go\n")
     return ["go", "run", "."]
 
 

@@ -25,7 +25,7 @@ struct UpgradeTests {
         #expect(try Self.health(admin)?.status == .ok)
         try admin.run("cluster finalize-upgrade --dry-run")
         #expect(try admin.call(StatusRequest()).format == FormatLevel.events)
-        #expect(try admin.output("cluster finalize-upgrade -o table").contains("from 3 to 4"))
+        #expect(try admin.output("cluster finalize-upgrade -o table").contains("from 3 to 5"))
         #expect(try admin.output("cluster finalize-upgrade -o table").contains("nothing to"))
         #expect(try Self.health(admin) == nil)
     }

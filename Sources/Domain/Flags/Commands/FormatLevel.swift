@@ -15,10 +15,12 @@ package enum FormatLevel {
     /// Release aa2d5af: record schema 4, batches of events that every node recognizes, measurements that
     /// count from a unit's first exposure, and evaluation level 2.
     package static let events: UInt32 = 3
-    /// Stricter checks of authors, actors and rebased schedules.
+    /// Release 5652b7f: stricter checks of authors, actors and rebased schedules.
     package static let fourth: UInt32 = 4
+    /// Groups of users that follow the rollout.
+    package static let fifth: UInt32 = 5
     /// The newest that this build knows.
-    package static let newest = Self.fourth
+    package static let newest = Self.fifth
     /// The last level that the leader raises without delay; later ones wait until the upgrade is finalized.
     package static let immediateMax = Self.events
 }

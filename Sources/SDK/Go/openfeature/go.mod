@@ -3,7 +3,7 @@ module bandera.example/sdk/openfeature
 go 1.25.0
 
 require (
-	bandera.example/sdk v0.4.0
+	bandera.example/sdk v0.5.0
 	github.com/open-feature/go-sdk v1.17.2
 )
 

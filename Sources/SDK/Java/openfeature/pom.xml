@@ -4,7 +4,7 @@
 
     <groupId>bandera</groupId>
     <artifactId>bandera-openfeature</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
     <name>Bandera provider for OpenFeature</name>
     <description>Connects OpenFeature's Java SDK to Bandera.</description>
     <licenses>

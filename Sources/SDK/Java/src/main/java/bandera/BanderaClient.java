@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  */
 public class BanderaClient implements AutoCloseable {
     /** The version of this SDK. */
-    public static final String VERSION = "0.4.0";
+    public static final String VERSION = "0.5.0";
 
     private final Engine engine;
 
