@@ -85,6 +85,6 @@ extension Texts {
         + "if this region is cut off, run the command in another one"
     static let nextNotFound =
         "check the name and the environment; 'list' shows what exists, as in 'bandera flag list'; "
-        + "each environment has its own flags, and 'bandera flag promote' copies one"
+        + "each environment has its own flags, and 'flag promote' copies one"
     static let nextNodeNotFound = "'bandera cluster status' lists the nodes and their IDs"
 }

@@ -80,7 +80,21 @@ def test_a_terminal_asks_before_a_promotion_takes_a_feature_away(shop, answer, s
     shop.stage("pay", rollout_percentage=10)
     shop.create_flag("pay")
     with Terminal("flag", "promote", "pay", *PROMOTE, "--include", "rollout", "-e", f"{shop.name}/production") as terminal:
-        terminal.shows("Continue? [y/N]")
+        terminal.shows(f"This changes {shop.name}/production. Continue? [y/N]")
         terminal.press(answer)
         assert terminal.process.wait(60) == status
     assert shop.flag("pay")["rollout_percentage"] == rollout
+
+
+def test_a_terminal_asks_before_it_undoes_a_flag_in_another_environment_than_the_last(shop, monkeypatch):
+    shop.stage("pay")
+    shop.create_flag("pay")
+    shop.do("flag", "off", "pay")
+    shop.do("flag", "rollout", "pay", 7, place="staging")
+    shop.catch_up()
+    monkeypatch.setenv("BANDERA_ENVIRONMENT", f"{shop.name}/production")
+    with Terminal("undo", "pay") as terminal:
+        terminal.shows(f"You last changed pay in {shop.name}/staging.")
+        terminal.press(b"n\n")
+        assert terminal.process.wait(60) == 2
+    assert not shop.flag("pay")["enabled"]

@@ -44,7 +44,8 @@ import VirtualCluster
             let suggestions = try self.suggestions(after: "\(command) -e staging")
             #expect(!suggestions.isEmpty, "\(command)")
             for suggestion in suggestions {
-                _ = try self.admin.outcome(suggestion.replacing("KEY", with: "pay"))
+                #expect(!suggestion.contains("KEY"))
+                _ = try self.admin.outcome(suggestion)
                 #expect(try self.admin.flag("pay") == production, "\(suggestion)")
             }
             _ = try self.admin.outcome("release abort pay -e staging")

@@ -41,6 +41,18 @@ import Testing
         #expect(try self.served() == [true, true])
     }
 
+    @Test(arguments: [
+        "release start pay --steps 5%:1h,100%", "experiment start pay --goal conversion",
+    ])
+    func aStartSuggestsAWayBackThatWorks(start: String) throws {
+        try self.admin.run("flag off pay -e staging")
+        let answer = try self.admin.output("\(start) --turn-on -e staging -o table")
+        let suggestion = try #require(answer.split(separator: "'bandera ").last).prefix {
+            $0 != "'"
+        }
+        try self.admin.run(String(suggestion))
+    }
+
     @Test func refusesTheIDOfAnotherEnvironment() throws {
         let id = try self.admin.run("flag off pay")["id"]
         #expect(try self.admin.refusal("undo \(id) -e staging").contains("production"))

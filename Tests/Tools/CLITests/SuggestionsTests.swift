@@ -26,6 +26,17 @@ import Testing
         #expect(self.suggestions(after: typed).command(words) == "bandera \(words)\(added)")
     }
 
+    @Test func aCommandKeepsTheKeyAndAProfileThatOnlyAVariableNames() {
+        var suggestions = self.suggestions(after: "release start pay")
+        suggestions.variables = ["BANDERA_PROFILE": "p"]
+        #expect(
+            suggestions.completing("use 'bandera flag on KEY'")
+                == "use 'bandera flag on pay --profile p'"
+        )
+        suggestions.variables["BANDERA_ENDPOINTS"] = "a:1"
+        #expect(suggestions.command("undo 7") == "bandera undo 7")
+    }
+
     @Test(arguments: [
         "run 'bandera flag on k…' or 'bandera undo…' first",
         "to stop it: bandera schedule cancel 7…",

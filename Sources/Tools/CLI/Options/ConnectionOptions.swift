@@ -182,6 +182,14 @@ extension ConnectionSource {
                     "BANDERA_ENDPOINTS overrides the cluster of BANDERA_PROFILE: unset it, or use --profile"
                 )
             }
+            if named != nil, self.profile == nil, self.given.environment == nil,
+                let own = saved.environment?.text,
+                let other = variables.environment?.text, own != other
+            {
+                StandardStreams.warnOnce(
+                    "BANDERA_ENVIRONMENT selects \(other), not \(own) as BANDERA_PROFILE does: unset it, or use --profile"
+                )
+            }
             given =
                 self.profile == nil
                 ? saved.overridden(by: given)

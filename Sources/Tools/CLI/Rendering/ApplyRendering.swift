@@ -108,7 +108,7 @@ enum ApplyRendering {
 
     /// The steps and their result.
     ///
-    /// The text of a finished step has no differences, because they were printed before.
+    /// Finished steps were printed before; only verbose output lists them again, with their revisions.
     static func document(
         _ steps: [ApplyStep],
         _ outcome: ApplyOutcome,
@@ -121,10 +121,10 @@ enum ApplyRendering {
         var lines: [String] = []
         if outcome.isDryRun, !steps.isEmpty {
             lines.append(self.changes(steps, isVerbose: isVerbose).text)
-        } else if !outcome.isWaiting, isVerbose || steps.count <= ProgramLimits.changesPrintedMax {
+        } else if !outcome.isWaiting, isVerbose {
             lines = steps.enumerated().map { self.lines($1, at: outcome.revisions[$0])[0] }
         }
-        lines += effects.map(\.line) + self.sets(outcome)
+        lines += effects.untold.map(\.line) + self.sets(outcome)
         if !outcome.isWaiting {
             let count =
                 outcome.state == ChangeResponse.unchanged ? 0 : steps.count + outcome.unlisted

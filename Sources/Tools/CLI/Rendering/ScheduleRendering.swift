@@ -8,6 +8,8 @@ struct ScheduleRendering {
     let zone: TimeZoneRules
     /// The environments of the request, for a result without changes.
     var requested: [String] = []
+    /// The command that ends the release or the experiment that the set starts, which no undo does.
+    var stop: String?
 
     /// The objects that the result of an applied set names.
     private static let appliedChangesMax = 5
@@ -19,13 +21,14 @@ struct ScheduleRendering {
         var lines = response.summary.isEmpty ? [] : [Table.printable(response.summary)]
         let isApplied = response.state == ChangeSet.State.applied.rawValue
         if lines.isEmpty, isApplied, !isWide {
-            let shown = response.changes.prefix(Self.appliedChangesMax)
+            // The plan and the effects say what a start changes.
+            let shown = response.changes.prefix(self.stop == nil ? Self.appliedChangesMax : 0)
             lines += shown.map { DifferenceRendering.line($0.difference, in: $0.environment) }
             // A suggested command acts in one environment, and an effect does not name its own.
             let places = response.environments
             lines +=
-                self.rest(of: response, after: shown.count)
-                + response.effects.map {
+                (self.stop == nil ? self.rest(of: response, after: shown.count) : [])
+                + response.effects.untold.map {
                     places.count <= 1 ? $0.lineWithCommand(in: places) : $0.line
                 }
             lines.append(self.sentence(response))
@@ -140,6 +143,11 @@ struct ScheduleRendering {
             return "\(already)scheduled change set \(id)\(place)\(time): cancel it with "
                 + "'\(self.suggesting("schedule cancel", response))'"
         case .applied:
+            if let stop = self.stop {
+                let command = Invocation.current.suggesting(stop, in: response.environments)
+                return
+                    "applied change set \(id)\(place), revision \(response.revision): stop it with '\(command)'"
+            }
             return "applied change set \(id)\(place), revision \(response.revision): undo it with "
                 + "'\(self.suggesting("undo", response))'"
         case .some(let state): return "change set \(id)\(place) is \(state.rawValue)"

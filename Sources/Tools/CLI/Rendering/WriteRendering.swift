@@ -34,13 +34,15 @@ enum WriteRendering {
         } else if case .createFlag(_, let flag) = command, !flag.enabled || flag.status != .active {
             lines.append(self.advice(forNew: flag))
         } else {
-            lines += made.map {
+            // The plan and the effects say what the start of a release changes.
+            let shown: [Difference] = if case .startRelease = command { [] } else { made }
+            lines += shown.map {
                 $0.kind == answer.kind
                     ? DifferenceRendering.values($0) : DifferenceRendering.line($0)
             }
             .filter { !$0.isEmpty }.map(Table.fitted)
             let places = answer.environment.map { [$0.description] } ?? []
-            lines += answer.effects.map { $0.lineWithCommand(in: places) }
+            lines += answer.effects.untold.map { $0.lineWithCommand(in: places) }
         }
         return Document(text: lines.joined(separator: "\n"), json: answer)
     }

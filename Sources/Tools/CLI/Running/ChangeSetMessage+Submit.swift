@@ -39,6 +39,20 @@ extension ChangeSetMessage {
         return Set(names).subtracting([""]).sorted().map { "\(self.organization)/\($0)" }
     }
 
+    /// As in `ScheduleRendering`.
+    private var stop: String? {
+        if let retry = self as? RetryReleaseRequest { return "release abort \(retry.key)" }
+        switch (self as? ChangeRequest)?.changes.last?.command {
+        case .startRelease(_, let key, _): return "release abort \(key)"
+        case .tenancy(let command):
+            if case .startExperiment(_, let key, _) = command.kind {
+                return "experiment stop \(key)"
+            }
+            return nil
+        default: return nil
+        }
+    }
+
     private func send(
         in session: ClusterSession,
         on terms: WriteTerms
@@ -54,18 +68,18 @@ extension ChangeSetMessage {
             if plan.approvals == 0 {
                 plan.warnings.forEach(StandardStreams.warnOnce)
                 let commands = (self as? ChangeRequest)?.changes.map(\.command) ?? []
-                try Confirmation.confirm(plan.effects, of: commands)
+                try Confirmation.confirm(plan.effects, of: commands, in: plan.environments)
                 request.terms.confirm(plan)
             }
         }
         let response = try await session.client.call(request)
         response.warnings.forEach(StandardStreams.warnOnce)
         if mayLose, !Confirmation.isPossible {
-            response.effects.losses.forEach(StandardStreams.warn)
+            response.effects.losses.forEach(StandardStreams.warnOnce)
         }
         let zone = response.at == nil ? .utc : await session.displayZone(of: self.organization)
         session.answer(
-            ScheduleRendering(zone: zone, requested: self.environments).document(
+            ScheduleRendering(zone: zone, requested: self.environments, stop: self.stop).document(
                 response,
                 isWide: session.settings.isWide
             )

@@ -2,6 +2,7 @@ internal import Advice
 internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
+internal import Synchronization
 
 /// Asks a person before a change that cannot easily be undone.
 enum Confirmation {
@@ -23,8 +24,11 @@ enum Confirmation {
     }
 
     /// Asks on the terminal if users would lose a feature, or a release would pass steps at once.
-    static func confirm(_ effects: [UserEffect], of commands: [Command] = []) throws(CommandFailure)
-    {
+    static func confirm(
+        _ effects: [UserEffect],
+        of commands: [Command] = [],
+        in places: [String]
+    ) throws(CommandFailure) {
         let passesSteps = commands.contains {
             if case .startRelease(_, _, let plan) = $0 {
                 !plan.stepsWithoutWait.isEmpty
@@ -34,12 +38,14 @@ enum Confirmation {
         }
         guard !effects.losses.isEmpty || passesSteps else { return }
         self.showLosses(effects)
-        guard self.ask("Continue?") else { throw .cancelled() }
+        let place = places.isEmpty ? "" : "This changes \(places.joined(separator: ", ")). "
+        guard self.ask("\(place)Continue?") else { throw .cancelled() }
     }
 
     /// Prints the losses that a question is about.
     static func showLosses(_ effects: [UserEffect]) {
         for loss in effects.losses { self.show("warning: \(loss)\n") }
+        Invocation.current.warnings.withLock { $0.formUnion(effects.losses) }
     }
 
     /// Whether `name` was given with --confirm, or is typed on the terminal after the warning.
@@ -67,6 +73,12 @@ extension [UserEffect] {
     /// The sentences about users who lose a feature.
     var losses: [String] {
         self.filter { $0.kind == ChangeImpact.Note.Kind.loss.rawValue }.map(\.message)
+    }
+
+    /// Those that the reader of standard output has not seen as warnings.
+    var untold: [UserEffect] {
+        let told = StandardStreams.areJoined ? Invocation.current.warnings.withLock { $0 } : []
+        return self.filter { !told.contains($0.message) }
     }
 
     /// One line for each effect, each after a line break.

@@ -11,10 +11,8 @@ struct Ending: Equatable {
 
     /// The parser also throws help and version texts, which are a success.
     init(_ error: any Error, arguments: [String]) {
-        let suggestions = Suggestions(
-            arguments: arguments,
-            selected: Invocation.current.suggestions.selected
-        )
+        var suggestions = Invocation.current.suggestions
+        suggestions.arguments = arguments
         if let failure = (error as? CommandFailure)?.completed(by: suggestions) {
             (self.failure, self.status) = (failure, failure.status)
             self.complaint = failure.description + "\n"

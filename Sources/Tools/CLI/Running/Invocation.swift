@@ -27,7 +27,8 @@ final class Invocation: Sendable {
     var suggestions: Suggestions {
         Suggestions(
             arguments: self.arguments.withLock { $0 },
-            selected: self.environment.withLock { $0 }
+            selected: self.environment.withLock { $0 },
+            variables: Files.environment
         )
     }
 

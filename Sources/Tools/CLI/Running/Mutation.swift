@@ -138,14 +138,18 @@ struct Mutation: Sendable {
             // The write itself reports a refusal.
             if let response = try? await session.client.write(self.command, on: trial) {
                 response.warnings.forEach(StandardStreams.warnOnce)
-                try Confirmation.confirm(response.effects, of: [self.command])
+                try Confirmation.confirm(
+                    response.effects,
+                    of: [self.command],
+                    in: self.command.place.map { [$0.description] } ?? []
+                )
             }
         }
         do throws(BanderaError) {
             let response = try await session.client.write(self.command, on: terms)
             response.warnings.forEach(StandardStreams.warnOnce)
             if mayLose, !Confirmation.isPossible {
-                response.effects.losses.forEach(StandardStreams.warn)
+                response.effects.losses.forEach(StandardStreams.warnOnce)
             }
             return response
         } catch {

@@ -17,6 +17,14 @@ enum StandardStreams {
     /// Whether standard error is a terminal.
     static var isErrorTerminal: Bool { self.isTerminal(STDERR_FILENO) }
 
+    /// Whether standard output and standard error go to one terminal, pipe or file.
+    static var areJoined: Bool {
+        var (output, error) = (stat(), stat())
+        return unsafe Invocation.current.sandbox == nil && fstat(STDOUT_FILENO, &output) == 0
+            && fstat(STDERR_FILENO, &error) == 0
+            && (output.st_dev, output.st_ino) == (error.st_dev, error.st_ino)
+    }
+
     /// The columns that tables must fit; `nil` if the output is wide, or goes to no terminal.
     static var width: Int? {
         guard !Invocation.current.isWide.load(ordering: .relaxed) else { return nil }

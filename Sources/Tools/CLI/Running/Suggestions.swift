@@ -13,9 +13,10 @@ struct Suggestions {
     private static let optionsByCommand = Mutex<[[String]: Set<String>]>([:])
 
     /// The arguments of the typed command.
-    let arguments: [String]
+    var arguments: [String]
     /// The environment that its settings select.
     var selected: EnvironmentID?
+    var variables: [String: String] = [:]
 
     /// A whole command from the words after `bandera`.
     ///
@@ -26,6 +27,15 @@ struct Suggestions {
         // A variable can be set for one command, in a shell that otherwise selects production.
         if values["--environment"] == nil, let selected = self.selected, !selected.isProduction {
             values["--environment"] = [selected.description]
+        }
+        // So can a profile; as an option, it would also replace these variables.
+        let isOverridden = ["ENDPOINTS", "ENVIRONMENT", "TOKEN", "CERTIFICATE"].contains {
+            self.variables["BANDERA_\($0)"]?.isEmpty == false
+        }
+        if values["--profile"] == nil, !isOverridden,
+            let profile = self.variables["BANDERA_PROFILE"], !profile.isEmpty
+        {
+            values["--profile"] = [profile]
         }
         if let place = typed.target ?? environment { values["--environment"] = [place] }
         guard !values.isEmpty else { return "bandera \(words)" }
@@ -50,8 +60,22 @@ struct Suggestions {
                 return
             }
             let words = piece.prefix { $0 != "'" && $0 != "\n" }
-            text += self.command(String(words)) + piece[words.endIndex...]
+            text +=
+                self.command(
+                    words.split(separator: " ", omittingEmptySubsequences: false).map {
+                        $0 == "KEY" ? self.key ?? "KEY" : String($0)
+                    }.joined(separator: " ")
+                ) + piece[words.endIndex...]
         }
+    }
+
+    /// The key of the flag that the typed command names first.
+    private var key: String? {
+        guard ["flag", "release", "experiment"].contains(self.arguments.first),
+            CommandPath(leading: self.arguments).names.count == 2,
+            let word = self.arguments.dropFirst(2).first, word.first?.isLetter == true
+        else { return nil }
+        return Self.escaped(word)
     }
 
     /// The options of a command; without a connection, names such as `--ca` have other meanings.

@@ -37,12 +37,13 @@ struct EmergencyRollbackAction: PanelAction {
         let address = self.context.address
         let key = [.flags, .emergency].contains(address.section) ? address.rest.first ?? "" : ""
         let value = self.store.flag(self.environment, FlagKey(key))?.offValue?.excerpt
+        let place = self.placeName(self.environment)
         let example = self.say("P1 1234: payments fail in MX", "P1 1234: fallan los pagos en MX")
         return """
             <form method="post" action="\(self.link(to: Self.self))">\(heading)
             <p>\(self.say(
-                "Everybody gets the off variation at once, ahead of every other change. Its release ends and an alert is raised.",
-                "Todos reciben la variación de apagado de inmediato, antes que cualquier otro cambio. Su lanzamiento termina y se genera una alerta."
+                "Everybody gets the off variation in \(place) at once, ahead of every other change. Its release ends and an alert is raised.",
+                "Todos reciben la variación de apagado en \(place) de inmediato, antes que cualquier otro cambio. Su lanzamiento termina y se genera una alerta."
             ))\(value.map { self.tell(" The off value of \(key) is <code>\($0)</code>.", " El valor de apagado de \(key) es <code>\($0)</code>.") } ?? "")</p>
             \(HTML.field(self.say("Type the key of the flag, or search by name", "Escribe la clave del flag, o búscalo por nombre"), "key", "", "required autofocus data-suggest=\"flag\" spellcheck=\"false\" autocapitalize=\"off\"", hint: key))
             \(HTML.field(self.say("Reason", "Motivo"), "_reason", "", "required maxlength=\"500\" placeholder=\"\(example)\""))

@@ -47,7 +47,7 @@ struct ApplyOptions: ParsableArguments {
 
     /// Warns that users lose a feature, or that --prune removes objects.
     private func warn(_ run: ApplyRun) {
-        run.effects.losses.forEach(StandardStreams.warn)
+        run.effects.losses.forEach(StandardStreams.warnOnce)
         let removals = run.steps.filter(\.isRemoval)
         if !removals.isEmpty {
             StandardStreams.warn("--prune in \(run.subject): \(ApplySummary(steps: removals).text)")
@@ -99,7 +99,9 @@ struct ApplyOptions: ParsableArguments {
     /// Asks before users lose a feature, or --prune removes objects.
     private func confirm(_ run: ApplyRun) throws {
         let summary = ApplySummary(steps: run.steps.filter(\.isRemoval))
-        guard !summary.steps.isEmpty else { return try Confirmation.confirm(run.effects) }
+        guard !summary.steps.isEmpty else {
+            return try Confirmation.confirm(run.effects, in: [run.subject])
+        }
         Confirmation.showLosses(run.effects)
         let names = summary.names(countMax: ProgramLimits.removalsListedMax)
         Confirmation.show("not in the file:\n\(names)\n")

@@ -22,7 +22,8 @@ struct PanelCommand: AsyncParsableCommand {
         let doing = Texts.cannot("create", "a sign-in link")
         try await ClusterSession.run(self.connection, doing: doing) { session in
             let answer = try await session.client.call(SignInLinkRequest())
-            let link = try self.panel.origin(default: answer.origin) + answer.path
+            let page = session.typedEnvironment.map { "&next=/panel/\($0)" } ?? ""
+            let link = try self.panel.origin(default: answer.origin) + answer.path + page
             let json = Value.document([
                 "link": .string(link),
                 "actor": .string(answer.actor),

@@ -53,6 +53,7 @@ struct UndoCommand: AsyncParsableCommand {
                 let place = try session.settings.requiredEnvironment()
                 request.environment = place.environment
                 if isOfFlag {
+                    try await self.confirmPlace(of: key, in: session)
                     // An unknown key is an error, and an empty one must not mean any flag.
                     request.flag = try await session.client.getFlag(FlagKey(key), in: place).flag
                         .key.rawValue
@@ -61,6 +62,31 @@ struct UndoCommand: AsyncParsableCommand {
                 try await self.checkLastChange(request, in: session)
             }
             try await request.submit(in: session, on: self.change.terms)
+        }
+    }
+
+    /// Asks a person whose last change was to this flag in another environment than the default one.
+    private func confirmPlace(of key: String, in session: ClusterSession) async throws {
+        guard session.typedEnvironment == nil, Confirmation.isPossible,
+            self.change.terms.asksBeforeLoss
+        else { return }
+        let usual = try session.settings.requiredEnvironment()
+        let last = UndoRequest(
+            organization: usual.organization,
+            id: .zero,
+            terms: ChangeTerms(isDryRun: true),
+            isLast: true
+        )
+        guard let plan = try? await session.client.call(last),
+            plan.changes.contains(where: { $0.subject == key }),
+            !plan.environments.contains(usual.description)
+        else { return }
+        guard
+            Confirmation.ask(
+                "You last changed \(key)\(WriteRendering.place(plan.environments)). Undo its last change in \(usual)?"
+            )
+        else {
+            throw CommandFailure.cancelled(next: "name the environment with -e")
         }
     }
 
