@@ -113,7 +113,10 @@ let layers: KeyValuePairs<String, [Target]> = [
         ),
         library(
             "Declarative",
-            "Advice BanderaClientProtocol BanderaCrypto CLibYAML FlagStore Flags TimeZones",
+            """
+            Advice BanderaClientProtocol BanderaCrypto BanderaReleases CLibYAML FlagStore Flags
+            TimeZones
+            """,
             safe: false
         ),
         library(
@@ -289,7 +292,20 @@ let layers: KeyValuePairs<String, [Target]> = [
             PeerProtocol Raft RaftStorage Relay Service WebClient
             """
         ),
-        library("TeamSimulation", "BanderaReleases Drills FlagStore Flags Raft VirtualCluster"),
+        library(
+            "SwitchSimulation",
+            """
+            Advice BanderaClientProtocol BanderaWire Changes FlagStore Flags Logging PeerProtocol
+            Raft Service
+            """
+        ),
+        library(
+            "TeamSimulation",
+            """
+            BanderaClientProtocol BanderaReleases Drills FlagStore Flags Raft SwitchSimulation
+            VirtualCluster
+            """
+        ),
         library("Linearizability"),
         library(
             "Simulation",
@@ -325,7 +341,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "bandera-sim",
             """
             ArgumentParser BanderaClientProtocol BanderaUsage Experiments FlagStore Flags
-            Linearizability Measurement Raft Service Simulation TeamSimulation
+            Linearizability Measurement Raft Service Simulation SwitchSimulation TeamSimulation
             """
         ),
         program("bandera-start", "ArgumentParser FlagStore Flags Ledger"),
@@ -544,6 +560,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         ),
         tests("LinearizabilityTests", "Linearizability RepositoryTestKit"),
         tests("SimulationTests", "PeerProtocol Raft Simulation"),
+        tests("SwitchSimulationTests", "SwitchSimulation"),
         tests("TeamSimulationTests", "ClusterTestKit TeamSimulation"),
         tests("VirtualClusterTests", "ClusterTestKit Flags VirtualCluster"),
     ],

@@ -21,13 +21,17 @@ package struct ReleasePreview: Hashable, Sendable {
 }
 
 extension ReleasePlan {
+    /// Whether no step replaces the audience.
+    package var keepsAudience: Bool { self.steps.allSatisfy { $0.audience == nil } }
+
     /// What each step will do to `flag`, when the first begins at `start`.
     package func preview(from flag: Flag, startingAt start: Timestamp) -> [ReleasePreview] {
         var flag = flag
+        flag.audience = flag.rolloutAudience
         var time = start
         var previews: [ReleasePreview] = []
         for (index, step) in self.steps.enumerated() {
-            StepEffect(step).apply(to: &flag)
+            StepEffect(step).apply(to: &flag, movesGroups: false)
             let held = time.advanced(by: max(0, step.holdMilliseconds))
             let end = self.hours(after: index)?.opening(from: held) ?? held
             previews.append(

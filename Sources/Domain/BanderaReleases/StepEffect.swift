@@ -15,23 +15,50 @@ package struct StepEffect: Hashable, Sendable {
     /// Does it to `flag`.
     ///
     /// Regions that only look the same are two when bytes are compared, as evaluation does.
-    package func apply(to flag: inout Flag, comparesBytes: Bool = true) {
+    ///
+    /// - Parameter movesGroups: whether groups and rules with a percentage follow, as from format level 5 on.
+    /// - Returns: `false` if they could not, within the limits of a flag.
+    @discardableResult
+    package func apply(
+        to flag: inout Flag,
+        comparesBytes: Bool = true,
+        movesGroups: Bool = true
+    ) -> Bool {
+        var isComplete = true
         for step in self.steps {
+            let isMoved =
+                movesGroups && !flag.targeting.rules.isEmpty
+                && flag.editGroups(isMeasured: flag.phase != nil) { groups in
+                    groups.moveRollout(to: step.rollout ?? groups.main.share)
+                    groups.rolloutAudience = step.audience(
+                        after: groups.rolloutAudience,
+                        comparesBytes
+                    )
+                    groups.putAboveRules(groups.main.condition, passesLimits: false)
+                    groups.absorbOthers(joinsLists: false)
+                }
+            guard !isMoved else { continue }
+            if movesGroups, !flag.targeting.rules.isEmpty { isComplete = false }
             if let rollout = step.rollout { flag.rollout = rollout }
-            guard step.audience != nil || !step.regions.isEmpty else { continue }
-            let before = flag.audience.regions
-            if let audience = step.audience { flag.audience = audience }
-            // Regions are added to those that are open.
-            guard !step.regions.isEmpty else { continue }
-            var regions = before
-            for region in (step.audience?.regions ?? []) + step.regions
-            where !regions.contains(where: {
-                comparesBytes ? $0.isSame(as: region) : $0 == region
-            }) { regions.append(region) }
-            flag.audience.regions = regions
+            flag.audience = step.audience(after: flag.audience, comparesBytes)
         }
+        return isComplete
     }
 
     /// Adds what later steps set.
     package mutating func append(_ later: StepEffect) { self.steps += later.steps }
+}
+
+extension ReleaseStep {
+    fileprivate func audience(after before: Audience, _ comparesBytes: Bool) -> Audience {
+        var audience = self.audience ?? before
+        guard !self.regions.isEmpty else { return audience }
+        // Regions are added to those that are open.
+        audience.regions = before.regions
+        for region in (self.audience?.regions ?? []) + self.regions
+        where !audience.regions.contains(where: {
+            comparesBytes ? $0.isSame(as: region) : $0 == region
+        }) { audience.regions.append(region) }
+        return audience
+    }
 }

@@ -12,12 +12,13 @@ extension FlagStore {
         message: String? = nil,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
+        let movesGroups = self.rules.movesGroups
         // Nothing that changed meanwhile is a reason to wait.
         let row = try self.change(key, in: environment, stamp.withoutBase, reason: stamp.reason) {
             (previous) in
             var flag = previous
             flag.enabled = false
-            flag.rollout = .none
+            if movesGroups { flag.moveRollout(to: .none) } else { flag.rollout = .none }
             flag.status = .rolledBack
             flag.release = nil
             return (flag, .emergencyRollback)

@@ -74,6 +74,9 @@ extension FlagStore {
         let keepsForced = self.rules.protectsForcedValues
         let undoesCompletion = self.undoesCompletion
         let level = self.evaluationLevel
+        let movesGroups =
+            self.rules.movesGroups && patch.rules == nil
+            && !patch.fields.isDisjoint(with: Rule.groupFields)
         let row = try self.change(
             key,
             in: environment,
@@ -84,6 +87,7 @@ extension FlagStore {
             var flag = try Refusal.checking { () throws(FlagsError) in
                 try patch.applied(to: previous, at: level)
             }
+            if movesGroups, previous.experiment == nil { flag.carryGroups(from: previous) }
             if undoesCompletion, previous.status == .completed, flag.status != .completed {
                 throw Refusal(code: .illegalTransition, message: .completionNeedsRollback(key))
             }

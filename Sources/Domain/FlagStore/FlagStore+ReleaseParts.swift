@@ -157,7 +157,10 @@ extension Release {
 extension ReleasePlan {
     /// Refuses a plan that would make of `flag` what it may not be.
     func checkSteps(of flag: Flag, at time: Timestamp) throws(Refusal) {
-        for preview in self.preview(from: flag, startingAt: time) {
+        // Only the flag's own audience counts, at every format level.
+        var plain = flag
+        plain.targeting.rules = []
+        for preview in self.preview(from: plain, startingAt: time) {
             var patch = FlagPatch()
             patch.plans = preview.audience.plans
             patch.roles = preview.audience.roles

@@ -40,14 +40,21 @@ extension FlagStore {
             experiment?.waivesProof = self.rules.measuresSlices && !plan.requireProof
         }
         let (time, phase) = (self.time, experiment?.currentPhase(under: self.rules))
-        let comparesBytes = self.equality.comparesBytes
+        let (comparesBytes, movesGroups) = (self.equality.comparesBytes, self.rules.movesGroups)
         let row = try self.change(key, in: environment, stamp, reason: stamp.reason) {
             (previous) throws(Refusal) in
             try previous.checkIdle()
             try previous.checkServing()
             try plan.checkSteps(of: previous, at: time)
+            var last = previous
+            guard !movesGroups || plan.steps.allSatisfy({ StepEffect($0).apply(to: &last) }) else {
+                throw Refusal(code: .limitExceeded, message: .tooManyPercentages(key))
+            }
             var flag = previous
-            started.effect.apply(to: &flag, comparesBytes: comparesBytes)
+            started.effect.apply(to: &flag, comparesBytes: comparesBytes, movesGroups: movesGroups)
+            if movesGroups, phase != nil {
+                flag.prepareMeasurement(joinsLists: plan.keepsAudience)
+            }
             flag.release = started.release.id
             flag.phase = phase
             return (flag, .releaseStart)
@@ -230,7 +237,7 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         // The command is based on the release; its flag may have changed since.
         let unbased = stamp.withoutBase
-        let equality = self.equality
+        let (equality, movesGroups) = (self.equality, self.rules.movesGroups)
         // A step has its own data. So has a release that a guardrail paused: the old data would hold it forever.
         let experiment = self.runningExperiment(of: after.flag, in: after.environment)
         let wasStopped = experiment?.decisions.contains {
@@ -245,7 +252,7 @@ extension FlagStore {
             reason: stamp.reason
         ) { (previous) in
             var flag = previous
-            effect.apply(to: &flag, comparesBytes: equality.comparesBytes)
+            effect.apply(to: &flag, comparesBytes: equality.comparesBytes, movesGroups: movesGroups)
             if !after.isUnfinished {
                 flag.release = nil
             } else if beginsPhase {

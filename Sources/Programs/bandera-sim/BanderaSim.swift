@@ -8,7 +8,8 @@ struct BanderaSim: ParsableCommand {
         abstract: "Runs simulated clusters under faults and checks that every promise holds.",
         subcommands: [
             Run.self, CheckHistory.self, Mutants.self, SearchSeeds.self, SimulateExperiments.self,
-            SimulateFailovers.self, SimulateTeams.self, SimulateGreedyTenants.self, Analyze.self,
+            SimulateFailovers.self, SimulateTeams.self, SimulateGreedyTenants.self,
+            SimulateSwitches.self, Analyze.self,
         ]
     )
 }

@@ -135,7 +135,10 @@ extension CallerView {
                 throw error
             }
             let proposed = try plan(true)
-            guard proposed.environmentToAsk != nil else { throw error }
+            guard
+                proposed.environmentToAsk != nil
+                    || proposed.writes.isEmpty && proposed.summary != nil
+            else { throw error }
             return self.view(of: proposed)
         }
     }

@@ -6,6 +6,8 @@ internal import Service
 package struct FlagSelection {
     /// The value of `state` for archived flags, which no other value includes.
     package static let archived = "archived"
+    /// The value of `state` for active flags that are turned off.
+    package static let off = "off"
     /// The value of `state` for stale flags.
     package static let stale = "stale"
     /// The names of its parameters.
@@ -47,7 +49,8 @@ package struct FlagSelection {
             self.tags.formUnion(labels.tags)
             if !labels.owner.isEmpty { self.owners.insert(labels.owner) }
             guard query.admits(flag) else { continue }
-            let state = flag.isArchived ? Self.archived : flag.status.rawValue
+            let isOff = flag.status == .active && !flag.enabled
+            let state = flag.isArchived ? Self.archived : isOff ? Self.off : flag.status.rawValue
             self.counts[state, default: 0] += 1
             if wanted.isEmpty ? !flag.isArchived : wanted == state || stale[flag.key] != nil {
                 self.revision = max(self.revision, flag.revision)

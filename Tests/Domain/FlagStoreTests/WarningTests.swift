@@ -42,7 +42,10 @@ import Testing
     @Test func rulesAreLookedAtToo() {
         let clause = Clause(attribute: "plan", .isIn, [.string("PREMUM")])
         let rule = Rule(id: "a", clauses: [clause], serve: .variation("on"))
-        #expect(self.warnings { $0.rules = [rule] }.count == 1)
+        #expect(self.warnings { ($0.rules, $0.roles) = ([rule], []) }.count == 1)
+        #expect(
+            self.warnings { $0.rules = [rule] }.last?.contains("only within the audience") == true
+        )
     }
 
     @Test func rolesAndRegionsAreWarnedOfOnlyWhenTheyLookMistyped() {

@@ -32,26 +32,22 @@ struct SwitchTests {
     }
 
     @Test func aNewFlagIsForEverybody() throws {
-        #expect(try self.run("on dark") == "dark is on for everybody (was: nobody)")
+        #expect(try self.run("on dark") == "dark is on for everybody in production (was: nobody)")
         #expect(try self.admin.run("flag on dark")["state"] == "unchanged")
-        #expect(try self.run("off dark") == "dark is off: everybody gets false (was: everybody)")
+        #expect(try self.run("off dark") == "dark is off in production: everybody gets false")
         #expect(try !self.gets(""))
     }
 
     @Test func namedUsersAreAddedToEachOther() throws {
         #expect(
             try self.run("on dark --company Globex")
-                == "dark is on for company Globex (was: nobody)"
+                == "dark is on for company Globex in production (was: nobody)"
         )
         let summary = try self.run(
             "on dark --if email~ends_with~@acme.com",
             "on dark 25% --plan premium"
         )
-        #expect(
-            summary.hasPrefix(
-                #"dark is on for 25 % of users where plan in PREMIUM; company Globex; users where email ends_with "@acme.com" (was"#
-            )
-        )
+        #expect(summary == "dark is also on for 25 % of users where plan in PREMIUM in production")
         try self.run("on dark 100%")
         for options in ["--company globex", "--attribute email=a@acme.com", "--plan PREMIUM"] {
             #expect(try self.gets(options), "\(options)")
@@ -65,7 +61,8 @@ struct SwitchTests {
         try self.run("on dark --company globex", "off dark --company globex --role VIEWER")
         #expect(try self.gets("--company globex --role ADMIN") && !self.gets("--role ADMIN"))
         #expect(try !self.gets("--company globex --role VIEWER"))
-        #expect(try self.run("on dark --user ana").contains("globex; always user ana ("))
+        #expect(try self.run("on dark --user ana") == "dark is also on for user ana in production")
+        #expect(try self.run("off dark --role GUEST").hasSuffix("; it stays on for user ana"))
     }
 
     @Test func aWholeGroupPrecedesThePercentagesOfOthers() throws {
@@ -81,8 +78,10 @@ struct SwitchTests {
     @Test func aRuleBesideALimitedRolloutTakesNothingAway() throws {
         try self.run("on dark 10% --plan PREMIUM")
         #expect(try self.admin.command("flag on dark --if country=MX").error == "")
-        let release = try self.admin.command("release start dark --steps 50%:1h,plans=*:100%")
-        #expect(release.error.contains("remove plan-outside-rollout, no-plan-outside-rollout"))
+        try self.admin.run("release start dark --steps 50%:1h,plans=*:100%")
+        #expect(try self.gets("--attribute country=MX") && !self.gets("--plan FREE"))
+        try self.admin.run("release skip dark")
+        #expect(try self.gets("--plan FREE"))
     }
 
     @Test func aNewRuleWidensNoOtherRule() throws {
@@ -98,17 +97,17 @@ struct SwitchTests {
     }
 
     @Test(arguments: [
-        ("on dark 25% --plan B", "25 % of users where plan in A, B ("),
-        ("on dark 50% --plan A", "50 % of users where plan in A ("),
-        ("on dark --plan B", "25 % of users where plan in A; users where plan in B ("),
-        ("on dark --plan B --only", "users where plan in B ("),
-        ("on dark 50%", "50 % of users where plan in A ("),
-        ("off dark --user ana", "25 % of users where plan in A; except user ana ("),
+        ("on dark 25% --plan B", "also on for 25 % of users where plan in B in production"),
+        ("on dark 5% --plan A", "on for 5 % of users where plan in A in production (was: 25 %)"),
+        ("on dark 50%", "on for 50 % of users where plan in A in production (was: 25 %)"),
+        (
+            "on dark --plan B --only",
+            "on for users where plan in B in production (was: 25 % of users where plan in A)"
+        ),
+        ("off dark --company globex", "off for company Globex in production"),
     ])
-    func aSecondGroupLeavesTheFirstAlone(command: String, recipients: String) throws {
-        #expect(
-            try self.run("on dark 25% --plan A", command).hasPrefix("dark is on for \(recipients)")
-        )
+    func theAnswerSaysWhatChanged(command: String, answer: String) throws {
+        #expect(try self.run("on dark 25% --plan A", command) == "dark is \(answer)")
     }
 
     @Test(arguments: [
@@ -118,7 +117,8 @@ struct SwitchTests {
         try self.run("on dark 25%")
         try self.admin.run("flag \(stop)")
         #expect(
-            try self.run("on dark --after-rollback") == "dark is on for 25 % of users (was: nobody)"
+            try self.run("on dark --after-rollback")
+                == "dark is on for 25 % of users in production (was: nobody)"
         )
     }
 
@@ -138,25 +138,66 @@ struct SwitchTests {
     @Test func namedUsersDoNotBringOthersBack() throws {
         #expect(
             try self.run("on dark 50%", "off dark", "on dark --user ana").hasPrefix(
-                "dark is on for user ana ("
+                "dark is on for user ana in production ("
             )
         )
         try self.run("off dark", "on dark --user ana", "off dark")
         #expect(try self.refusal("on dark --user ben").contains("also come on for user ana"))
-        #expect(try self.run("on dark --user ben --only").hasPrefix("dark is on for user ben ("))
+        #expect(
+            try self.run("on dark --user ben --only").hasPrefix(
+                "dark is on for user ben in production ("
+            )
+        )
     }
 
     @Test func aSwitchThatChangesNobodySaysWhy() throws {
         try self.run("on dark")
         #expect(try self.admin.command("flag on dark --plan A").error.contains("add --only"))
         try self.run("off dark --plan B")
-        #expect(try self.admin.command("flag on dark --plan B --role A").error.contains("excludes"))
-        try self.admin.run("flag override set dark off --for company=globex")
         #expect(
-            try self.admin.command("flag on dark --company globex").error.contains(
-                "an override decides"
-            )
+            try self.run("on dark --plan B --role A").hasSuffix("; except users where plan in B")
         )
+        try self.run("on dark --user ana --only")
+        #expect(try self.admin.command("flag on dark").error.contains("flag on dark --everybody"))
+    }
+
+    @Test func anOverrideIsReplacedUnlessItIsLocked() throws {
+        try self.run(
+            "on dark",
+            "override set dark off --for company=globex",
+            "on dark --company globex"
+        )
+        #expect(try self.gets("--company globex"))
+        try self.run("override set dark on --for plan=PREMIUM --locked")
+        #expect(
+            try self.refusal("off dark --company globex").contains("on for plan PREMIUM (locked)")
+        )
+    }
+
+    @Test(arguments: [
+        ("app_version=2.9", #"app_version="2.9""#), ("app_version=2.9", "app_version=2.9"),
+        ("os_version<17", "os_version=16.4.1"), ("os_version<16.10", #"os_version="16.9""#),
+        ("email~is~set", "email=a@acme.com"),
+    ])
+    func aConditionMatchesWhatApplicationsSend(condition: String, attribute: String) throws {
+        try self.run("on dark", "off dark --if \(condition)")
+        #expect(try !self.gets("--attribute \(attribute)") && self.gets(""))
+    }
+
+    @Test(arguments: [
+        "--value blue --default grey", "--values grey,blue,green", "--values grey,blue",
+    ])
+    func aValueChangesWithTheOptionsThatCreatedIt(options: String) throws {
+        try self.run(
+            "create theme \(options)",
+            "on theme --user ana",
+            "update theme --value green",
+            "update theme --default 7"
+        )
+        let values = try ["ana", "bo"].map {
+            try self.admin.run("evaluate theme --user \($0)")["value"]
+        }
+        #expect(values == ["green", "7"])
     }
 
     @Test func anEmptyListIsNotEverybody() throws {
@@ -177,7 +218,8 @@ struct SwitchTests {
             ["on": true, "plans": ["PREMIUM"]]
         )
         #expect(
-            answer["summary"] == "dark will be on for users where plan in PREMIUM (now: nobody)"
+            answer["summary"]
+                == "dark will be on for users where plan in PREMIUM in production (now: nobody)"
         )
         try self.admin.addMember("ben").run("proposal approve \(answer["id"])")
         #expect(try self.gets("--plan PREMIUM"))
@@ -211,7 +253,9 @@ struct SwitchTests {
         let ana = try self.admin.addMember("ana")
         for share in [10, 20, 30] { try ana.run("flag on dark \(share)%") }
         let first = try ana.run("undo")
-        #expect(first["summary"] == "dark is on for 20 % of users (was: 30 % of users)")
+        #expect(
+            first["summary"] == "dark is on for 20 % of users in production (was: 30 % of users)"
+        )
         // An undo that is undone by its ID no longer counts.
         try ana.run("undo \(first["id"])")
         for share: JSON in [20, 10, 0] {

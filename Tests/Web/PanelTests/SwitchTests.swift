@@ -31,6 +31,52 @@ struct SwitchTests {
         #expect(try self.gets("--company globex") && !self.gets("--company other"))
     }
 
+    @Test func aDeveloperProposesAnExceptionForAPastedColumn() throws {
+        try self.admin.run("flag on dark")
+        try self.admin.requireApproval()
+        let dan = try self.admin.addMember("dan", role: "developer").visitor()
+        for side in ["on", "off"] {
+            let form = try dan.visit(
+                "\(Visitor.home)/do/flag-switch",
+                ["switch": "\(side) dark", "who": "some"]
+            )
+            #expect(form.status == 200 && form.text.contains(#"name="regions""#))
+        }
+        _ = try dan.act("flag-switch", ["switch": "off dark", "who": "some", "users": "u\r\nv, w"])
+        #expect(
+            try self.panel.visit("\(Visitor.home)/approvals").text.contains(
+                "Turn off dark for user u, v, w"
+            )
+        )
+    }
+
+    @Test func theSliderRaisesAGroupWithACondition() throws {
+        try self.admin.run("flag on dark 0.001% --if orders>2")
+        _ = try self.panel.act("flag-edit", ["key": "dark", "rollout": "100"])
+        #expect(try self.gets("--attribute orders=3") && !self.gets("--attribute orders=many"))
+        let page = try self.panel.visit("\(Visitor.home)/flags/dark").text
+        #expect(!page.replacing(/<[^>]*>/, with: "").contains("-rollout"))
+    }
+
+    @Test func aFlagThatIsOffIsNotListedAsActive() throws {
+        try self.admin.run("flag on dark")
+        try self.admin.run("flag off dark")
+        let isListed = try ["active", "off"].map {
+            try self.panel.visit("\(Visitor.home)/flags?state=\($0)").text.contains("on dark")
+        }
+        #expect(isListed == [false, true])
+    }
+
+    @Test func aListShowsItsSize() throws {
+        try self.admin.run("segment add beta a b c")
+        try self.admin.run("flag on dark --segment beta")
+        let page = try self.panel.visit("\(Visitor.home)/flags/dark").text
+        #expect(
+            page.contains("beta (3 IDs)") && page.contains("Lists decide for 3 users")
+                && !page.contains("have it")
+        )
+    }
+
     @Test func aNewFlagNeedsAReviewOnlyIfSomebodyGetsIt() throws {
         let action = "\(Visitor.home)/do/flag-create"
         try self.panel.visit(action, ["key": "plain", "type": "boolean"])

@@ -96,10 +96,10 @@ extension Release {
             }
             var before = flag
             StepEffect(step).apply(to: &flag)
-            guard flag.rollout != before.rollout || flag.audience != before.audience else {
-                continue
-            }
-            let narrows = flag.rollout < before.rollout || before.audience.extends(flag.audience)
+            guard flag != before else { continue }
+            let narrows =
+                flag.rollout < before.rollout
+                || before.rolloutAudience.extends(flag.rolloutAudience)
             if let last = stretches.last, !narrows, !last.narrows, last.needsPerson == needsPerson {
                 before = stretches.removeLast().before
             }

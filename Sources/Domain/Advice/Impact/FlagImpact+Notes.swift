@@ -31,7 +31,8 @@ extension FlagImpact {
         let loss = self.loss.users.map { Phrase.usersLose($0, self.flag) }
         let text = self.naming(self.values.loss, .andGetValue, in: loss ?? .usersMayLose(self.flag))
         switch self.reach?.kept {
-        case .nobody where self.loss != .percentage(.all): return .nobodyKeeps(text)
+        case .nobody where self.loss != .percentage(.all) && self.gain == .nobody:
+            return .nobodyKeeps(text)
         case .percentage(let part): return .shareKeeps(text, part)
         default: return self.loss == .some ? self.sizing(text, if: >) : text
         }

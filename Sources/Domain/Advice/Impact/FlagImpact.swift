@@ -52,7 +52,17 @@ extension FlagImpact {
         to after: FlagSource,
         steps: Int
     ) -> [FlagImpact] {
-        let space = UserSpace(steps: steps)
+        // A measured group is stored as limits of the rollout, which differ from its rule only for wrong types.
+        let changesForm = keys.contains { key in
+            let (old, new) = (
+                before.flag(key)?.targeting.rules ?? [], after.flag(key)?.targeting.rules ?? []
+            )
+            return old.contains(where: \.followsRollout) && new.limitsAttributes
+                && !old.limitsAttributes
+                || new.contains(where: \.followsRollout) && old.limitsAttributes
+                    && !new.limitsAttributes
+        }
+        let space = UserSpace(steps: steps, trustsTypes: changesForm)
         var before = before
         var after = after
         var impacts: [FlagImpact] = []
@@ -188,5 +198,18 @@ extension FlagImpact {
             after: space.share(of: has),
             kept: space.share(of: space.diagram.when(had, has))
         )
+    }
+}
+
+extension [Rule] {
+    /// Whether they limit the rollout by other attributes than the fields of a context.
+    fileprivate var limitsAttributes: Bool {
+        self.contains { rule in
+            rule.isRolloutCondition
+                && rule.clauses.contains {
+                    $0.comparison != .segment
+                        && !EvaluationContext.fieldNames.contains($0.attribute)
+                }
+        }
     }
 }

@@ -54,6 +54,9 @@ final class FlagOutcomes {
         }
     }
 
+    /// A part of a flag, with the users whom it matches and their outcomes.
+    typealias Step = (decider: Decider, users: Node, result: Node)
+
     private let source: FlagSource
     private let space: UserSpace
     /// The other side of a comparison.
@@ -90,21 +93,40 @@ final class FlagOutcomes {
         let isEdited =
             !targeting.isEmpty
             && self.other.map { $0.flag(flag.key)?.targeting != targeting } == true
-        var steps: [(Node, Node)] = []
-        steps.reserveCapacity(3 + targeting.targets.count + targeting.rules.count)
-        steps.append((self.space.diagram.not(released), .leaf(Outcome.blocked)))
-        if !targeting.overrides.isEmpty { steps += self.overrides(of: flag, isEdited) }
-        for target in targeting.targets {
+        let blocked = self.space.diagram.when(
+            self.space.diagram.not(released),
+            .leaf(Outcome.blocked)
+        )
+        let steps = self.steps(of: flag, isEdited: isEdited)
+        let served = self.space.diagram.first(
+            of: steps.map { self.space.diagram.when($0.users, $0.result) }
+        )
+        return blocked == .no ? served : self.space.diagram.first(of: [blocked, served])
+    }
+
+    /// The steps after the prerequisites; the first that matches a user decides.
+    func steps(of flag: Flag, isEdited: Bool) -> [Step] {
+        var steps: [Step] = []
+        steps.reserveCapacity(2 + flag.targeting.targets.count + flag.targeting.rules.count)
+        for group in flag.rankedOverrides {
+            let level = group[0].level
+            let users =
+                level < .plan
+                ? .yes
+                : self.space.users(level.attribute, in: group.map(\.subject), isEdited: isEdited)
+            steps.append((.overrides(group), users, flag.leaf(group[0].variation)))
+        }
+        for target in flag.targeting.targets {
             let users = self.space.users(target.attribute, in: target.values, isEdited: isEdited)
-            steps.append((users, flag.leaf(target.variation)))
+            steps.append((.target(target), users, flag.leaf(target.variation)))
         }
-        steps.append((self.users(outside: flag.audience), flag.leaf(flag.offVariation)))
-        for rule in targeting.rules {
+        steps.append((.audience, self.users(outside: flag.audience), flag.leaf(flag.offVariation)))
+        for rule in flag.targeting.rules {
             let users = self.users(meeting: rule.clauses, isEdited, depth: 0)
-            steps.append((users, self.result(of: rule.serve, flag)))
+            steps.append((.rule(rule), users, self.result(of: rule.serve, flag)))
         }
-        steps.append((.yes, self.rollout(of: flag)))
-        return self.space.diagram.first(of: steps.map { self.space.diagram.when($0, $1) })
+        steps.append((.rollout, .yes, self.rollout(of: flag)))
+        return steps
     }
 
     /// The users who meet a prerequisite of a flag that is itself `depth` prerequisites deep.
@@ -124,27 +146,6 @@ final class FlagOutcomes {
         }
     }
 
-    /// The locked overrides from the highest level down, and then the others from the lowest up.
-    private func overrides(of flag: Flag, _ isEdited: Bool) -> [(Node, Node)] {
-        let ranks = Dictionary(grouping: flag.targeting.overrides) {
-            $0.isLocked ? $0.level.depth : 2 * OverrideLevel.user.depth - $0.level.depth
-        }
-        return ranks.sorted { $0.key < $1.key }.flatMap { _, overrides in
-            let level = overrides[0].level
-            let attribute = level == .user ? Flag.targetingKeyName : level.rawValue
-            let groups = Dictionary(grouping: overrides, by: \.variation).sorted { $0.key < $1.key }
-            return groups.map { variation, group -> (Node, Node) in
-                guard level >= .plan else { return (.yes, flag.leaf(variation)) }
-                let users = self.space.users(
-                    attribute,
-                    in: group.map(\.subject),
-                    isEdited: isEdited
-                )
-                return (users, flag.leaf(variation))
-            }
-        }
-    }
-
     private func users(outside audience: Audience) -> Node {
         guard !audience.isEverybody else { return .no }
         let lists = Audience.fields.map { ($0.attribute, audience[keyPath: $0.list]) }
@@ -154,7 +155,7 @@ final class FlagOutcomes {
         return self.space.diagram.not(self.space.diagram.all(of: admitted))
     }
 
-    private func users(meeting clauses: [Clause], _ isEdited: Bool, depth: Int) -> Node {
+    func users(meeting clauses: [Clause], _ isEdited: Bool, depth: Int) -> Node {
         let conditions = clauses.map { clause -> Node in
             guard clause.comparison == .segment else {
                 return self.space.users(meeting: clause, isEdited: isEdited)
@@ -215,7 +216,23 @@ final class FlagOutcomes {
     }
 }
 
+extension OverrideLevel {
+    /// The field of a context that its subjects are values of.
+    package var attribute: String { self == .user ? Flag.targetingKeyName : self.rawValue }
+}
+
 extension Flag {
+    /// The overrides by level and variation: the locked ones from the highest level down, then the others from the lowest up.
+    package var rankedOverrides: [[Override]] {
+        guard !self.targeting.overrides.isEmpty else { return [] }
+        let ranks = Dictionary(grouping: self.targeting.overrides) {
+            $0.isLocked ? $0.level.depth : 2 * OverrideLevel.user.depth + 1 - $0.level.depth
+        }
+        return ranks.sorted { $0.key < $1.key }.flatMap { _, overrides in
+            Dictionary(grouping: overrides, by: \.variation).sorted { $0.key < $1.key }.map(\.value)
+        }
+    }
+
     /// The outcome of users who are served a variation.
     func leaf(_ variation: String) -> DecisionDiagram.Node {
         let index = self.variations.firstIndex { $0.name == variation }

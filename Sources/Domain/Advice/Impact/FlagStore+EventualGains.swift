@@ -76,6 +76,7 @@ extension FlagSource {
         }
         for step in release.plan.steps.dropFirst(Int(release.step) + 1) {
             StepEffect(step).apply(to: &last)
+            StepEffect(step).apply(to: &flag)
         }
         flag.rollout = last.rollout
         flag.audience = last.audience

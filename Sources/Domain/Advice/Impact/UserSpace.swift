@@ -68,7 +68,12 @@ final class UserSpace {
     private var classSizes = [0]
     private var hasSplitClass = false
 
-    init(steps: Int) { self.diagram = DecisionDiagram(steps: steps) }
+    private let trustsTypes: Bool
+
+    /// - Parameter trustsTypes: leaves out the users with an attribute that a clause cannot compare.
+    init(steps: Int, trustsTypes: Bool = false) {
+        (self.diagram, self.trustsTypes) = (DecisionDiagram(steps: steps), trustsTypes)
+    }
 
     /// Repeats `build` if a list split a class, which outdates the sets that were built before.
     func settled<Result>(_ build: () -> Result) -> Result {
@@ -97,7 +102,9 @@ final class UserSpace {
         if clause.comparison == .position, EvaluationContext.fieldNames.contains(clause.attribute) {
             return self.users(withPosition: clause)
         }
-        if clause.comparison == .exists, EvaluationContext.fieldNames.contains(clause.attribute) {
+        if clause.comparison == .exists,
+            self.trustsTypes || EvaluationContext.fieldNames.contains(clause.attribute)
+        {
             let present = self.users(having: clause.attribute)
             return clause.isNegated ? self.diagram.not(present) : present
         }
@@ -105,7 +112,7 @@ final class UserSpace {
             !clause.isLenient,
             isEdited || clause.values.count <= Self.shortListMax,
             !clause.values.contains(where: Self.matchesDigits)
-        else { return self.users(with: .clause(OpaqueClause(clause: clause))) }
+        else { return self.users(withOpaque: clause) }
         guard self.diagram.spend(clause.values.count / 8) else { return .no }
         return EvaluationContext.fieldNames.contains(clause.attribute)
             ? self.users(withField: clause) : self.users(withElement: clause)
@@ -215,8 +222,25 @@ final class UserSpace {
         return self.diagram.when(self.users(having: clause.attribute), met)
     }
 
-    private func users(having field: String) -> Node {
-        self.users(withField: Clause(attribute: field, .isIn, isNegated: true))
+    private func users(having attribute: String) -> Node {
+        EvaluationContext.fieldNames.contains(attribute)
+            ? self.users(withField: Clause(attribute: attribute, .isIn, isNegated: true))
+            : self.users(with: .comparable(attribute))
+    }
+
+    private func users(withOpaque clause: Clause) -> Node {
+        guard self.trustsTypes else {
+            return self.users(with: .clause(OpaqueClause(clause: clause)))
+        }
+        let present = self.users(having: clause.attribute)
+        // A variable for each value, so that a list implies a longer one.
+        let matches = clause.values.map { value in
+            var single = clause
+            (single.values, single.isNegated) = ([value], false)
+            return self.users(with: .clause(OpaqueClause(clause: single)))
+        }
+        let holds = self.diagram.first(of: matches)
+        return self.diagram.when(present, clause.isNegated ? self.diagram.not(holds) : holds)
     }
 
     private func users(withElement clause: Clause) -> Node {

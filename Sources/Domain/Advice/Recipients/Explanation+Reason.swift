@@ -2,7 +2,7 @@ internal import FlagStore
 package import Flags
 
 extension Explanation {
-    /// The rules that a user has missed, and that a reason names.
+    /// The rules that a user has missed, and that a reason names: the last, because exceptions come first.
     private static let missedRulesMax = 2
 
     /// The sentence that says why a user gets a value, such as `the flag is for plan PREMIUM, not FREE`.
@@ -19,10 +19,13 @@ extension Explanation {
         let isLeftOut =
             last.name == "rollout" && !last.isWithinRollout
             || last.name == "rule" && rules.last?.isOfRollout == true
-        let missed = isLeftOut ? rules.filter { !$0.isMet && !$0.isOfRollout } : []
+        let missed = isLeftOut ? rules.filter { !$0.isMet && !$0.isOfRollout && !$0.isOverlap } : []
         // A flag that has only rules has no rollout to speak of.
-        let hasRollout = missed.isEmpty || last["percentage"] != .number(0)
-        let causes = (hasRollout ? [cause] : []) + missed.prefix(Self.missedRulesMax).map(\.phrase)
+        let hasRollout =
+            missed.isEmpty
+            || last["percentage"] != .number(0)
+                && !(last.name == "rule" && last.checkedClauses.isEmpty)
+        let causes = (hasRollout ? [cause] : []) + missed.suffix(Self.missedRulesMax).map(\.phrase)
         let named = causes.dropFirst().reduce(causes[0]) { .nextReason($0, $1) }
         let rest = missed.count - Self.missedRulesMax
         return rest > 0 ? .nextReason(named, Phrase.otherRulesMissed(rest)) : named
@@ -126,17 +129,22 @@ private struct CheckedRule {
 
     /// Whether it only says of which users the rollout is a percentage.
     var isOfRollout: Bool {
-        self.id.hasSuffix(Rule.rolloutConditionSuffix) && self.clauses.count == 1
+        self.id.hasSuffix(Rule.rolloutConditionSuffix) && self.clauses.count <= 1
     }
 
+    var isOverlap: Bool { self.id.hasSuffix(Rule.overlapSuffix) }
+
     var phrase: Phrase {
+        let isGenerated = Rule.name(of: self.id) != self.id
         guard var clause = self.clauses.last, !self.isMet || self.isOfRollout else {
+            if self.id.hasSuffix(Rule.rolloutConditionSuffix) { return .outsideGroups }
+            if isGenerated { return .isInGroup(Phrase.condition(self.clauses)) }
             return .ruleMatches(self.id, Phrase.condition(self.clauses))
         }
         if self.isMet, clause.comparison == .exists { return .unitMissing(clause.attribute) }
         if self.isMet { clause.isNegated.toggle() }
         let condition = Phrase.condition([clause])
-        let need: Phrase = self.isMet ? .rolloutNeeds(condition) : .ruleNeeds(self.id, condition)
+        let need: Phrase = isGenerated ? .rolloutNeeds(condition) : .ruleNeeds(self.id, condition)
         guard clause.comparison != .segment else { return need }
         return self.value == .null
             ? .contextLacks(need, clause.attribute) : .contextHas(need, self.value.excerpt)
@@ -144,6 +152,14 @@ private struct CheckedRule {
 }
 
 extension Explanation.Step {
+    /// Whether it checks a rule that stores a group of the rollout.
+    package var storesGroup: Bool { Rule.name(of: self["rule"].word) != self["rule"].word }
+
+    /// The sentence about such a rule; `nil` if it tells people nothing.
+    package var groupPhrase: Phrase? {
+        CheckedRule(self).flatMap { $0.isMet || !$0.isOfRollout && !$0.isOverlap ? $0.phrase : nil }
+    }
+
     /// The clauses of a rule up to the first that is not met, with the start of their lists.
     package var checkedClauses: [Clause] {
         self.inputs.filter { $0.name.hasPrefix("clause ") }.map(\.value).compactMap { clause in

@@ -1,11 +1,11 @@
+internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 
-/// The groups to which a flag gives the feature while it is on, and those that it excludes before.
+/// The rows of a flag as the parts of one sentence.
 struct RecipientGroups {
     /// More rules are only counted.
     private static let rulesMax = 2
-    private static let namesMax = 3
 
     private(set) var granted: [Phrase] = []
     private(set) var excepted: [Phrase] = []
@@ -13,96 +13,34 @@ struct RecipientGroups {
     private(set) var exempt: [Phrase] = []
 
     init(of flag: Flag, names: Recipients.Naming) {
-        let broad = flag.targeting.overrides.filter { $0.level < .plan }
-        let general = broad.first(where: \.isLocked) ?? broad.last
-        var lists = flag.targeting.overrides.filter { $0.level >= .plan }.map {
-            Target(variation: $0.variation, attribute: $0.level.rawValue, values: [$0.subject])
+        let rows = flag.recipientRows
+        let isForAll = rows.last?.group == UserGroup([], at: .all)
+        let isBase = { (row: RecipientRow) in row.origin == .rollout || row.group.condition.isEmpty
         }
-        if general?.isLocked == true { lists = [] }
-        if general == nil { lists += flag.targeting.targets }
-        var isForAll = general.map { flag.givesFeature(variation: $0.variation) } ?? false
-        var rules: (granted: [Phrase], excepted: [Phrase]) = ([], [])
-        if general == nil {
-            let (earlier, share, condition) = flag.steps
-            isForAll = share == .all && condition.isEmpty
-            if share > .none { self.granted = [Self.users(share, where: condition)] }
-            for rule in earlier {
-                let own = flag.share(of: rule.serve)
-                if own > .none, !isForAll {
-                    rules.granted.append(
-                        Self.users(own, where: flag.audience.clauses + rule.clauses)
-                    )
-                } else if own < .all {
-                    let rest = RolloutPercentage(
-                        thousandths: WeightedVariation.total - own.thousandths
-                    )
-                    rules.excepted.append(Self.users(rest ?? .all, where: rule.clauses))
-                }
-            }
+        let base = rows.filter { isBase($0) && !$0.isException }
+        let lists = rows.filter { !isBase($0) && [.list, .lock].contains($0.origin) }
+        let rules = rows.filter { !isBase($0) && ![.list, .lock].contains($0.origin) }
+        let giving = isForAll ? [] : rules.filter { !$0.isException }
+        var taking = rules.filter { isForAll ? $0.group.share < .all : $0.isException }
+        for index in taking.indices where !taking[index].isException {
+            let rest = WeightedVariation.total - taking[index].group.share.thousandths
+            taking[index].group.share = RolloutPercentage(thousandths: rest) ?? .all
         }
-        let listed = Self.groups(lists.filter { flag.givesFeature(variation: $0.variation) }, names)
-        if self.granted.isEmpty, rules.granted.isEmpty { rules.excepted = [] }
-        if !rules.excepted.isEmpty { self.exempt = listed }
-        if isForAll {
-            self.granted = [.everybodyGets]
-        } else {
-            self.granted += (self.exempt.isEmpty ? listed : []) + Self.counting(rules.granted)
-        }
-        self.excepted = Self.groups(
-            lists.filter { !flag.givesFeature(variation: $0.variation) },
-            names
-        )
-        self.excepted += Self.counting(rules.excepted)
+        if base.isEmpty, giving.isEmpty { taking = [] }
+        let listed = lists.filter { !$0.isException }.map { $0.phrase(names: names) }
+        if !taking.isEmpty { self.exempt = listed }
+        self.granted =
+            isForAll
+            ? [.everybodyGets]
+            : base.map { $0.phrase(names: names) } + (taking.isEmpty ? listed : [])
+                + Self.counting(giving, names)
+        self.excepted =
+            lists.filter(\.isException).map { $0.phrase(names: names) }
+            + Self.counting(taking, names)
     }
 
-    private static func users(_ share: RolloutPercentage, where clauses: [Clause]) -> Phrase {
-        guard !clauses.isEmpty else {
-            return share == .all ? .everybodyGets : .percentOfUsers(share)
-        }
-        if clauses.count == 1, clauses[0].comparison == .segment, !clauses[0].isNegated {
-            let keys = clauses.segmentKeys.shortList { $0 }
-            return share == .all ? .usersInSegment(keys) : .shareInSegment(share, keys)
-        }
-        let condition = Phrase.condition(clauses)
-        return share == .all ? .usersWhere(condition) : .shareWhere(share, condition)
-    }
-
-    private static func counting(_ rules: [Phrase]) -> [Phrase] {
-        rules.count > Self.rulesMax ? [.usersOfRules(rules.count)] : rules
-    }
-
-    /// One phrase for each attribute of some lists.
-    private static func groups(_ lists: [Target], _ names: Recipients.Naming) -> [Phrase] {
-        let byAttribute = Dictionary(grouping: lists.filter { !$0.values.isEmpty }) {
-            ["", Flag.targetingKeyName].contains($0.attribute) ? RuleSyntax.user : $0.attribute
-        }
-        return byAttribute.sorted { $0.key < $1.key }.map { attribute, lists in
-            let count = lists.reduce(0) { $0 + $1.values.count }
-            let first = Array(lists.lazy.flatMap(\.values).prefix(Self.namesMax))
-            let shown = names(attribute, first).joined(separator: ", ")
-            let group = Phrase.namedGroup(Phrase.noun(attribute), shown)
-            return count > first.count ? .andMoreNames(group, count - first.count) : group
-        }
-    }
-}
-
-extension Flag {
-    /// The rules that users can reach, and the share of the remaining users who get the feature, with their condition.
-    fileprivate var steps: (rules: [Rule], share: RolloutPercentage, condition: [Clause]) {
-        let rules = Array(self.targeting.rules.prefix { !$0.clauses.isEmpty })
-        if let last = self.targeting.rules.dropFirst(rules.count).first {
-            return (rules, self.share(of: last.serve), self.audience.clauses)
-        }
-        let (earlier, condition) = self.rulesAndRolloutCondition
-        let weights = self.targeting.weights
-        let inside = self.share(
-            of: weights.isEmpty ? .variation(self.onVariation) : .split(Split(weights: weights))
-        )
-        let (rollout, total) = (UInt64(self.rollout.thousandths), UInt64(WeightedVariation.total))
-        let share = (rollout * UInt64(inside.thousandths) + total - 1) / total
-        return (
-            earlier, RolloutPercentage(thousandths: UInt32(share)) ?? .all,
-            self.audience.clauses + condition
-        )
+    private static func counting(_ rules: [RecipientRow], _ names: Recipients.Naming) -> [Phrase] {
+        rules.count > Self.rulesMax
+            ? [.usersOfRules(rules.count)] : rules.map { $0.phrase(names: names) }
     }
 }

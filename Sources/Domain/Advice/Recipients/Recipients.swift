@@ -12,6 +12,7 @@ package struct Recipients: Sendable {
     package private(set) var reason: Phrase?
     package private(set) var isNobody = true
     private let isInverted: Bool
+    private var terms: [(entry: Phrase, argument: Phrase)] = []
 
     /// - Parameters:
     ///   - source: has the prerequisites of the flag.
@@ -33,17 +34,24 @@ package struct Recipients: Sendable {
             Phrase.flagServes($0.flag, $0.variations.joined(separator: ", "))
         }
         if let one = needed.first {
-            who = .onlyIf(who, needed.dropFirst().reduce(one) { Phrase.bothOf($0, $1) })
+            self.terms.append((.onlyIf, needed.dropFirst().reduce(one) { .bothOf($0, $1) }))
         }
-        if let start = flag.start, start > source.now { who = .fromDate(who, show(start)) }
-        if let end = flag.end { who = .untilDate(who, show(end)) }
-        (self.who, self.isNobody) = (who, false)
+        if let start = flag.start, start > source.now {
+            self.terms.append((.fromDate, .verbatim(show(start))))
+        }
+        if let end = flag.end { self.terms.append((.untilDate, .verbatim(show(end)))) }
+        (self.who, self.isNobody) = (self.qualifying(who), false)
     }
 
     /// The users, or `nobody` with the reason.
     package var phrase: Phrase {
         let phrase = self.reason.map { Phrase.namelyValue(self.who, $0) } ?? self.who
         return self.isInverted ? .othersGetTrue(phrase) : phrase
+    }
+
+    /// Adds the flag's prerequisites and dates to a sentence.
+    package func qualifying(_ sentence: Phrase) -> Phrase {
+        self.terms.reduce(sentence) { $1.entry($0, $1.argument) }
     }
 
     private static func closure(
@@ -75,31 +83,24 @@ package struct Recipients: Sendable {
     }
 }
 
-extension Flag {
-    /// Whether its rollout or its targeting gives somebody the feature while it is on.
-    package var isForAnybody: Bool { !RecipientGroups(of: self, names: { $1 }).granted.isEmpty }
-
-    /// The share of a rule's users who get the feature.
-    package func share(of serve: Serve) -> RolloutPercentage {
-        switch serve {
-        case .variation(let name): return self.givesFeature(variation: name) ? .all : .none
-        case .split(let split):
-            let parts = split.weights.filter { self.givesFeature(variation: $0.variation) }
-            return RolloutPercentage(thousandths: parts.reduce(0) { $0 + $1.weight }) ?? .all
+extension FlagSource {
+    /// The keys of segments with the sizes of their lists, such as `beta (1204 IDs)`; `nil` for another attribute.
+    package func sizes(of keys: [String], _ attribute: String) -> [String]? {
+        guard attribute == ClauseOperator.segment.rawValue else { return nil }
+        return keys.map { key in
+            guard let segment = self.segment(key) else { return key }
+            let parts = segment.partKeys.filter(segment.segmentKeys.contains).compactMap(
+                self.segment
+            )
+            let count = parts.reduce(segment.included.count) { $0 + $1.included.count }
+            // With further rules, the list is not the whole segment.
+            return segment.rules.count > min(parts.count, 1)
+                ? key : "\(key) (\(count) ID\(count == 1 ? "" : "s"))"
         }
     }
 }
 
-extension Audience {
-    /// The attributes of a context, each with its list.
-    package static var fields: [(attribute: String, list: WritableKeyPath<Audience, [String]>)] {
-        [("plan", \.plans), ("role", \.roles), ("company", \.companies), ("region", \.regions)]
-    }
-
-    /// The condition that its users meet.
-    package var clauses: [Clause] {
-        Self.fields.filter { !self[keyPath: $0.list].isEmpty }.map {
-            Clause(attribute: $0.attribute, .isIn, self[keyPath: $0.list].map(Value.string))
-        }
-    }
+extension Flag {
+    /// Whether its rollout or its targeting gives somebody the feature while it is on.
+    package var isForAnybody: Bool { self.recipientRows.contains { !$0.isException } }
 }

@@ -5,8 +5,19 @@ extension Rule {
     /// Such as `staff: email ends_with "@acme.com" → on`.
     package var text: String { "\(self.id): \(self.clauses.text) → \(self.serve.text)" }
 
+    /// The same with its name for people.
+    package var line: String { Self.name(of: self.id) + self.text.dropFirst(self.id.count) }
+
     /// The same, shortened.
-    package var formula: String { "\(self.id): \(self.clauses.formula) → \(self.serve.formula)" }
+    package var formula: String {
+        "\(Self.name(of: self.id)): \(self.clauses.formula) → \(self.serve.formula)"
+    }
+
+    /// An ID for people: the purpose of a rule that stores groups, and else the ID itself.
+    package static func name(of id: String) -> String {
+        if id.hasSuffix(Self.rolloutConditionSuffix) { return "outside the rollout" }
+        return [Self.groupSuffix, Self.overlapSuffix].contains(where: id.hasSuffix) ? "group" : id
+    }
 }
 
 extension [Clause] {
@@ -34,29 +45,49 @@ extension Clause {
                 }
             }
         guard isUsual else { return self.document.json }
-        return self.words(around: self.values.map(self.word).joined(separator: ", "))
+        let numbers = self.values.indices.filter { self.values[$0].kind == .number }
+        let isStrict =
+            self.comparison == .isIn && !self.isLenient && !numbers.allSatisfy(self.hasTwin)
+        let words =
+            isStrict || self.isLenient ? self.values.map(self.word) : self.typed.map(self.word(at:))
+        return self.words(around: words.joined(separator: ", "), isStrict: isStrict)
     }
 
     /// The clause in one short line.
     package var formula: String {
-        self.words(around: self.values.shortList { PositionRange($0)?.formula ?? self.word($0) })
+        self.words(
+            around: self.typed.shortList {
+                PositionRange(self.values[$0])?.formula ?? self.word(at: $0)
+            }
+        )
+    }
+
+    /// The positions of its values, with one for a number and its twin.
+    private var typed: [Int] { self.values.indices.filter { !self.hasTwin(at: $0) } }
+
+    private func word(at index: Int) -> String {
+        if self.hasTwin(at: index - 1), case .string(let text) = self.values[index] { return text }
+        return self.word(self.values[index])
     }
 
     private func word(_ value: Value) -> String {
-        guard case .string(let text) = value, RuleSyntax.value(text, in: self) == value else {
-            return value.json
-        }
+        guard case .string(let text) = value, RuleSyntax.value(text, in: self) == value,
+            RuleSyntax.doubt(about: text, in: self) == nil
+        else { return value.json }
         return RuleSyntax.quoting(text)
     }
 
-    private func words(around values: String) -> String {
+    private func words(around values: String, isStrict: Bool = false) -> String {
+        let symbol = RuleSyntax.symbol(of: self)
+        let saysLenient = self.isLenient && (symbol == nil || !RuleSyntax.hasShortVersion(self))
         let subject =
             self.attribute == Flag.targetingKeyName
             ? RuleSyntax.user : self.attribute.isEmpty ? "" : RuleSyntax.quoting(self.attribute)
         let options =
-            (self.ignoresCase ? ["ignore_case"] : []) + (self.isLenient ? ["lenient"] : [])
+            (self.ignoresCase ? ["ignore_case"] : [])
+            + (saysLenient ? ["lenient"] : isStrict ? ["strict"] : [])
         return [
-            subject, self.isNegated ? "not" : "", RuleSyntax.word(forOperatorOf: self), values,
+            subject, self.isNegated ? "not" : "", symbol ?? self.comparison.rawValue, values,
             options.isEmpty ? "" : "(\(options.joined(separator: ", ")))",
         ].filter { !$0.isEmpty }.joined(separator: " ")
     }

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import Flags
 
 extension Rule {
@@ -15,10 +16,7 @@ extension Rule {
         let hash = clauses.text.utf8.reduce(UInt32(0x811C_9DC5)) {
             ($0 ^ UInt32($1)) &* 0x0100_0193
         }
-        let subject = clauses.first.map { $0.comparison == .segment ? "segment" : $0.attribute }
-        let name = (subject ?? "").utf8.filter(TextRules.Alphabet.identifier.has).prefix(32)
-        let start = name.isEmpty ? "rule" : String(decoding: name, as: UTF8.self)
-        self.init(id: "\(start)-\(String(hash, radix: 16))", clauses: clauses, serve: serve)
+        self.init(id: "\(clauses.stem)-\(String(hash, radix: 16))", clauses: clauses, serve: serve)
     }
 }
 
@@ -75,67 +73,108 @@ private struct RuleReader {
     private mutating func clause() throws(FlagsError) -> Clause {
         guard self.tokens.first?.kind != .object else { return try self.object() }
         var clause = Clause(attribute: "", .segment, isNegated: self.skip("not"))
+        var spelling = ""
         if self.skip("segment") || self.skip(phrase: "in", "segment") {
             _ = self.skip("in", "is", "=", "==")
         } else {
             let isUser = self.skip(RuleSyntax.user)
             clause.attribute = isUser ? Flag.targetingKeyName : try self.name(.expectedAttribute)
-            try self.readOperator(into: &clause)
+            spelling = try self.readOperator(into: &clause)
             if isUser, clause.comparison == .isIn, self.skip("segment") {
                 (clause.attribute, clause.comparison) = ("", .segment)
             }
         }
-        if clause.comparison != .exists { clause.values = try self.values(of: clause) }
-        guard self.skip("(") else { return clause }
+        let words = clause.comparison == .exists ? [] : try self.values(of: clause, after: spelling)
+        let isStrict =
+            try self.readOptions(into: &clause) || clause.comparison != .isIn || clause.isLenient
+        let withTwins = words.flatMap {
+            $0.value.kind == .number ? [$0.value, .string($0.text)] : [$0.value]
+        }
+        clause.values =
+            isStrict || withTwins.count > FlagsLimits.valuesPerClauseMax
+            ? words.map(\.value) : withTwins
+        if Self.isOrder(spelling), RuleSyntax.hasShortVersion(clause) { clause.isLenient = true }
+        return clause
+    }
+
+    /// Returns whether the clause is `strict`.
+    private mutating func readOptions(into clause: inout Clause) throws(FlagsError) -> Bool {
+        guard self.skip("(") else { return false }
+        var isStrict = false
         repeat {
             if self.skip("lenient") {
                 clause.isLenient = true
+            } else if self.skip("strict") {
+                isStrict = true
             } else {
                 try self.expect("ignore_case", .expectedOption)
                 clause.ignoresCase = true
             }
         } while self.skip(",")
         try self.expect(")", .expectedBracket)
-        return clause
+        return isStrict
     }
 
-    private mutating func readOperator(into clause: inout Clause) throws(FlagsError) {
+    /// Returns the operator as it is spelled.
+    private mutating func readOperator(into clause: inout Clause) throws(FlagsError) -> String {
         let isStated = self.skip("is")
         let isUnequal = self.skip("!=")
         if isUnequal || self.skip("not") { clause.isNegated.toggle() }
         clause.comparison = .isIn
-        guard !isUnequal else { return }
-        // After `is`, any other word is a value.
+        guard !isUnequal else { return "!=" }
         guard !isStated else {
-            _ = self.skip("in")
-            return
+            if self.skip("in") { return "in" }
+            if RuleSyntax.states.contains(self.tokens.first?.keyword ?? "") {
+                throw self.failure(.meantExists)
+            }
+            if self.skip("set") { clause.comparison = .exists }
+            return "is"
         }
         guard let token = self.tokens.popFirst() else { throw self.failure(.expectedOperator) }
         let word = token.keyword + (self.skip("with") ? "_with" : "")
-        guard let found = RuleSyntax.comparison(word, before: self.tokens.first?.text ?? "") else {
+        guard
+            let found = RuleSyntax.comparison(
+                word,
+                before: self.tokens.first?.text ?? "",
+                of: clause.attribute
+            )
+        else {
             var nearest = NearestName(to: word)
             for known in ClauseOperator.known { nearest.consider(known.rawValue) }
             throw token.failure(nearest.found.map { .expectedLike($0) } ?? .expectedOperator)
         }
         clause.comparison = found
-        if token.kind == .symbol,
-            RuleSyntax.looksLikeVersion(self.tokens.first?.text ?? "", in: clause)
-        {
-            throw self.failure(.expectedVersion)
-        }
+        return word
     }
 
-    private mutating func values(of clause: Clause) throws(FlagsError) -> [Value] {
+    private static func isOrder(_ spelling: String) -> Bool {
+        spelling.hasPrefix("<") || spelling.hasPrefix(">")
+    }
+
+    private mutating func values(
+        of clause: Clause,
+        after spelling: String
+    ) throws(FlagsError) -> [(value: Value, text: String)] {
         let closing = self.skip("(") ? ")" : self.skip("[") ? "]" : nil
-        var values: [Value] = []
+        var values: [(value: Value, text: String)] = []
+        // The column right after the comma that follows a number.
+        var groupColumn = 0
         repeat {
-            let kind = self.tokens.first?.kind
-            if kind == .object {
-                values.append(try self.json())
-            } else {
-                let text = try self.name(.expectedValue)
-                values.append(kind == .word ? RuleSyntax.value(text, in: clause) : .string(text))
+            guard let token = self.tokens.first else { throw self.failure(.expectedValue) }
+            let isGroup =
+                token.column == groupColumn && token.text.prefix(while: \.isNumber).count == 3
+                && spelling != "in"
+            if isGroup || !values.isEmpty && Self.isOrder(spelling) {
+                throw token.failure(.expectedOneValue)
             }
+            if token.kind == .word, let doubt = RuleSyntax.doubt(about: token.text, in: clause) {
+                throw token.failure(doubt)
+            }
+            var value =
+                token.kind == .object ? try self.json() : .string(try self.name(.expectedValue))
+            if token.kind == .word { value = RuleSyntax.value(token.text, in: clause) }
+            groupColumn = value.kind == .number ? token.column + token.text.count + 1 : 0
+            values.append((value, token.text))
         } while self.skip(",")
         if let closing { try self.expect(closing, .expectedBracket) }
         return values

@@ -24,7 +24,7 @@ package enum ClauseWarnings {
 
     private static func warnings(about clauses: [Clause], of place: Phrase) -> [Phrase] {
         clauses.compactMap { clause in
-            guard clause.comparison == .isIn, !clause.isLenient,
+            guard clause.comparison == .isIn, !clause.isLenient, clause.withoutTwins == clause,
                 !self.strings.contains(clause.attribute)
             else {
                 return nil

@@ -93,7 +93,8 @@ extension FlagStore {
         gates: [String] = []
     ) -> [Phrase] {
         guard let targeting = self.flag(environment, key)?.flag.targeting,
-            !(targeting.rules.isEmpty && targeting.targets.isEmpty && targeting.overrides.isEmpty)
+            !(targeting.rules.allSatisfy { $0.followsRollout || $0.isRolloutCondition }
+                && targeting.targets.isEmpty && targeting.overrides.isEmpty)
         else { return [] }
         return [Self.unmeasured(key)]
             + gates.filter { !$0.isEmpty }.map {

@@ -1,26 +1,66 @@
+internal import BanderaReleases
 internal import FlagStore
 package import Flags
 
 extension FlagStore {
-    /// Warns if a command sets a rollout that is not the share of the users who get the flag.
+    /// Warns if a rollout or a rule that a command sets reaches other users than its author may think.
     func percentageWarnings(about command: Command) -> [Phrase] {
-        var flag: Flag?
-        var warnings: [Phrase] = []
         switch command {
         case .updateFlag(let environment, let key, let patch):
-            guard patch.rollout != nil, patch.fields.isDisjoint(with: [.rules, .weights]) else {
-                break
-            }
-            flag = self.flag(environment, key)?.flag
+            guard patch.rollout != nil || patch.rules != nil,
+                let flag = self.flag(environment, key)?.flag
+            else { return [] }
+            guard patch.rules == nil else { return flag.audienceWarnings(about: patch) }
+            return patch.weights == nil
+                ? self.upgradeWarnings(about: flag) + flag.definition.percentageWarnings : []
         case .startRelease(let environment, let key, let plan):
-            flag = self.flag(environment, key)?.flag
-            let limits = flag?.targeting.rules.filter(\.isRolloutCondition).map(\.id) ?? []
-            if !limits.isEmpty, plan.steps.contains(where: { $0.audience != nil }) {
-                warnings = [.rolloutLimitedByRules(key, limits.joined(separator: ", "))]
+            guard var flag = self.flag(environment, key)?.flag else { return [] }
+            guard self.cluster.format >= FormatLevel.fifth else {
+                return self.upgradeWarnings(about: flag) + flag.definition.percentageWarnings
             }
-        default: break
+            guard let first = plan.steps.first, !plan.guardrails.isEmpty else {
+                return flag.definition.releaseWarnings
+            }
+            StepEffect(first).apply(to: &flag)
+            return flag.definition.releaseWarnings
+                + flag.unmeasuredGroups(joinsLists: plan.keepsAudience)
+        default: return []
         }
-        return warnings + (flag?.definition.percentageWarnings ?? [])
+    }
+
+    private func upgradeWarnings(about flag: Flag) -> [Phrase] {
+        let waits =
+            self.cluster.format < FormatLevel.fifth
+            && flag.targeting.rules.contains { $0.followsRollout || $0.isRolloutCondition }
+        return waits ? [.groupsWaitForUpgrade(flag.key)] : []
+    }
+}
+
+extension Flag {
+    private static let groupWarningsMax = 3
+
+    fileprivate func unmeasuredGroups(joinsLists: Bool) -> [Phrase] {
+        var flag = self
+        flag.prepareMeasurement(joinsLists: joinsLists)
+        return flag.targeting.rules.filter { $0.id.hasSuffix(Rule.groupSuffix) }.prefix(
+            Self.groupWarningsMax
+        ).map {
+            .groupIsUnmeasured(self.key, Phrase.condition($0.clauses))
+        }
+    }
+
+    /// Warns of a new rule for users of whom the audience excludes some.
+    fileprivate func audienceWarnings(about patch: FlagPatch) -> [Phrase] {
+        guard !self.audience.isEverybody,
+            patch.fields.isDisjoint(with: [.plans, .roles, .companies, .regions])
+        else { return [] }
+        let (known, audience) = (Set(self.targeting.rules.map(\.id)), self.audience.clauses)
+        let added = patch.rules?.first {
+            !known.contains($0.id) && !$0.followsRollout && self.share(of: $0.serve) > .none
+                && !$0.clauses.implies(audience)
+        }
+        return added.map { [.audienceLimitsRule($0.id, self.key, Phrase.condition(audience))] }
+            ?? []
     }
 }
 
@@ -28,6 +68,15 @@ extension FlagDefinition {
     /// The warnings that other percentages than the rollout decide who gets the flag.
     package var percentageWarnings: [Phrase] {
         (self.hasPercentageInRules ? [.percentageInRules(self.key)] : [])
-            + (self.importedOffWeight.map { [.percentageInWeights(self.key, $0)] } ?? [])
+            + self.weightWarnings
+    }
+
+    /// The same for a release, which raises the percentages in rules.
+    package var releaseWarnings: [Phrase] {
+        (self.hasPercentageInRules ? [.releaseRaisesRules(self.key)] : []) + self.weightWarnings
+    }
+
+    private var weightWarnings: [Phrase] {
+        self.importedOffWeight.map { [.percentageInWeights(self.key, $0)] } ?? []
     }
 }

@@ -45,6 +45,10 @@ extension Phrase {
         es: "{0} (su rollout pasa de {1} % a {2} %)"
     )
     static let namedUsers = Phrase(en: "named users ({0})", es: "usuarios nombrados ({0})")
+    static let liveGroup = Phrase(
+        en: "a group of flag {0} goes live at {1} %: {2}",
+        es: "un grupo del flag {0} entra en vigor al {1} %: {2}"
+    )
     static let liveRule = Phrase(
         en: "rule {0} of flag {1} goes live and serves {2}, regardless of the rollout, to: {3}",
         es:

@@ -8,11 +8,29 @@ extension Phrase {
         es:
             "el flag {0} tiene un porcentaje en una regla, y su rollout solo se aplica a los usuarios que no cumplen ninguna regla: para cambiar ese porcentaje, edita la regla"
     )
-    static let rolloutLimitedByRules = Phrase(
+    static let groupsWaitForUpgrade = Phrase(
         en:
-            "rules limit the rollout of flag {0}, whatever the audience of a step: to reach other users, remove {1}",
+            "the groups of flag {0} follow its rollout only after the cluster's upgrade is finalized",
         es:
-            "unas reglas limitan el rollout del flag {0}, sea cual sea la audiencia de un paso: para llegar a otros usuarios, quita {1}"
+            "los grupos del flag {0} solo siguen su rollout cuando se finaliza la actualización del clúster"
+    )
+    static let groupIsUnmeasured = Phrase(
+        en:
+            "flag {0} does not measure this group: {1}; to measure it, put the groups into one segment, and turn the flag on only for a percentage of that",
+        es:
+            "el flag {0} no mide este grupo: {1}; para medirlo, reúne los grupos en un segmento y enciende el flag solo para un porcentaje de él"
+    )
+    static let audienceLimitsRule = Phrase(
+        en:
+            "rule {0} applies only within the audience of flag {1}: {2}; to add other users, turn the flag on for them",
+        es:
+            "la regla {0} solo se aplica dentro de la audiencia del flag {1}: {2}; para agregar a otros usuarios, enciende el flag para ellos"
+    )
+    static let releaseRaisesRules = Phrase(
+        en:
+            "flag {0} has a percentage in a rule, which the release raises too; to hold those users back, turn the flag off for them",
+        es:
+            "el flag {0} tiene un porcentaje en una regla, que el lanzamiento también sube; para excluir a esos usuarios, apaga el flag para ellos"
     )
     static let percentageInWeights = Phrase(
         en:

@@ -43,6 +43,14 @@ extension Phrase {
     static let ruleMatches = Phrase(en: "rule {0} matches: {1}", es: "se cumple la regla {0}: {1}")
     static let ruleNeeds = Phrase(en: "rule {0} needs {1}", es: "la regla {0} requiere {1}")
     static let rolloutNeeds = Phrase(en: "the rollout needs {0}", es: "el rollout requiere {0}")
+    static let isInGroup = Phrase(
+        en: "the rollout has a share for this user's group: {0}",
+        es: "el rollout tiene un porcentaje para el grupo de este usuario: {0}"
+    )
+    static let outsideGroups = Phrase(
+        en: "the rollout is for other users",
+        es: "el rollout es para otros usuarios"
+    )
     static let otherRulesMissed = Phrase(
         en: "no other rule matches ({0})",
         es: "no se cumple ninguna otra regla ({0})"

@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// The users who get a flag.
 extension Phrase {
@@ -23,9 +23,14 @@ extension Phrase {
         "user": Phrase(en: "user", es: "usuario"), "company": Phrase(en: "company", es: "empresa"),
         "role": Phrase(en: "role", es: "rol"), "region": Phrase(en: "region", es: "región"),
     ]
+    static let andAlso = Phrase(en: "{0}, and {1}", es: "{0}, y {1}")
     static let andMoreNames = Phrase(en: "{0} and {1} more", es: "{0} y {1} más")
-    static let exceptUsers = Phrase(en: "{0}; except {1}", es: "{0}; excepto {1}")
-    static let alwaysUsers = Phrase(en: "{0}; always {1}", es: "{0}; siempre {1}")
+    package static let exceptUsers = Phrase(en: "{0}; except {1}", es: "{0}; excepto {1}")
+    package static let alwaysUsers = Phrase(en: "{0}; always {1}", es: "{0}; siempre {1}")
+    static let onFor = Phrase(en: "on for {0}", es: "encendido para {0}")
+    static let offFor = Phrase(en: "off for {0}", es: "apagado para {0}")
+    static let variationFor = Phrase(en: "{0} for {1}", es: "{0} para {1}")
+    static let isLockedRow = Phrase(en: "{0} (locked)", es: "{0} (bloqueado)")
     static let flagServes = Phrase(en: "{0} is {1}", es: "{0} es {1}")
     static let onlyIf = Phrase(en: "{0}; only if {1}", es: "{0}; solo si {1}")
     static let isArchivedFlag = Phrase(en: "it is archived", es: "está archivado")

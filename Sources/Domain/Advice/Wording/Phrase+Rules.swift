@@ -41,8 +41,8 @@ extension Phrase {
         es: "se esperaba un porcentaje, como en 'on 20 %, off 80 %'"
     )
     static let expectedOption = Phrase(
-        en: "expected ignore_case or lenient; a value with brackets needs quotes",
-        es: "se esperaba ignore_case o lenient; un valor con paréntesis necesita comillas"
+        en: "expected ignore_case, lenient or strict; a value with brackets needs quotes",
+        es: "se esperaba ignore_case, lenient o strict; un valor con paréntesis necesita comillas"
     )
     static let expectedBracket = Phrase(
         en: "expected a comma or a closing bracket",
@@ -52,9 +52,24 @@ extension Phrase {
         en: "expected a JSON object",
         es: "se esperaba un objeto JSON"
     )
-    static let expectedVersion = Phrase(
-        en: "expected a version with three parts, such as 2.10.0",
-        es: "se esperaba una versión de tres partes, como 2.10.0"
+    static let expectedOneValue = Phrase(
+        en: "expected one value, such as 1500 or 1.5; a list needs 'in'",
+        es: "se esperaba un solo valor, como 1500 o 1.5; una lista necesita 'in'"
+    )
+    static let meantExists = Phrase(
+        en:
+            "to test whether the attribute is there, use 'exists' or 'not exists'; as a text, this word needs quotes",
+        es:
+            "para saber si el atributo está, usa 'exists' o 'not exists'; como texto, esta palabra necesita comillas"
+    )
+    static let meantBoolean = Phrase(
+        en: "write {0} for the Boolean; as a text, this word needs quotes",
+        es: "escribe {0} para el booleano; como texto, esta palabra necesita comillas"
+    )
+    static let meantPattern = Phrase(
+        en: "* is no wildcard: use starts_with, ends_with or contains; as a text, it needs quotes",
+        es:
+            "* no es un comodín: usa starts_with, ends_with o contains; como texto, necesita comillas"
     )
     static let expectedAnd = Phrase(
         en: "expected 'and' or a comma; a value with spaces or symbols needs quotes",

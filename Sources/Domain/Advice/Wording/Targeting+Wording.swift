@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import FlagStore
 package import Flags
 
@@ -20,13 +21,22 @@ extension Flag {
         phrases += self.targeting.targets.map {
             .liveTarget(self.key, $0.variation, Phrase.units($0.attribute, $0.values))
         }
-        phrases += self.targeting.rules.map {
-            .liveRule($0.id, self.key, $0.serve.formula.cut(to: 100), Phrase.condition($0.clauses))
+        let groups = FlagGroups(self)
+        phrases += (groups.others + (groups.main.condition.isEmpty ? [] : [groups.main])).map {
+            .liveGroup(self.key, $0.share, Phrase.condition($0.condition))
+        }
+        phrases += groups.ownRules.map {
+            .liveRule(
+                Rule.name(of: $0.id),
+                self.key,
+                $0.serve.formula.cut(to: 100),
+                Phrase.condition($0.clauses)
+            )
         }
         var seen: Set<String> = []
         for key in self.targeting.segmentKeys where seen.insert(key).inserted {
             guard let segment = source.segment(key) else { continue }
-            var parts = segment.rules.prefix(Phrase.conditionsMax).map(Phrase.condition)
+            var parts = segment.rules.prefix(Phrase.conditionsMax).map { Phrase.condition($0) }
             if segment.rules.count > parts.count { parts.append(.verbatim("…")) }
             if !segment.included.isEmpty || parts.isEmpty {
                 parts.insert(.units(segment.attribute, segment.included), at: 0)
@@ -42,11 +52,11 @@ extension Phrase {
     /// The clauses of a rule, and the rules of a segment, that a sentence names.
     fileprivate static let conditionsMax = 6
 
-    static func condition(_ clauses: [Clause]) -> Phrase {
-        var texts = clauses.prefix(Self.conditionsMax).map { $0.formula.cut(to: 160) }
-        if clauses.count > texts.count { texts.append("…") }
-        guard let first = texts.first else { return .allUsers }
-        return texts.dropFirst().reduce(.verbatim(first)) { .bothOf($0, $1) }
+    static func condition(_ clauses: [Clause], names: Recipients.Naming = { $1 }) -> Phrase {
+        var parts = clauses.prefix(Self.conditionsMax).map { $0.phrase(names: names) }
+        if clauses.count > parts.count { parts.append(.verbatim("…")) }
+        guard let first = parts.first else { return .allUsers }
+        return parts.dropFirst().reduce(first) { .bothOf($0, $1) }
     }
 
     fileprivate static func units(_ attribute: String, _ units: [String]) -> Phrase {
@@ -58,10 +68,12 @@ extension Phrase {
 }
 
 extension Array {
+    static var shortListMax: Int { 10 }
+
     /// The texts of the first ten elements, and the count if there are more.
     package func shortList(_ text: (Element) -> String) -> String {
-        let shown = self.prefix(10).map(text).joined(separator: ", ")
-        return self.count > 10 ? "\(shown)… (\(self.count))" : shown
+        let shown = self.prefix(Self.shortListMax).map(text).joined(separator: ", ")
+        return self.count > Self.shortListMax ? "\(shown)… (\(self.count))" : shown
     }
 }
 

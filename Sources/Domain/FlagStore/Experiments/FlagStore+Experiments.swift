@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Flags
 
 /// Starting and stopping experiments.
@@ -24,6 +25,14 @@ extension FlagStore {
             try requested.validated(for: flag)
         }
         var experiment = self.newExperiment(plan, of: key, in: environment, stamp)
+        if self.rules.movesGroups {
+            flag.prepareMeasurement(joinsLists: true)
+            // The new salt would move the users of these groups, and nobody would measure them.
+            guard !flag.targeting.rules.contains(where: { $0.id.hasSuffix(Rule.groupSuffix) })
+            else {
+                throw Refusal(code: .illegalTransition, message: .experimentNeedsOneGroup(key))
+            }
+        }
         experiment.previous = Experiment.Allocation(
             rollout: flag.rollout,
             weights: flag.targeting.weights,

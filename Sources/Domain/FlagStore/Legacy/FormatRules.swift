@@ -96,6 +96,11 @@ struct FormatRules {
     ///
     /// A name is one member in any letter case, and an address can contain `+` and `'`.
     var completesRemovals: Bool { self.level >= FormatLevel.fourth }
+
+    // MARK: Level 5
+
+    /// A new rollout and the steps of a release move the `FlagGroups` of a flag.
+    var movesGroups: Bool { self.level >= FormatLevel.fifth }
 }
 
 extension FlagStore {

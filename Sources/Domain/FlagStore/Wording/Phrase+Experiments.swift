@@ -8,7 +8,13 @@ extension Phrase {
         es:
             "el experimento {0} decide quién recibe el flag {1}: su parte solo puede crecer; para bajarla, primero detenlo, o haz rollback del flag"
     )
-    static let experimentRuns = Phrase(
+    static let experimentNeedsOneGroup = Phrase(
+        en:
+            "an experiment cannot measure the groups of flag {0}: put them into one segment, and turn the flag on only for a percentage of that",
+        es:
+            "un experimento no puede medir los grupos del flag {0}: reúnelos en un segmento y enciende el flag solo para un porcentaje de él"
+    )
+    package static let experimentRuns = Phrase(
         en:
             "experiment {0} decides who gets flag {1}: stop it first (experiment stop), or roll the flag back",
         es:

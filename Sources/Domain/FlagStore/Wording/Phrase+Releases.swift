@@ -110,7 +110,13 @@ extension Phrase {
         es:
             "el lanzamiento {0} del flag {1} debe conservar un guardrail: usa la acción warn en uno que no deba retener ni detener el lanzamiento"
     )
-    static let releaseRuns = Phrase(
+    static let tooManyPercentages = Phrase(
+        en:
+            "raising the percentages in the rules of flag {0} would exceed the limits of a flag: remove some, or move long lists into segments",
+        es:
+            "subir los porcentajes de las reglas del flag {0} superaría los límites de un flag: quita algunos o pasa las listas largas a segmentos"
+    )
+    package static let releaseRuns = Phrase(
         en:
             "release {0} decides who gets flag {1}: abort it first (release abort), or roll the flag back",
         es:

@@ -3,6 +3,7 @@ extension FlagDefinition {
     /// Whether a rule has a percentage, which does not follow the rollout.
     package var hasPercentageInRules: Bool {
         self.targeting.rules.contains { rule in
+            if rule.followsRollout { return false }
             if case .split = rule.serve { return true }
             return rule.clauses.contains { $0.comparison == .position }
         }

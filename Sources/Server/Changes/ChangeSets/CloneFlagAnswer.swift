@@ -25,6 +25,7 @@ extension CloneFlagRequest: ChangeSetRequest {
             for field in FlagDefinition.localFields + [.key] {
                 copy.take(field, from: .draft(self.newKey))
             }
+            copy.clearShares(of: flag)
             copy.takeMark(from: nil)
             if copy.targeting.rules.contains(where: \.hasOwnHashing) {
                 draft.warnings.append(.cloneSharesUsers(self.newKey, environment, self.key))

@@ -1,5 +1,6 @@
 internal import Advice
 package import BanderaClientProtocol
+internal import BanderaReleases
 package import BanderaWire
 internal import Declarative
 internal import FlagStore
@@ -130,8 +131,20 @@ private struct Promotion {
         let own = present?.definition ?? .draft(original.key)
         for field in self.kept.inOrder { wanted.take(field, from: own) }
         wanted.takeMark(from: own)
-        guard let present else { return wanted }
-        self.keepPercentages(of: present, in: &wanted, from: source)
+        let keepsShares =
+            self.kept.contains(.rollout)
+            && self.kept.union(self.included).isDisjoint(with: Flag.conditionFields)
+        guard let present else {
+            if keepsShares { wanted.clearShares(of: original) }
+            return wanted
+        }
+        if keepsShares, present.release == nil, present.phase == nil,
+            original.needsGroups(of: present)
+        {
+            self.keepShares(of: present, in: &wanted, from: original)
+        } else {
+            self.keepPercentages(of: present, in: &wanted, from: source)
+        }
         wanted.salt = own.salt
         wanted.bucketBy = own.bucketBy
         let uncontrolled = wanted
@@ -147,6 +160,24 @@ private struct Promotion {
             )
         }
         return wanted
+    }
+
+    /// A target with shares keeps its groups; one without gets those of the source, at 0 %.
+    private mutating func keepShares(
+        of present: Flag,
+        in wanted: inout FlagDefinition,
+        from original: Flag
+    ) {
+        let (own, given) = (FlagGroups(present).groups, FlagGroups(original).groups)
+        guard own.contains(where: { $0.share > .none }) else {
+            return wanted.clearShares(of: original)
+        }
+        wanted.keepGroups(of: present, withRulesOf: original)
+        if self.chosen.contains(present.key),
+            Set(own.map(\.condition)) != Set(given.map(\.condition))
+        {
+            self.draft.warnings.append(.groupsStay(present.key, self.target))
+        }
     }
 
     /// If the target keeps its rollout, it also keeps the percentages that an import has put elsewhere.
@@ -172,8 +203,9 @@ private struct Promotion {
         let rules = [flag.targeting, original.targeting].map {
             $0.rules.filter { !$0.isRolloutFallback }
         }
-        if rules[0] == rules[1] {
-            for key in flag.targeting.segmentKeys { self.addSegment(key) }
+        for key in flag.targeting.segmentKeys
+        where rules[0] == rules[1] || self.context.store.segment(self.target, key) == nil {
+            self.addSegment(key)
         }
         for needed in flag.targeting.prerequisites
         where original.targeting.prerequisites.contains(needed) {

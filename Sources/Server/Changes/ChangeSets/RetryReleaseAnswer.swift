@@ -27,6 +27,9 @@ extension RetryReleaseRequest: ChangeSetRequest {
             start.roles = first.audience.roles
             start.companies = first.audience.companies
             start.regions = first.audience.regions
+            if first.rolloutAudience != first.audience {
+                start.rules = first.rules(withOwn: FlagGroups(flag).ownRules)
+            }
         }
         let patches = flag.reopening + [start]
         let commands =

@@ -136,6 +136,7 @@ struct Undoing {
         if let id = later.release, id == earlier.release, earlier.phase != later.phase {
             try self.addGuardrails(ofRelease: id, change, in: environment)
         }
+        try self.checkGroups(earlier, later, present, change, in: environment)
         var current = present.definition
         var wanted = try self.reverting(current, from: later.definition, to: earlier, change)
         if present.isArchived {
@@ -213,6 +214,35 @@ struct Undoing {
         self.stages[.archiveFlags, default: []].append(
             WriteRequest(command: .archiveFlag(environment, present.key), basedOn: present.revision)
         )
+    }
+
+    /// A larger share must not return for other users, nor groups without the rollout that they follow.
+    private func checkGroups(
+        _ earlier: Flag,
+        _ later: Flag,
+        _ present: Flag,
+        _ change: PastChange,
+        in environment: EnvironmentID
+    ) throws(Status) {
+        let changed = later.definition.changes(since: earlier.definition)
+        let hasGroups = [earlier, later, present].contains {
+            $0.targeting.rules.contains(where: \.followsRollout)
+        }
+        guard
+            earlier.rollout > later.rollout
+                || hasGroups && !changed.isDisjoint(with: [.rollout, .rules])
+        else { return }
+        // The change has only the fields that it has set.
+        let then = try self.ledger.pastFlag(
+            present.key,
+            in: environment,
+            asOf: change.revisions.upperBound
+        )
+        guard FlagGroups(then).groups != FlagGroups(present).groups else { return }
+        let since = present.definition.changes(since: then.definition).inOrder.filter {
+            Flag.conditionFields.union([.rollout]).contains($0) && !changed.contains($0)
+        }
+        try change.checkUnchanged(since.map(\.rawValue))
     }
 
     /// Refuses to undo rollbacks, releases and experiments, which have their own ways back.

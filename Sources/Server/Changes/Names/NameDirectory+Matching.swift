@@ -161,12 +161,6 @@ extension Clause: NamingObject {
         return self.comparison == .isIn ? NameKind(attribute: self.attribute) : nil
     }
 
-    var texts: [String] {
-        self.values.compactMap { value in
-            if case .string(let text) = value { text } else { nil }
-        }
-    }
-
     package mutating func replaceNames(_ replace: (NameKind, [String]) -> [String]) {
         guard let kind = self.nameKind, !self.ignoresCase, self.texts.count == self.values.count
         else { return }

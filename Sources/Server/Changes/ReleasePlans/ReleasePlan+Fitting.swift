@@ -17,6 +17,7 @@ extension ReleasePlan {
     /// A step that was typed changes only the kinds that it names; one of a file names all.
     package func completed(for flag: Flag, isTyped: Bool) -> ReleasePlan {
         var flag = flag
+        flag.audience = flag.rolloutAudience
         var plan = self
         for index in plan.steps.indices {
             var step = plan.steps[index]
@@ -34,7 +35,7 @@ extension ReleasePlan {
                 step.audience?.regions = []
                 step.regions = []
             }
-            StepEffect(step).apply(to: &flag)
+            StepEffect(step).apply(to: &flag, movesGroups: false)
             plan.steps[index] = step
         }
         return plan
@@ -65,7 +66,7 @@ extension ReleasePlan {
         var plan = self.completed(for: flag, isTyped: true)
         guard flag.isServing, flag.start ?? now <= now else { return plan }
         let passed = plan.preview(from: flag, startingAt: now).prefix {
-            $0.rollout <= flag.rollout && $0.audience == flag.audience
+            $0.rollout <= flag.rollout && $0.audience == flag.rolloutAudience
         }
         guard passed.count < plan.steps.count else { return nil }
         guard passed.contains(where: { $0.rollout < flag.rollout }) else { return plan }

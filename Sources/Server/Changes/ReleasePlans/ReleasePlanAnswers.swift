@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import BanderaReleases
 package import BanderaWire
 internal import FlagStore
 internal import Flags
@@ -106,6 +107,16 @@ extension FlagStore {
             let usual = try self.releasePlan(name, for: key, in: environment, at: self.time).plan
             plan.steps = usual.steps
             if plan.guardrails.isEmpty { plan.guardrails = usual.guardrails }
+        }
+        // Before level 5, a step would limit all rules by the lists that it only repeats from the rollout.
+        if self.cluster.format < FormatLevel.fifth, let flag = self.flag(environment, key)?.flag {
+            let limit = flag.rolloutAudience
+            for (_, list) in Audience.fields {
+                for index in plan.steps.indices
+                where plan.steps[index].audience?[keyPath: list] == limit[keyPath: list] {
+                    plan.steps[index].audience?[keyPath: list] = flag.audience[keyPath: list]
+                }
+            }
         }
         return try plan.resolvingHours(of: environment.organization, in: self, node: node)
     }

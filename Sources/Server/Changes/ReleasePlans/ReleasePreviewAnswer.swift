@@ -61,7 +61,7 @@ extension PreviewReleaseResponse {
             key: flag.key,
             steps: steps,
             guardrails: plan.guardrails,
-            warnings: (plan.guardrailWarnings(for: flag) + flag.definition.percentageWarnings).map(
+            warnings: (plan.guardrailWarnings(for: flag) + flag.definition.releaseWarnings).map(
                 \.english
             )
         )

@@ -1,173 +1,139 @@
 internal import Advice
-internal import FlagStore
+internal import BanderaReleases
 internal import Flags
 
-/// Gives a flag to some users or takes it from them, and leaves all others on their side.
+/// Turns a flag on or off for one group, and checks the result against the laws of the switch.
 struct FlagSwitch {
-    /// Targeting keys, which count by themselves.
-    var users: [String] = []
-    /// With `clauses`, the condition of one further group.
-    var audience = Audience()
-    var clauses: [Clause] = []
-    /// The share of that group, or else of the rollout's audience.
-    var share: RolloutPercentage?
-
-    /// Whether it is about certain users, and not about the flag as a whole.
-    var namesUsers: Bool { !self.users.isEmpty || self.namesGroup }
-
-    /// The condition of the group.
-    var condition: [Clause] { self.audience.clauses + self.clauses }
-
-    private var namesGroup: Bool { !self.audience.isEverybody || !self.clauses.isEmpty }
-
-    /// Whether the group consists of whole companies, which are listed like users.
-    private var listsCompanies: Bool {
-        self.share == nil && self.clauses.isEmpty
-            && self.audience == Audience(companies: self.audience.companies)
+    /// A flag that keeps the laws.
+    struct Result {
+        var flag: Flag
+        /// `nil` if the flag has too many conditions to compare its rules.
+        var outcome: SwitchOutcome?
+        /// The exceptions that stay against `on`, or the users and companies that stay against `off`.
+        var staying: [RecipientRow] = []
     }
 
-    /// The flag with these users too.
-    func adding(to present: Flag) -> Flag {
-        var flag = self.listing(in: present, as: present.onVariation)
-        guard self.namesGroup, !self.listsCompanies else {
-            flag.rollout = self.share ?? flag.rollout
-            return flag
-        }
-        let share = self.share ?? .all
-        let condition = self.condition
-        // An earlier `off` for the same group ends.
-        let id = Rule(if: condition, serve: .variation("")).id
-        let precedesRules = share == .all && flag.firstDividingRule != nil
-        if self.clauses.isEmpty, !precedesRules,
-            let audience = self.rolloutAudience(of: flag, at: share)
-        {
-            flag.targeting.rules.removeAll { $0.id == id }
-            flag.setRolloutAudience(audience)
-            flag.rollout = share
-            return flag
-        }
-        let weights = [
-            WeightedVariation(variation: flag.onVariation, weight: share.thousandths),
-            WeightedVariation(
-                variation: flag.offVariation,
-                weight: WeightedVariation.total - share.thousandths
-            ),
-        ]
-        let split = Split(weights: weights, hashing: flag.targeting.hashing)
-        flag.freeRulesFromAudience()
-        flag.targeting.rules.removeAll { $0.id == id }
-        let end = flag.targeting.rules.firstIndex {
-            $0.isRolloutCondition || $0.isRolloutFallback || $0.clauses.isEmpty
-        }
-        flag.targeting.rules.insert(
-            Rule(
-                if: condition,
-                serve: share == .all ? .variation(flag.onVariation) : .split(split)
-            ),
-            at: min(
-                end ?? flag.targeting.rules.count,
-                (share == .all ? flag.firstDividingRule : nil) ?? .max
-            )
-        )
-        return flag
+    /// The part of a flag that makes the request impossible.
+    struct Obstacle: Error {
+        let decider: Decider
+        /// Whether it could be replaced only by changing the values of other users.
+        var servesOthers = false
     }
 
-    /// The flag without these users.
-    func removing(from present: Flag) -> Flag {
-        var flag = self.listing(in: present, as: present.offVariation)
-        guard self.namesGroup, !self.listsCompanies else { return flag }
-        flag.turnCompaniesIntoRules()
-        let rule = Rule(if: self.condition, serve: .variation(flag.offVariation))
-        flag.targeting.rules = [rule] + flag.targeting.rules.filter { $0.id != rule.id }
-        return flag
-    }
+    let isOn: Bool
+    let group: UserGroup
+    /// Whether the group is that of the rollout, which other groups follow.
+    var isRollout = false
+    /// The plans of the group's companies; `nil` unless it names companies, and each has one.
+    var plans: Set<String>?
 
-    /// The audience with which the flag's own rollout also serves the group; `nil` if it serves others differently.
-    ///
-    /// Releases and `flag rollout` move that percentage, and not one in a rule.
-    private func rolloutAudience(of flag: Flag, at share: RolloutPercentage) -> Audience? {
-        guard let present = flag.rolloutAudience else { return nil }
-        if flag.rollout == .none || present == self.audience { return self.audience }
-        guard flag.rollout == share else { return nil }
-        guard !present.isEverybody else { return present }
-        let differing = Audience.fields.map(\.list).filter {
-            present[keyPath: $0] != self.audience[keyPath: $0]
+    /// Lists keep their order among each other if possible, and else as far as the laws demand.
+    func applied(to flag: Flag) throws(Obstacle) -> Result {
+        do throws(Obstacle) {
+            return try self.checking(self.editing(flag, reordersLists: true), from: flag)
+        } catch {
+            guard !self.isOn else { throw error }
+            return try self.checking(self.editing(flag, reordersLists: false), from: flag)
         }
-        guard differing.count == 1, let list = differing.first, !present[keyPath: list].isEmpty,
-            !self.audience[keyPath: list].isEmpty
-        else { return nil }
-        var both = present
-        let known = Set(present[keyPath: list])
-        both[keyPath: list] += self.audience[keyPath: list].filter { !known.contains($0) }
-        return both
     }
 
-    private func listing(in present: Flag, as variation: String) -> Flag {
+    private func editing(_ present: Flag, reordersLists: Bool) -> Flag {
         var flag = present
-        flag.list(self.users, by: "", as: variation)
-        if self.listsCompanies { flag.list(self.audience.companies, by: "company", as: variation) }
-        return flag
+        let (condition, share) = (self.group.condition, self.group.share)
+        if !self.isRollout, let field = condition.listedField {
+            let ids = condition[0].texts
+            if share == .all,
+                let level = [OverrideLevel.user, .company].first(where: { $0.attribute == field })
+            {
+                flag.name(ids, at: level, isOn: self.isOn, keepsUsers: reordersLists)
+                return flag
+            }
+            flag.unlist(ids, of: field) { share < .all || present.isOn($0) != self.isOn }
+        }
+        if !self.isOn {
+            // The audience of a running release cannot move into rules.
+            let isFree = flag.release == nil || flag.audience.isEverybody
+            flag.turnListsIntoRules(
+                against: condition,
+                movesCompanies: reordersLists && isFree && condition.listedField != "plan"
+            )
+        }
+        var groups = FlagGroups(flag)
+        if self.isRollout {
+            groups.moveRollout(to: share)
+            groups.putAboveRules(groups.main.condition, passesLimits: false)
+        } else if self.isOn {
+            groups.add(self.group)
+        } else {
+            groups.except(condition)
+        }
+        // Limits that have become the last rules are read as the rollout's from now on.
+        return FlagGroups(groups.stored()).stored()
+    }
+
+    private func checking(_ flag: Flag, from before: Flag) throws(Obstacle) -> Result {
+        var result = Result(
+            flag: flag,
+            outcome: SwitchOutcome(turning: self.isOn, for: self.group, from: before, to: flag)
+        )
+        var opposing = result.outcome?.opposing ?? []
+        if let outcome = result.outcome {
+            if !self.isRollout, let decider = outcome.displaced.first {
+                throw Obstacle(decider: decider, servesOthers: true)
+            }
+            if self.isOn ? outcome.hasLosses && self.group.share == .all : outcome.hasGains {
+                throw Obstacle(decider: opposing.first ?? .rollout)
+            }
+        } else {
+            // Lists alone can always be compared, and only they precede a new exception.
+            var lists = flag
+            (lists.targeting.rules, lists.targeting.weights) = ([], [])
+            (lists.audience, lists.rollout) = (Audience(), self.isOn ? .all : .none)
+            opposing =
+                SwitchOutcome(turning: self.isOn, for: self.group, from: lists, to: lists)?.opposing
+                ?? []
+        }
+        for decider in opposing {
+            guard let row = RecipientRow(decider, of: flag).flatMap(self.staying) else {
+                throw Obstacle(decider: decider)
+            }
+            result.staying.append(row)
+        }
+        return result
+    }
+
+    /// The part of an opposing row that concerns the group; `nil` unless the laws let it stay.
+    private func staying(_ row: RecipientRow) -> RecipientRow? {
+        let condition = row.group.condition
+        guard let first = condition.first, row.group.share == (self.isOn ? .none : .all) else {
+            return nil
+        }
+        guard let field = condition.listedField else {
+            return self.isOn || row.origin == .list ? row : nil
+        }
+        if field == "plan", row.origin == .lock, let plans = self.plans {
+            return plans.isDisjoint(with: first.texts) ? row : nil
+        }
+        if let named = self.group.condition.first(where: { $0.listedField == field }) {
+            let mayStay = self.isOn && (row.origin != .lock || self.isRollout)
+            return mayStay ? row.listing(first.values.filter(Set(named.values).contains)) : nil
+        }
+        return self.isOn || [Flag.targetingKeyName, "company"].contains(field) ? row : nil
     }
 }
 
 extension Flag {
-    /// The flag without the rollout, and without the overrides, targets and rules that give anybody the feature.
-    var forNobody: Flag {
-        var flag = self
-        flag.rollout = .none
-        flag.targeting.overrides.removeAll { self.givesFeature(variation: $0.variation) }
-        flag.targeting.targets.removeAll { self.givesFeature(variation: $0.variation) }
-        flag.targeting.rules.removeAll { self.share(of: $0.serve) > .none }
+    /// The flag without its percentages; with `everything`, also without the lists and rules that give it to anybody.
+    func withoutGroups(everything: Bool, keepsLimit: Bool = true) -> Flag {
+        var groups = FlagGroups(self)
+        groups.removeGroups(andRules: everything)
+        if !keepsLimit {
+            (groups.flag.audience, groups.main.condition) = (Audience(), [])
+            groups.rules.removeAll(where: \.rule.isRolloutCondition)
+        }
+        var flag = groups.stored()
+        flag.targeting.overrides.removeAll { everything && self.isOn($0.variation) }
+        flag.targeting.targets.removeAll { everything && self.isOn($0.variation) }
         return flag
-    }
-
-    /// The position of the first rule with a percentage that follows all exclusions.
-    fileprivate var firstDividingRule: Int? {
-        let shares = self.targeting.rules.prefix {
-            !$0.isRolloutCondition && !$0.isRolloutFallback
-        }.map { self.share(of: $0.serve) }
-        let start = shares.lastIndex(of: .none).map { $0 + 1 } ?? 0
-        return shares[start...].firstIndex { $0 < .all }
-    }
-
-    /// Moves the companies that get the feature from its targets to its first rules, which an exclusion can precede.
-    fileprivate mutating func turnCompaniesIntoRules() {
-        var targets = self.targeting.targets
-        var rules: [Rule] = []
-        // The order of other targets could matter, but not that of companies, which are in one list each.
-        for (index, target) in targets.enumerated().reversed() {
-            guard target.attribute == "company" else { break }
-            guard self.givesFeature(variation: target.variation) else { continue }
-            let clauses = Audience(companies: targets.remove(at: index).values).clauses
-            rules.append(Rule(if: clauses, serve: .variation(target.variation)))
-        }
-        guard !rules.isEmpty else { return }
-        self.freeRulesFromAudience()
-        self.targeting.targets = targets
-        self.targeting.rules =
-            rules + self.targeting.rules.filter { old in !rules.contains { $0.id == old.id } }
-    }
-
-    /// Moves values into the target of a variation; a user's own target comes before that of the company.
-    fileprivate mutating func list(_ values: [String], by attribute: String, as variation: String) {
-        guard !values.isEmpty else { return }
-        let isSame = { (target: Target) in
-            attribute == (target.attribute == Flag.targetingKeyName ? "" : target.attribute)
-        }
-        var targets = self.targeting.targets
-        let moved = Set(values)
-        for index in targets.indices
-        where isSame(targets[index]) && targets[index].variation != variation {
-            targets[index].values.removeAll(where: moved.contains)
-        }
-        if !targets.contains(where: { isSame($0) && $0.variation == variation }) {
-            let new = Target(variation: variation, attribute: attribute, values: [])
-            targets.insert(new, at: attribute.isEmpty ? 0 : targets.count)
-        }
-        if let index = targets.firstIndex(where: { isSame($0) && $0.variation == variation }) {
-            var known = Set(targets[index].values)
-            targets[index].values += values.filter { known.insert($0).inserted }
-        }
-        self.targeting.targets = targets.filter { !$0.values.isEmpty }
     }
 }

@@ -1,6 +1,8 @@
 internal import Advice
 package import BanderaClientProtocol
+internal import BanderaReleases
 package import BanderaWire
+internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
@@ -26,68 +28,210 @@ extension SwitchFlagRequest: ChangeSetRequest {
             let view = context.store.view(of: place)
         else { throw .noFlag(self.key, place) }
         let wording = SwitchWording(flag, in: place, FlagSource(view, at: context.now), context)
-        let change = try self.change(naming: wording.directory)
-        var wanted =
+        let switches = try self.switches(on: flag, naming: wording.directory, context.store)
+        let start =
             self.isOn
-            ? try self.turningOn(flag, change, in: place, wording, context)
-            : change.removing(from: flag)
+            ? try self.start(from: flag, isBare: switches.isEmpty, in: place, wording, context)
+            : flag
+        let isAlone = self.isOn && self.namesUsers && !flag.isServing && !self.isExclusive
+        let results =
+            isAlone
+            ? try self.results(of: switches, aloneOn: flag, in: place, wording)
+            : try Self.results(of: switches, on: start, wording)
+        var wanted = results.last?.flag ?? start
+        try Self.checkControl(of: flag, over: wanted)
+        var patch = try Self.patch(
+            from: flag,
+            to: wanted,
+            namesGroup: self.isOn && switches.contains { !$0.isRollout }
+        )
+        // They are stated even if the flag has them today, because a schedule runs later.
+        if self.isOn || !self.namesUsers {
+            patch.turn(on: self.isOn)
+            (wanted.enabled, wanted.status) = (self.isOn, patch.status ?? wanted.status)
+        }
+        let patches = (self.isOn ? flag.reopening : []) + [patch]
+        let overrides = Override.changes(
+            from: flag.targeting.overrides,
+            to: wanted.targeting.overrides
+        )
+        var commands = overrides.removed.map {
+            Command.removeOverride(place, self.key, $0.level, subject: $0.subject)
+        }
+        commands += overrides.set.map { .setOverride(place, self.key, $0) }
+        commands += patches.filter { !$0.isEmpty }.map { .updateFlag(place, self.key, $0) }
+        // Nothing that a colleague does at the same time keeps a flag from being turned off.
+        let basis = self.isOn || self.namesUsers ? flag.revision : nil
+        var draft = ChangeDraft(
+            commands.map { WriteRequest(command: $0, basedOn: basis) },
+            source: Self.source
+        )
+        draft.turnsOff = !self.isOn
+        draft.summary = wording.summary(
+            of: wanted,
+            by: results,
+            isExclusive: self.isExclusive,
+            isLater: self.terms.isLater
+        )
+        if self.isOn, flag.isServing, !self.isExclusive {
+            draft.warnings = wording.warnings(about: switches, results, leaving: wanted)
+        }
+        return draft
+    }
+
+    /// States a share together with its groups, so that a proposal or a schedule stops if others change those.
+    private static func patch(
+        from flag: Flag,
+        to wanted: Flag,
+        namesGroup: Bool
+    ) throws(Status) -> FlagPatch {
         var patch: FlagPatch
         do throws(FlagsError) {
             patch = try FlagPatch(from: flag.definition, to: wanted.definition)
         } catch {
             throw .invalid(error.phrase)
         }
-        // They are stated even if the flag has them today, because a schedule runs later.
-        if self.isOn || !change.namesUsers {
-            patch.turn(on: self.isOn)
-            (wanted.enabled, wanted.status) = (self.isOn, patch.status ?? wanted.status)
-        }
-        let patches = (self.isOn ? flag.reopening : []) + [patch]
-        let commands =
-            Override.changes(from: flag.targeting.overrides, to: wanted.targeting.overrides).removed
-            .map { Command.removeOverride(place, self.key, $0.level, subject: $0.subject) }
-            + patches.filter { !$0.isEmpty }.map { .updateFlag(place, self.key, $0) }
-        // Nothing that a colleague does at the same time keeps a flag from being turned off.
-        let basis = self.isOn || change.namesUsers ? flag.revision : nil
-        var draft = ChangeDraft(
-            commands.map { WriteRequest(command: $0, basedOn: basis) },
-            source: Self.source
-        )
-        draft.turnsOff = !self.isOn
-        draft.summary = wording.summary(of: wanted, isLater: self.terms.isLater)
-        draft.warnings = wording.warnings(about: change, isOn: self.isOn, leaving: wanted)
-        return draft
+        guard wanted.release == nil,
+            !patch.fields.isDisjoint(with: Flag.conditionFields.union([.rollout])),
+            namesGroup || FlagGroups(wanted).ownRules != wanted.targeting.rules
+        else { return patch }
+        (patch.rollout, patch.rules) = (wanted.rollout, wanted.targeting.rules)
+        (patch.plans, patch.roles) = (wanted.audience.plans, wanted.audience.roles)
+        (patch.companies, patch.regions) = (wanted.audience.companies, wanted.audience.regions)
+        return patch
     }
 
-    /// The users, with IDs in place of names.
-    private func change(naming directory: NameDirectory) throws(Status) -> FlagSwitch {
-        let ids = directory.ids
-        var change = FlagSwitch(users: self.users, share: self.rollout)
-        change.audience = Audience(
-            plans: ids(self.plans, .plan),
-            roles: self.roles,
-            companies: ids(self.companies, .company),
-            regions: ids(self.regions, .region)
-        )
-        do throws(FlagsError) {
-            if !self.condition.isEmpty { change.clauses = try [Clause](text: self.condition) }
-        } catch {
-            throw .invalid(.invalidCondition(error.phrase))
-        }
+    /// Whether it is about certain users, and not about the flag as a whole.
+    private var namesUsers: Bool {
+        !self.condition.isEmpty
+            || ![self.users, self.companies, self.plans, self.roles, self.regions].allSatisfy(
+                \.isEmpty
+            )
+    }
+
+    /// The switches for its listed users and for its group, with IDs in place of names.
+    private func switches(
+        on flag: Flag,
+        naming directory: NameDirectory,
+        _ store: FlagStore
+    ) throws(Status) -> [FlagSwitch] {
         guard self.isOn || self.rollout == nil && !self.isExclusive else {
             throw .invalid(.offTakesNoShare)
         }
-        guard !self.isForEverybody || !change.namesUsers else { throw .invalid(.everybodyOrSome) }
-        guard !self.isExclusive || change.namesUsers || self.rollout != nil else {
+        guard !self.isForEverybody || !self.namesUsers else { throw .invalid(.everybodyOrSome) }
+        guard !self.isExclusive || self.namesUsers || self.rollout != nil else {
             throw .invalid(.onlyForWhom)
         }
-        return change
+        let audience = Audience(
+            plans: directory.ids(for: self.plans, .plan),
+            roles: self.roles,
+            companies: directory.ids(for: self.companies, .company),
+            regions: directory.ids(for: self.regions, .region)
+        )
+        let users = [Clause(attribute: Flag.targetingKeyName, .isIn, self.users.map(Value.string))]
+        var condition = audience.clauses
+        guard (users + condition).allSatisfy({ $0.listedField != nil }) else {
+            throw .invalid(.emptyID)
+        }
+        do throws(FlagsError) {
+            if !self.condition.isEmpty { condition += try [Clause](text: self.condition) }
+        } catch {
+            throw .invalid(.invalidCondition(error.phrase))
+        }
+        guard self.condition.isEmpty || !condition.isEmpty else { throw .invalid(.everybodyOrSome) }
+        for index in condition.indices {
+            var seen: Set<Value> = []
+            condition[index].values.removeAll { !seen.insert($0).inserted }
+        }
+        var switches =
+            self.users.isEmpty
+            ? [] : [FlagSwitch(isOn: self.isOn, group: UserGroup(users, at: .all))]
+        if !condition.isEmpty || self.isOn && self.isForEverybody {
+            let plans = audience.companies.map {
+                store.company($0, of: self.organization)?.plan ?? ""
+            }
+            let group = UserGroup(condition, at: self.rollout ?? .all)
+            switches.append(
+                FlagSwitch(
+                    isOn: self.isOn,
+                    group: group,
+                    plans: plans.isEmpty || plans.contains("") ? nil : Set(plans)
+                )
+            )
+        } else if let share = self.rollout {
+            let group = UserGroup(FlagGroups(flag).groups[0].condition, at: share)
+            switches.append(FlagSwitch(isOn: true, group: group, isRollout: true))
+        }
+        return switches
     }
 
-    /// The flag with its new users; its state is still the old one.
-    private func turningOn(
-        _ flag: Flag,
-        _ change: FlagSwitch,
+    private static func results(
+        of switches: [FlagSwitch],
+        on flag: Flag,
+        _ wording: SwitchWording
+    ) throws(Status) -> [FlagSwitch.Result] {
+        var results: [FlagSwitch.Result] = []
+        do throws(FlagSwitch.Obstacle) {
+            for one in switches { results.append(try one.applied(to: results.last?.flag ?? flag)) }
+        } catch {
+            throw Self.refusal(wording.refusal(error))
+        }
+        return results
+    }
+
+    /// The results for a flag that is off; those whom it was for before are not named now, and must not get it.
+    private func results(
+        of switches: [FlagSwitch],
+        aloneOn flag: Flag,
+        in place: EnvironmentID,
+        _ wording: SwitchWording
+    ) throws(Status) -> [FlagSwitch.Result] {
+        let rest = flag.withoutGroups(everything: false)
+        let results = try Self.results(of: switches, on: rest, wording)
+        let alone = try Self.results(
+            of: switches,
+            on: flag.withoutGroups(everything: true),
+            wording
+        )
+        let groups = [results, alone].map {
+            Set(
+                $0.last?.flag.recipientRows.flatMap(\.singles).filter { !$0.isException }.map(
+                    \.group
+                ) ?? []
+            )
+        }
+        guard groups[0] == groups[1] else {
+            throw Self.refusal(
+                .alsoForOthers(self.key, wording.recipients(whenOn: rest), self.key, place)
+            )
+        }
+        return results
+    }
+
+    /// Refuses other groups than those that a running release raises, or that an experiment divides.
+    private static func checkControl(of flag: Flag, over wanted: Flag) throws(Status) {
+        guard flag.release != nil || flag.phase != nil else { return }
+        let (old, new) = (FlagGroups(flag), FlagGroups(wanted))
+        let added = new.others.filter { group in
+            !old.others.contains { $0.condition.isSame(as: group.condition) }
+        }
+        if let id = flag.release,
+            new.main != old.main
+                || added.contains(where: {
+                    $0.share < .all && !$0.condition.implies(new.main.condition)
+                })
+        {
+            throw Self.refusal(.releaseRuns(id, flag.key))
+        }
+        if let id = flag.experiment, !added.isEmpty {
+            throw Self.refusal(.experimentRuns(id, flag.key))
+        }
+    }
+
+    /// The flag to which the named users are added; without any, the flag with its last users.
+    private func start(
+        from flag: Flag,
+        isBare: Bool,
         in place: EnvironmentID,
         _ wording: SwitchWording,
         _ context: PlanningContext
@@ -101,49 +245,27 @@ extension SwitchFlagRequest: ChangeSetRequest {
             let row = try history()?.rows.first { $0.before?.status != .rolledBack }
             throw Self.refusal(wording.rollback(row))
         }
-        var start = self.isExclusive ? flag.forNobody : flag
-        if self.isForEverybody {
-            start.setRolloutAudience(Audience())
-            start.targeting.rules.removeAll(where: \.isRolloutCondition)
-            start.rollout = .all
+        guard isBare else {
+            return self.isExclusive
+                ? flag.withoutGroups(everything: true, keepsLimit: !self.namesUsers) : flag
         }
-        guard change.namesUsers || change.share != nil || self.isForEverybody else {
-            guard flag.rollout == .none, !flag.isServing || !flag.isForAnybody else { return flag }
-            start.rollout = try self.lastRollout(of: flag, in: history())
-            return start
+        guard flag.rollout == .none, !flag.isServing || !flag.isForAnybody else { return flag }
+        var start = flag
+        let page = try history()
+        let past = page?.rows.lazy.map(\.after).first { $0.isServing && $0.isForAnybody }
+        var stopped = past
+        stopped?.moveRollout(to: .none)
+        if let past, past.audience == flag.audience,
+            [past.targeting, stopped?.targeting].contains(flag.targeting)
+        {
+            (start.rollout, start.targeting) = (past.rollout, past.targeting)
+        } else if !flag.isForAnybody {
+            guard past == nil, page?.hasMore == false, page?.isPruned == false else {
+                throw Self.refusal(.onForWhom(self.key, self.key, place))
+            }
+            start.moveRollout(to: .all)
         }
-        guard change.namesUsers, !flag.isServing, !self.isExclusive else {
-            return change.adding(to: start)
-        }
-        // Those whom it was for before it was turned off are not named now.
-        start.rollout = .none
-        let wanted = change.adding(to: start)
-        guard wanted.targeting == change.adding(to: flag.forNobody).targeting else {
-            throw Self.refusal(
-                .alsoForOthers(self.key, wording.recipients(whenOn: start), self.key, place)
-            )
-        }
-        return wanted
-    }
-
-    /// The percentage that a flag had when somebody last got it; 100 % if it is for nobody, and never was.
-    private func lastRollout(
-        of flag: Flag,
-        in history: HistoryPage?
-    ) throws(Status) -> RolloutPercentage {
-        let past = history?.rows.lazy.map(\.after).first { $0.isServing && $0.isForAnybody }
-        if let past, past.audience == flag.audience, past.targeting == flag.targeting {
-            return past.rollout
-        }
-        guard !flag.isForAnybody else { return .none }
-        guard past == nil, history?.hasMore == false, history?.isPruned == false else {
-            let place = EnvironmentID(
-                organization: self.organization,
-                environment: self.environment
-            )
-            throw Self.refusal(.onForWhom(self.key, self.key, place))
-        }
-        return .all
+        return start
     }
 
     private static func refusal(_ message: Phrase) -> Status {

@@ -1,4 +1,5 @@
 internal import Advice
+internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 internal import Service
@@ -21,25 +22,88 @@ struct SwitchWording {
         self.zone = (try? context.zone(of: owner)) ?? .utc
     }
 
-    /// The sentence about the result; `isLater` if it is only planned, proposed or scheduled.
-    func summary(of wanted: Flag, isLater: Bool) -> Phrase {
-        let (key, old, new) = (wanted.key, self.recipients(self.flag), self.recipients(wanted))
-        let result: Phrase
-        if !wanted.isServing {
-            let value = wanted.offValue?.excerpt ?? ""
-            result = isLater ? .willBeOff(key, value) : .isOffNow(key, value)
+    /// The sentence about what changes; `isLater` if it is only planned, proposed or scheduled.
+    func summary(
+        of wanted: Flag,
+        by results: [FlagSwitch.Result],
+        isExclusive: Bool,
+        isLater: Bool
+    ) -> Phrase {
+        let (old, new) = (self.recipients(self.flag), self.recipients(wanted))
+        let outcomes = results.compactMap(\.outcome)
+        var staying = results.flatMap(\.staying)
+        var sentence: Phrase
+        if !isExclusive, self.flag.isServing, new.reason == nil, wanted.isServing,
+            let changes = wanted.recipientRows(since: self.flag),
+            !old.isNobody || changes[0].row.isException
+        {
+            let (who, first) = (self.list(changes.map(\.row)), changes[0])
+            let isAdded =
+                first.was?.thousandths ?? 0 == 0 && first.row.group != UserGroup([], at: .all)
+            let (now, later): (Phrase, Phrase) =
+                first.row.isException
+                ? (.isOffFor, .willBeOffFor)
+                : isAdded ? (.isAlsoOnFor, .willAlsoBeOnFor) : (.isOnFor, .willBeOnFor)
+            sentence = (isLater ? later : now)(wanted.key, who, self.place.environment)
+            if !first.row.isException {
+                if let was = first.was, was > .none {
+                    sentence = self.comparing(sentence, with: .verbatim("\(was) %"), isLater)
+                } else if outcomes.contains(where: \.hasLosses) {
+                    sentence = self.comparing(sentence, with: old.who, isLater)
+                }
+                sentence = new.qualifying(sentence)
+            }
         } else {
-            result = isLater ? .willBeOnFor(key, new.phrase) : .isOnFor(key, new.phrase)
+            sentence = self.summary(
+                of: wanted,
+                isLater: isLater,
+                isCompared: outcomes.contains(where: \.hasLosses)
+            )
+            let told = new.phrase.english.split(separator: "; ")
+            staying.removeAll { row in
+                [Phrase.exceptUsers, .alwaysUsers].contains {
+                    told.contains($0("", self.list([row])).english.dropFirst(2))
+                }
+            }
         }
-        guard old.who != new.who else { return result }
-        return isLater ? .comparedWithNow(result, old.who) : .comparedWithBefore(result, old.who)
+        if let first = staying.first, wanted.isServing {
+            sentence = (first.isException ? Phrase.exceptUsers : .staysOnFor)(
+                sentence,
+                self.list(staying)
+            )
+        }
+        return self.flag.isServing && outcomes.contains(where: \.hasNewValues)
+            ? .someChangeValue(sentence) : sentence
     }
 
-    /// The same, if it tells the change: the flag gets other users.
+    /// The sentence about all users of the result, if it tells the change: the flag gets other users.
     func summary(ifUsersChangeIn wanted: Flag, isLater: Bool) -> Phrase? {
         guard !wanted.isArchived, self.recipients(self.flag).who != self.recipients(wanted).who
         else { return nil }
-        return self.summary(of: wanted, isLater: isLater)
+        return self.summary(of: wanted, isLater: isLater, isCompared: true)
+    }
+
+    /// The warnings about a flag that was on, if `on` does less than its author may think.
+    func warnings(
+        about switches: [FlagSwitch],
+        _ results: [FlagSwitch.Result],
+        leaving wanted: Flag
+    ) -> [Phrase] {
+        let (key, isForAll) = (
+            wanted.key, self.flag.recipientRows.last?.group == UserGroup([], at: .all)
+        )
+        guard let asked = switches.last?.group else {
+            return !isForAll && wanted == self.flag ? [.isOnAlready(key, key, self.place)] : []
+        }
+        if isForAll, !asked.condition.isEmpty,
+            results.allSatisfy({ $0.outcome?.hasGains == false && $0.staying.isEmpty })
+        {
+            return [.othersKeepFlag(key)]
+        }
+        let wider = wanted.recipientRows.first {
+            $0.group.share > asked.share && $0.group.covers(asked)
+        }
+        return wider.map { [.widerGroupDecides(asked.share, key, self.list([$0]))] } ?? []
     }
 
     /// The users that a flag would have if it were on.
@@ -58,42 +122,56 @@ struct SwitchWording {
         return .confirmAfterRollback(reason.isEmpty ? event : .withReason(event, reason))
     }
 
-    /// The warnings about named users for whom the switch changes nothing.
-    func warnings(about change: FlagSwitch, isOn: Bool, leaving wanted: Flag) -> [Phrase] {
-        let named: [OverrideLevel: Set<String>] = [
-            .user: Set(change.users), .company: Set(change.audience.companies),
-            .plan: Set(change.audience.plans),
-        ]
-        var warnings = wanted.targeting.overrides.filter {
-            named[$0.level]?.contains($0.subject) == true
-                && wanted.givesFeature(variation: $0.variation) != isOn
-        }.map {
-            Phrase.overrideDecides(
-                $0.subject,
+    /// The refusal that names an obstacle.
+    func refusal(_ obstacle: FlagSwitch.Obstacle) -> Phrase {
+        let line =
+            RecipientRow(obstacle.decider, of: self.flag)?.line(names: self.names) ?? .verbatim("")
+        let part: Phrase =
+            switch obstacle.decider {
+            case .overrides(let all): .theOverride(all[0].level.phrase, line)
+            case .target: .theTarget(line)
+            case .rule: .theRule(line)
+            case .audience, .rollout: .theSplit
+            }
+        return (obstacle.servesOthers ? Phrase.wouldMoveOthers : .standsAgainst)(
+            self.flag.key,
+            part
+        )
+    }
+
+    private func summary(of wanted: Flag, isLater: Bool, isCompared: Bool) -> Phrase {
+        let (old, new, name) = (
+            self.recipients(self.flag), self.recipients(wanted), self.place.environment
+        )
+        guard wanted.isServing else {
+            return (isLater ? Phrase.willBeOff : .isOffNow)(
                 wanted.key,
-                "\($0.level.rawValue)=\($0.subject)",
-                self.place
+                name,
+                wanted.offValue?.excerpt ?? ""
             )
         }
-        let exclusion = wanted.targeting.rules.first {
-            wanted.share(of: $0.serve) == .none && !$0.clauses.isEmpty
-                && $0.clauses.allSatisfy(change.condition.contains)
-        }
-        if isOn, change.share != RolloutPercentage.none, let exclusion {
-            warnings.append(.ruleExcludes(wanted.key, exclusion.id, self.place))
-        } else if isOn, change.namesUsers, self.flag.isServing, wanted.rollout == .all,
-            self.flag.rollout == .all, wanted.rolloutAudience?.isEverybody == true
-        {
-            warnings.append(.othersKeepFlag(wanted.key))
-        }
-        return warnings
+        // After a list, the environment would seem to belong to its last part.
+        let isList = new.phrase.english.contains { ";:".contains($0) }
+        let result =
+            isList
+            ? (isLater ? Phrase.willBeOnIn : .isOnIn)(wanted.key, name, new.phrase)
+            : (isLater ? Phrase.willBeOnFor : .isOnFor)(wanted.key, new.phrase, name)
+        return isCompared || old.who != new.who
+            ? self.comparing(result, with: old.who, isLater) : result
+    }
+
+    private func comparing(_ result: Phrase, with old: Phrase, _ isLater: Bool) -> Phrase {
+        isLater ? .comparedWithNow(result, old) : .comparedWithBefore(result, old)
+    }
+
+    private func list(_ rows: [RecipientRow]) -> Phrase { rows.phrase(names: self.names) }
+
+    private func names(_ attribute: String, _ ids: [String]) -> [String] {
+        self.source.sizes(of: ids, attribute)
+            ?? self.directory.names(of: ids, NameKind(attribute: attribute))
     }
 
     private func recipients(_ flag: Flag) -> Recipients {
-        Recipients(of: flag, in: self.source) {
-            self.directory.names(of: $1, NameKind(attribute: $0))
-        } show: {
-            self.zone.text($0)
-        }
+        Recipients(of: flag, in: self.source, names: self.names) { self.zone.text($0) }
     }
 }

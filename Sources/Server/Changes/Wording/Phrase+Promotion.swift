@@ -56,6 +56,12 @@ extension Phrase {
         en: "flag {0} keeps {2} in {1}, because a release or an experiment is running",
         es: "el flag {0} conserva {2} en {1}, porque hay un lanzamiento o un experimento en curso"
     )
+    static let groupsStay = Phrase(
+        en:
+            "flag {0} keeps its own groups and their shares in {1}: include the rollout to replace them",
+        es:
+            "el flag {0} conserva sus propios grupos y porcentajes en {1}: incluye el rollout para reemplazarlos"
+    )
     static let percentagesStay = Phrase(
         en:
             "flag {0} keeps {2} in {1}, because they decide its imported percentage: include the rollout to replace them too",

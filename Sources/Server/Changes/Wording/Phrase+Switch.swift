@@ -2,18 +2,80 @@ package import Flags
 
 /// Turning a flag on and off.
 extension Phrase {
-    static let isOnFor = Phrase(en: "{0} is on for {1}", es: "{0} está encendido para {1}")
+    static let isOnIn = Phrase(
+        en: "{0} is on in {1} for {2}",
+        es: "{0} está encendido en {1} para {2}"
+    )
+    static let willBeOnIn = Phrase(
+        en: "{0} will be on in {1} for {2}",
+        es: "{0} estará encendido en {1} para {2}"
+    )
+    static let isOnFor = Phrase(
+        en: "{0} is on for {1} in {2}",
+        es: "{0} está encendido para {1} en {2}"
+    )
     static let willBeOnFor = Phrase(
-        en: "{0} will be on for {1}",
-        es: "{0} estará encendido para {1}"
+        en: "{0} will be on for {1} in {2}",
+        es: "{0} estará encendido para {1} en {2}"
+    )
+    static let isAlsoOnFor = Phrase(
+        en: "{0} is also on for {1} in {2}",
+        es: "{0} también está encendido para {1} en {2}"
+    )
+    static let willAlsoBeOnFor = Phrase(
+        en: "{0} will also be on for {1} in {2}",
+        es: "{0} también estará encendido para {1} en {2}"
+    )
+    static let isOffFor = Phrase(
+        en: "{0} is off for {1} in {2}",
+        es: "{0} está apagado para {1} en {2}"
+    )
+    static let willBeOffFor = Phrase(
+        en: "{0} will be off for {1} in {2}",
+        es: "{0} estará apagado para {1} en {2}"
     )
     static let isOffNow = Phrase(
-        en: "{0} is off: everybody gets {1}",
-        es: "{0} está apagado: todos reciben {1}"
+        en: "{0} is off in {1}: everybody gets {2}",
+        es: "{0} está apagado en {1}: todos reciben {2}"
     )
     static let willBeOff = Phrase(
-        en: "{0} will be off: everybody gets {1}",
-        es: "{0} estará apagado: todos reciben {1}"
+        en: "{0} will be off in {1}: everybody gets {2}",
+        es: "{0} estará apagado en {1}: todos reciben {2}"
+    )
+    static let staysOnFor = Phrase(
+        en: "{0}; it stays on for {1}",
+        es: "{0}; sigue encendido para {1}"
+    )
+    static let someChangeValue = Phrase(
+        en: "{0}; some who had it get another variation",
+        es: "{0}; algunos que ya lo tenían reciben otra variación"
+    )
+    static let standsAgainst = Phrase(
+        en: "flag {0} was not changed: {1} stands against it; change or remove that first",
+        es: "el flag {0} no cambió: lo impide {1}; cambia o quita eso primero"
+    )
+    static let wouldMoveOthers = Phrase(
+        en:
+            "flag {0} was not changed: replacing {1} would affect other users; change or remove that first",
+        es:
+            "el flag {0} no cambió: reemplazar {1} afectaría a otros usuarios; cambia o quita eso primero"
+    )
+    static let theOverride = Phrase(en: "the {0} override \"{1}\"", es: "el override de {0} «{1}»")
+    static let theTarget = Phrase(en: "the target \"{0}\"", es: "la lista «{0}»")
+    static let theRule = Phrase(en: "the rule \"{0}\"", es: "la regla «{0}»")
+    static let theSplit = Phrase(
+        en: "the split of its rollout among variations",
+        es: "el reparto de su rollout entre variaciones"
+    )
+    static let emptyID = Phrase(
+        en: "a list of users, companies, plans, roles or regions has an empty entry",
+        es: "una lista de usuarios, empresas, planes, roles o regiones tiene una entrada vacía"
+    )
+    static let isOnAlready = Phrase(
+        en:
+            "flag {0} is already on, and keeps its users; to give it to all, run 'bandera flag on {1} --everybody -e {2}'",
+        es:
+            "el flag {0} ya está encendido y conserva sus usuarios; para dárselo a todos, ejecuta 'bandera flag on {1} --everybody -e {2}'"
     )
     static let comparedWithBefore = Phrase(en: "{0} (was: {1})", es: "{0} (antes: {1})")
     static let comparedWithNow = Phrase(en: "{0} (now: {1})", es: "{0} (ahora: {1})")
@@ -54,17 +116,9 @@ extension Phrase {
         en: "{0}; turning it on again needs a confirmation (--after-rollback)",
         es: "{0}; encenderlo de nuevo requiere una confirmación (--after-rollback)"
     )
-    static let overrideDecides = Phrase(
-        en:
-            "an override decides for {0}; to end it, run 'bandera flag override remove {1} --for {2} -e {3}'",
-        es:
-            "un override decide para {0}; para quitarlo, ejecuta 'bandera flag override remove {1} --for {2} -e {3}'"
-    )
-    static let ruleExcludes = Phrase(
-        en:
-            "a rule excludes these users; to end it, run 'bandera flag update {0} --remove-rule {1} -e {2}'",
-        es:
-            "una regla excluye a estos usuarios; para quitarla, ejecuta 'bandera flag update {0} --remove-rule {1} -e {2}'"
+    static let widerGroupDecides = Phrase(
+        en: "more than {0} % of these users get flag {1}, because it is on for {2}",
+        es: "más del {0} % de estos usuarios recibe el flag {1}, porque está encendido para {2}"
     )
     static let othersKeepFlag = Phrase(
         en: "flag {0} is already at 100 %; to take it from all other users, add --only",

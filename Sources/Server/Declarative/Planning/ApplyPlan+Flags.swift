@@ -33,9 +33,14 @@ extension ApplyPlan {
         if wanted.salt.isEmpty { wanted.salt = present.salt }
         if wanted.bucketBy.isEmpty { wanted.bucketBy = present.bucketBy }
         wanted.keepUnsaid(of: present, said: item.said)
+        if item.ignored.contains(.rollout), known.targeting.rules.contains(where: \.followsRollout)
+        {
+            wanted.takeGroups(of: known)
+        }
         for field in item.ignored.inOrder { wanted.take(field, from: present) }
         wanted.keepControlled(of: known)
         wanted = try self.completed(wanted, replacing: present)
+        wanted.settleRollout(of: known)
         var before = present.document
         var commands: [Command] = []
         if known.isArchived {

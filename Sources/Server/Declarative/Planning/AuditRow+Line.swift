@@ -17,9 +17,10 @@ extension AuditRow {
 extension Difference {
     /// The changed values in one line.
     package var sentence: String {
-        self.entries.filter { !$0.path.isEmpty }.map { "\($0.path) \($0.transition)" }.joined(
-            separator: "; "
-        )
+        self.readableEntries.filter { !$0.path.isEmpty }.map { "\($0.path) \($0.transition)" }
+            .joined(
+                separator: "; "
+            )
     }
 }
 
@@ -32,7 +33,7 @@ extension DocumentDiff.Entry {
         guard let old = self.items(self.before), let new = self.items(self.after),
             // An empty list of plans or the like means all, so both sides say more.
             !old.isEmpty && !new.isEmpty
-                || ["included", "excluded", "rules", "targets"].contains(self.list),
+                || ["included", "excluded", "rules", "groups", "targets"].contains(self.list),
             case let (had, has) = (Set(old), Set(new)), had != has
         else {
             return [self.before, self.after].map(Self.text).joined(separator: " -> ")

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import Flags
 
 /// The commands that give a flag a definition.
@@ -43,12 +44,41 @@ extension FlagDefinition {
             + overrides.set.map { .setOverride(place, self.key, $0) }
     }
 
+    /// Takes the groups that a flag stores in rules, which belong to its rollout.
+    mutating func takeGroups(of flag: Flag) {
+        var stated = flag
+        stated.definition = self
+        let hasGroups = [stated, flag].contains {
+            $0.targeting.rules.contains(where: \.followsRollout)
+                || $0.rolloutAudience != $0.audience
+        }
+        guard hasGroups else { return }
+        // A file can lack the rollout, without which its groups cannot be read.
+        let known = Set(FlagGroups(flag).ownRules.map(\.id))
+        let own = self.targeting.rules.filter {
+            known.contains($0.id)
+                || !$0.followsRollout && !$0.isRolloutCondition && !$0.isRolloutFallback
+        }
+        self.targeting.rules = flag.rules(withOwn: own)
+    }
+
+    /// Gives its rollout to the main group, if a rule stores that with another share.
+    mutating func settleRollout(of flag: Flag) {
+        guard self.targeting.rules.contains(where: \.followsRollout) else { return }
+        var stated = flag
+        stated.definition = self
+        guard FlagGroups(stated).main.share != self.rollout else { return }
+        stated.moveRollout(to: self.rollout)
+        self = stated.definition
+    }
+
     /// Takes the fields that a running release or experiment controls from the flag that has it.
     package mutating func keepControlled(of flag: Flag) {
         guard flag.release != nil || flag.phase != nil else { return }
         let fields: FieldSet<Flag.Field> =
             flag.release == nil
             ? [.salt, .bucketBy, .prerequisites] : [.plans, .roles, .companies, .regions]
+        self.takeGroups(of: flag)
         for field in fields.union([.rollout, .weights, .hashing, .weightsHashing]).inOrder {
             self.take(field, from: flag.definition)
         }

@@ -1,7 +1,8 @@
 internal import ArgumentParser
+internal import BanderaReleases
 internal import Flags
 
-/// The values of a new flag as other systems take them; they become its variations.
+/// The values of a flag as other systems take them; they become its variations.
 struct ValueOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -27,6 +28,74 @@ struct ValueOptions: ParsableArguments {
         )
     )
     var values: String?
+
+    var isEmpty: Bool { self.type ?? self.value ?? self.fallback ?? self.values == nil }
+
+    /// Sets the fields that give a flag these values; its other values stay, and texts stay texts.
+    func add(to patch: inout FlagPatch, for flag: Flags.Flag) throws(CommandFailure) {
+        guard !self.isEmpty else { return }
+        guard patch.variations == nil else {
+            throw .usage(
+                Texts.cannotCombine("--variation", "--value, --values, --default or --type")
+            )
+        }
+        var own = self
+        if flag.variations.first?.value.kind == .string { own.type = self.type ?? "string" }
+        guard self.values == nil, self.value ?? self.fallback != nil else {
+            let all = try FlagFields.variations(own.variations(beside: []))
+            guard let first = all.first else { throw .usage("--type needs --value and --default") }
+            let isKept = all.dropLast().contains { $0.name == flag.onVariation }
+            (patch.variations, patch.offVariation) = (all, patch.offVariation ?? all.last?.name)
+            patch.onVariation = patch.onVariation ?? (isKept ? flag.onVariation : first.name)
+            return Self.carryUsers(of: flag, into: &patch)
+        }
+        var all = flag.variations
+        // As --values names them.
+        let isNamedByValue = all.allSatisfy { $0.name == FlagRendering.cell($0.value) }
+        let sides = [
+            (self.value, flag.onVariation, \FlagPatch.onVariation),
+            (self.fallback, flag.offVariation, \.offVariation),
+        ]
+        for case (let text?, let name, let field) in sides {
+            (own.value, own.fallback) = (text, text)
+            let value = try FlagFields.variations(own.variations(beside: []))[0].value
+            if isNamedByValue {
+                if !all.contains(where: { $0.name == text }) {
+                    all.append(Variation(name: text, value: value))
+                }
+                patch[keyPath: field] = text
+            } else if let index = all.firstIndex(where: { $0.name == name }) {
+                all[index].value = value
+            }
+        }
+        patch.variations = all
+        if isNamedByValue { Self.carryUsers(of: flag, into: &patch) }
+    }
+
+    /// Gives the targets and rules of the old on and off variations the new ones.
+    private static func carryUsers(of flag: Flags.Flag, into patch: inout FlagPatch) {
+        var groups = FlagGroups(flag)
+        groups.flag.variations = patch.variations ?? flag.variations
+        groups.flag.onVariation = patch.onVariation ?? flag.onVariation
+        groups.flag.offVariation = patch.offVariation ?? flag.offVariation
+        var renamed = [flag.onVariation: groups.flag.onVariation]
+        renamed[flag.offVariation] = groups.flag.offVariation
+        for (index, own) in groups.rules.enumerated() {
+            if case .variation(let name) = own.rule.serve {
+                groups.rules[index].rule.serve = .variation(renamed[name] ?? name)
+            }
+        }
+        patch.rules = patch.rules ?? groups.stored().targeting.rules
+        patch.targets =
+            patch.targets
+            ?? flag.targeting.targets.map {
+                Target(
+                    variation: renamed[$0.variation] ?? $0.variation,
+                    attribute: $0.attribute,
+                    values: $0.values
+                )
+            }
+    }
 
     /// The same as values of `--variation`, the off variation last; empty for the usual Boolean flag.
     func variations(beside named: [String]) throws(CommandFailure) -> [String] {

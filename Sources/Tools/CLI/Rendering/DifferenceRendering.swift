@@ -52,7 +52,7 @@ enum DifferenceRendering {
 
     /// The phase of a flag only tells SDKs what to report.
     private static func entries(of difference: Difference) -> [DocumentDiff.Entry] {
-        (ReleaseRendering.readable(difference) ?? difference).entries.filter {
+        (ReleaseRendering.readable(difference) ?? difference).readableEntries.filter {
             $0.path != "phase" && !$0.path.hasPrefix("phase/")
         }
     }

@@ -130,7 +130,8 @@ enum EvaluationRendering {
         }.map { input in
             let items = input.value.arrayItems ?? [input.value]
             let text = items.map(FlagRendering.cell).joined(separator: ",")
-            return "\(input.name)=\(text.isEmpty ? "-" : text)"
+            return
+                "\(input.name)=\(text.isEmpty ? "-" : input.name == "rule" ? Rule.name(of: text) : text)"
         }.joined(separator: ", ")
         let clauses = step.checkedClauses
         return clauses.isEmpty ? plain : "\(plain): \(clauses.text)"

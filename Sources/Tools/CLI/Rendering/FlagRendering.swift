@@ -1,5 +1,6 @@
 internal import Advice
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import Flags
 internal import TimeZones
 
@@ -11,19 +12,19 @@ enum FlagRendering {
         among surroundings: FlagSurroundings? = nil
     ) -> Document {
         let flag = response.flag
-        let (rules, condition) = flag.rulesAndRolloutCondition
+        let groups = FlagGroups(flag)
         let surroundings = surroundings ?? FlagSurroundings(of: [flag])
         let zone = surroundings.zone
-        var rows: [(String, String)] = [
-            ("KEY", flag.key.rawValue), ("WHO GETS IT", surroundings.recipients(of: flag)),
+        var rows = [("KEY", flag.key.rawValue)]
+        rows += surroundings.lines(about: flag).enumerated().map {
+            ($0 == 0 ? "WHO GETS IT" : "", $1)
+        }
+        rows += [
             ("NAME", flag.name),
             ("DESCRIPTION", flag.description),
             ("STATUS", self.status(flag)),
             ("ENABLED", self.yesNo(flag.enabled)),
-            (
-                "ROLLOUT",
-                "\(flag.rollout) %" + (condition.isEmpty ? "" : " where \(condition.text)")
-            ),
+            ("ROLLOUT", self.shares(groups)),
             ("PLANS", self.list(flag.audience.plans)),
             ("ROLES", self.list(flag.audience.roles)),
             ("COMPANIES", self.list(flag.audience.companies)),
@@ -34,7 +35,7 @@ enum FlagRendering {
             ("ON VARIATION", flag.onVariation),
             ("OFF VARIATION", flag.offVariation),
         ]
-        rows += TargetingRendering.rows(flag, rules: rules.map(\.text))
+        rows += TargetingRendering.rows(flag, rules: groups.ownRules.map(\.line))
         let notes =
             [flag.definition.inversionWarning].compactMap(\.self)
             + flag.definition.percentageWarnings
@@ -130,8 +131,17 @@ enum FlagRendering {
 
     /// The rollout in a list; no figure if other percentages decide who gets the flag.
     static func rollout(_ flag: Flag) -> String {
-        if flag.definition.hasPercentageInRules { return "see rules" }
+        if flag.definition.hasPercentageInRules || !FlagGroups(flag).others.isEmpty {
+            return "see rules"
+        }
         return flag.definition.importedOffWeight == nil ? "\(flag.rollout) %" : "see weights"
+    }
+
+    /// The share of the rollout, and then those of the other groups.
+    private static func shares(_ groups: FlagGroups) -> String {
+        ([groups.main] + groups.others).map {
+            "\($0.share) %" + ($0.condition.isEmpty ? "" : " where \($0.condition.text)")
+        }.joined(separator: "; ")
     }
 
     static func yesNo(_ value: Bool) -> String { value ? "yes" : "no" }
@@ -175,7 +185,7 @@ enum FlagRendering {
                 ("name", flag.name), ("description", flag.description),
                 ("enabled", self.yesNo(flag.enabled)),
                 ("status", flag.isArchived ? "archived" : flag.status.rawValue),
-                ("rollout", "\(flag.rollout) %"),
+                ("rollout", self.shares(FlagGroups(flag))),
                 ("audience", self.audience(flag.audience)),
                 ("start", flag.start?.rfc3339 ?? "-"),
                 ("end", flag.end?.rfc3339 ?? "-"),
@@ -183,10 +193,11 @@ enum FlagRendering {
                 ("on variation", flag.onVariation),
                 ("off variation", flag.offVariation),
             ]
-                + TargetingRendering.rows(flag, rules: flag.targeting.rules.map(\.formula)).map {
-                    row in
-                    (row.0.lowercased(), row.1.isEmpty ? "-" : row.1)
-                }
+                + TargetingRendering.rows(flag, rules: FlagGroups(flag).ownRules.map(\.formula)).map
+            {
+                row in
+                (row.0.lowercased(), row.1.isEmpty ? "-" : row.1)
+            }
         }
         return zip(cells(before), cells(after)).filter { $0.1 != $1.1 }
             .map { "\($0.0) \(self.transition(of: $0.0, $0.1, $1.1))" }.joined(separator: "; ")

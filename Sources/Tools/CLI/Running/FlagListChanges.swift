@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Flags
 
 /// What is added to the lists of a flag, and removed from them, whatever else is in them.
@@ -75,7 +76,11 @@ struct FlagListChanges: Equatable {
     }
 
     private func rules(_ flag: Flags.Flag) throws(CommandFailure) -> [Rule] {
-        var rules = flag.targeting.rules
+        var rules = FlagGroups(flag).ownRules
+        // Scripts can name the rules that store groups, by the IDs in the JSON output.
+        let generated = Set(flag.targeting.rules.map(\.id)).subtracting(rules.map(\.id))
+        let isStored = !generated.isDisjoint(with: self.removedRules + self.addedRules.map(\.id))
+        if isStored { rules = flag.targeting.rules }
         try Self.check(self.removedRules, areIn: rules.map(\.id), "rule", of: flag)
         rules.removeAll { rule in self.removedRules.contains { $0.isSame(as: rule.id) } }
         for added in self.addedRules {
@@ -85,7 +90,7 @@ struct FlagListChanges: Equatable {
                 rules.append(added)
             }
         }
-        return rules
+        return isStored ? rules : flag.rules(withOwn: rules)
     }
 
     private static func isByKey(_ target: Target) -> Bool {

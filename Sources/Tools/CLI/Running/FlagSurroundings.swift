@@ -2,6 +2,7 @@ internal import Administration
 internal import Advice
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 internal import TimeZones
@@ -16,6 +17,9 @@ struct FlagSurroundings {
     private var companies: [String: String] = [:]
     /// The time of each flag's next scheduled change.
     private var changes: [String: Timestamp] = [:]
+
+    /// The changes of the one flag that is shown with its exceptions, newest first.
+    private var history: [HistoryRow] = []
 
     /// Those of flags that need nothing but each other.
     init(of flags: [Flag]) {
@@ -39,9 +43,13 @@ struct FlagSurroundings {
         }
         var named: Set<String> = []
         for flag in flags {
-            _ = self.sentence(about: flag) { ids in
-                if named.count < Self.companiesMax { named.formUnion(ids) }
-                return ids
+            for row in flags.count == 1 ? flag.listedRecipients : flag.recipientRows {
+                _ = row.phrase { attribute, ids in
+                    if attribute == "company", named.count < Self.companiesMax {
+                        named.formUnion(ids)
+                    }
+                    return ids
+                }
             }
         }
         self.companies = await session.names(ofCompanies: named, in: place.organization)
@@ -70,21 +78,59 @@ struct FlagSurroundings {
 
     /// The sentence that says who gets a flag.
     func recipients(of flag: Flag) -> String {
-        let text = self.sentence(about: flag) { $0.map { self.companies[$0] ?? $0 } }
-        return text + (self.nextChange(of: flag.key).map { "; \($0)" } ?? "")
+        self.sentence(about: flag).phrase.english
+            + (self.nextChange(of: flag.key).map { "; \($0)" } ?? "")
     }
 
-    private func sentence(about flag: Flag, companies: ([String]) -> [String]) -> String {
+    /// Reads who made the exceptions of a flag, if the caller may.
+    mutating func readHistory(
+        of flag: Flag,
+        in place: EnvironmentID,
+        _ session: ClusterSession
+    ) async {
+        guard flag.recipientRows.contains(where: \.isException) else { return }
+        let request = HistoryRequest(
+            environment: place,
+            key: flag.key,
+            limit: RecipientRow.historyRowsMax,
+            before: .zero
+        )
+        self.history = (try? await session.client.call(request).rows) ?? []
+        self.zone = await session.displayZone(of: place.organization)
+    }
+
+    /// A line for each group and exception of a flag, or the sentence if there is at most one group.
+    func lines(about flag: Flag) -> [String] {
+        let (all, rows) = (self.sentence(about: flag), flag.listedRecipients)
+        guard flag.isServing, all.reason == nil,
+            rows.count > 1 || rows.contains(where: \.isException)
+        else {
+            return [self.recipients(of: flag)]
+        }
+        let lines = zip(rows, rows.changes(in: self.history)).map { row, change in
+            let origin = change.map {
+                let reason = RecordedReason($0.reason).text
+                return
+                    " (\($0.actor), \(self.zone.text($0.time))\(reason.isEmpty ? "" : ": \(reason)"))"
+            }
+            let line = row.line(names: self.names)
+            return (row.isException ? line : all.qualifying(line)).english + (origin ?? "")
+        }
+        return (all.isNobody ? [all.phrase.english] : []) + lines
+            + [self.nextChange(of: flag.key)].compactMap(\.self)
+    }
+
+    private func names(_ attribute: String, _ ids: [String]) -> [String] {
+        attribute == "company" ? ids.map { self.companies[$0] ?? $0 } : ids
+    }
+
+    private func sentence(about flag: Flag) -> Recipients {
         let source = FlagSource(
             at: SystemClock.now,
             flag: { self.flags[$0] },
             segment: { _ in nil }
         )
-        return Recipients(of: flag, in: source) {
-            $0 == "company" ? companies($1) : $1
-        } show: {
-            self.zone.text($0)
-        }.phrase.english
+        return Recipients(of: flag, in: source, names: self.names) { self.zone.text($0) }
     }
 }
 

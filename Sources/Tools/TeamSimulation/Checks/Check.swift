@@ -19,7 +19,7 @@ package enum Check: String, CaseIterable, Sendable {
     case staysOff = "stays-off"
     case earlyLaunch = "early-launch"
     case widening
-    case bystanders
+    case switchLaws = "switch-laws"
     case idleSteps = "idle-steps"
     case promotion
     case imported
@@ -46,7 +46,7 @@ package enum Check: String, CaseIterable, Sendable {
             1
         case .role, .approval, .lapsedApproval, .lock, .unexplained: 2
         case .rollback, .staysOff, .earlyLaunch: 3
-        case .widening, .bystanders, .idleSteps, .promotion, .imported, .repetition, .source, .undo:
+        case .widening, .switchLaws, .idleSteps, .promotion, .imported, .repetition, .source, .undo:
             4
         case .schedule, .inbox, .blocked: 5
         case .leaver, .erasure, .audit: 6

@@ -110,9 +110,9 @@ extension Turn {
     /// The rules of a draft were written without an approval.
     private func checkLiveRules(of id: FlagID, in answer: Answer) {
         guard self.before.flag(id)?.isServing == false, var flag = self.after.flag(id),
-            let rule = flag.targeting.rules.first
+            let rule = FlagGroups(flag).ownRules.first
         else { return }
-        flag.targeting.rules = []
+        flag.targeting.rules = flag.rules(withOwn: [])
         guard self.after.values(of: CompiledFlag(flag), id) != self.after[id] else { return }
         self.expect(
             answer.mentions(rule.id),

@@ -1,6 +1,8 @@
+internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import FlagStore
 internal import Flags
+internal import SwitchSimulation
 
 extension Turn {
     /// Promise 3: off means off, and stays off.
@@ -60,7 +62,7 @@ extension Turn {
         }
         guard let call = self.done else { return }
         if call.operation == .switchFlag, let id = call.flag {
-            self.checkBystanders(of: id, call.body)
+            self.checkLaws(ofSwitch: id, call.body)
         }
         if call.operation == .updateFlag, call.body.fields.count == 1, let id = call.flag,
             let old = self.before.flag(id), let new = self.after.flag(id),
@@ -124,24 +126,28 @@ extension Turn {
         }
     }
 
-    /// A switch that names users moves no others.
-    private func checkBystanders(of id: FlagID, _ body: Value) {
-        let lists = [("users", Flag.targetingKeyName), ("companies", "company"), ("plans", "plan")]
-        var named = lists.map { (values: body[$0].items, attribute: $1) }.filter {
-            !$0.values.isEmpty
-        }
-        if body["condition"] != .null { named.append((["phone"], "device")) }
-        // With listed users, a percentage is that of the rollout.
-        guard let group = named.first, body["only"] == .null, self.advanced.isEmpty,
-            body["users"] == .null || body["rollout_percentage"] == .null
+    private func checkLaws(ofSwitch id: FlagID, _ body: Value) {
+        guard self.advanced.isEmpty, let old = self.before.flag(id), let new = self.after.flag(id),
+            let view = self.after.store.view(of: id.environment)
         else { return }
-        let others = self.moves(of: id).filter {
-            !group.values.contains($0.user[group.attribute] ?? .null)
-        }
-        self.expect(
-            others.isEmpty,
-            .bystanders,
-            "\(others.count) other users of \(id) changed side"
+        var request = SwitchFlagRequest(
+            organization: FlagID.organization,
+            environment: id.name,
+            key: old.key,
+            isOn: body["on"] == true,
+            users: body["users"].items.map(\.text),
+            companies: body["companies"].items.map(\.text),
+            plans: body["plans"].items.map(\.text),
+            condition: body["condition"] == .null ? "" : body["condition"].text,
+            terms: ChangeTerms()
         )
+        request.rollout = try? RolloutPercentage(parsing: body["rollout_percentage"].json)
+        request.isExclusive = body["only"] == true
+        let crowd = Crowd(Population.users, in: view, at: self.after.now)
+        let violation = SwitchLaws(from: old, to: new, among: crowd).violation(
+            by: SwitchCommand(request, among: crowd),
+            answer: self.answer?.body["summary"].text ?? ""
+        )
+        self.expect(violation == nil, .switchLaws, "\(id): \(violation ?? "")")
     }
 }

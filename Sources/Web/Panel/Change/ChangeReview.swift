@@ -100,6 +100,8 @@ struct ChangeReview: PanelView {
             : "\(verb)"
         let button: HTML =
             "<button class=\"button \(self.change.isDestructive || !self.notes(.loss).isEmpty ? "stop" : "go")\">\(label)</button>"
+        let again: HTML =
+            "\(if: self.change.choices != nil, "<button class=\"button go\" name=\"_again\">\(self.say("Review", "Revisar"))</button>")"
         let reason = self.say("Reason, for the history", "Motivo, para el historial")
         return ChangeStep(
             title: self.change.title,
@@ -116,7 +118,7 @@ struct ChangeReview: PanelView {
                 <div data-approvers>\(ApproversView(context: self.context).notice(for: self.run))</div>
                 \(if: self.needsRenewal(for: self.change), self.renewalNotice)
                 <progress hidden aria-label="\(self.say("Saving", "Guardando"))"></progress>
-                <div class="acts">\(back)\(if: !self.run.plan.writes.isEmpty, button)</div></form>
+                <div class="acts">\(back)\(self.run.plan.writes.isEmpty ? again : button)</div></form>
                 """
         )
     }

@@ -96,7 +96,9 @@ struct FieldWords: PanelView {
         case "hashing", "weights_hashing": return [try Hashing(document: value).formula]
         case "targets":
             let target = try Target(document: value)
-            return target.values.map { "\(target.attribute) \($0): \(target.variation)".trimmed }
+            return words.names(target.attribute, target.values).map {
+                "\(words.attribute(target.attribute)) \($0): \(target.variation)".trimmed
+            }
         case "variations":
             let variation = try Variation(document: value)
             return ValueText.leaves(variation.value, path: variation.name)

@@ -118,7 +118,7 @@ struct ChangeUndoAction: PanelAction {
         let request = UndoRequest(
             organization: self.environment.organization,
             id: try form.revision("id"),
-            terms: ChangeTerms()
+            terms: ChangeTerms(isDryRun: true)
         )
         let parts = try await self.context.plan(request).plan.parts
         let places = Set(parts.map(\.place))

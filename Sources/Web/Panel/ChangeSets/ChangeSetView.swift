@@ -34,6 +34,9 @@ struct ChangeSetView: PanelView {
         guard commands.count == self.set.count, self.set.flags.count == 1,
             let flag = self.store.flag(self.environment, FlagKey(self.set.flags[0]))
         else { return nil }
+        if self.set.source == SwitchFlagRequest.source {
+            return self.headline(switching: flag, by: commands)
+        }
         var (patch, plan): (FlagPatch, ReleasePlan?) = (FlagPatch(), nil)
         for command in commands {
             switch command {
@@ -45,14 +48,6 @@ struct ChangeSetView: PanelView {
         var rest = patch
         (rest.enabled, rest.status, rest.rollout) = (nil, nil, nil)
         let name = flag.key.rawValue
-        if self.set.source == SwitchFlagRequest.source, patch.enabled != false {
-            var after = flag
-            after.definition.take(patch)
-            let who = self.flagWords.recipients(of: after).who.text(in: self.format.language)
-            return patch.enabled == true
-                ? self.say("Turn on \(name) for \(who)", "Encender \(name) para \(who)")
-                : self.say("Limit \(name) to \(who)", "Limitar \(name) a \(who)")
-        }
         guard rest == FlagPatch(), [nil, .active].contains(patch.status) else { return nil }
         if let plan {
             guard let share = plan.steps.first?.rollout.map(self.flagWords.percent) else {
@@ -70,6 +65,34 @@ struct ChangeSetView: PanelView {
         return patch.rollout.map(self.flagWords.percent).map {
             self.say("Set \(name) to \($0)", "Poner \(name) al \($0)")
         }
+    }
+
+    private func headline(switching flag: Flag, by commands: [Command]) -> String {
+        var after = flag
+        for command in commands.flatMap(\.singleChanges) {
+            switch command {
+            case .updateFlag(_, _, let patch): after.definition.take(patch)
+            case .removeOverride(_, _, let level, let subject):
+                after.targeting.overrides.removeAll { $0.level == level && $0.subject == subject }
+            case .setOverride(_, _, let new):
+                after.targeting.overrides.removeAll {
+                    $0.level == new.level && $0.subject == new.subject
+                }
+                after.targeting.overrides.append(new)
+            default: break
+            }
+        }
+        let rows = (flag.isServing == after.isServing ? after.recipientRows(since: flag) : nil)?
+            .map(\.row)
+        guard rows != nil || after.enabled else {
+            return self.say("Turn off \(flag.key)", "Apagar \(flag.key)")
+        }
+        let who =
+            (rows?.phrase(names: self.flagWords.names) ?? self.flagWords.recipients(of: after).who)
+            .text(in: self.format.language)
+        return rows?.first?.isException == true
+            ? self.say("Turn off \(flag.key) for \(who)", "Apagar \(flag.key) para \(who)")
+            : self.say("Turn on \(flag.key) for \(who)", "Encender \(flag.key) para \(who)")
     }
 
     /// The number of its changes.

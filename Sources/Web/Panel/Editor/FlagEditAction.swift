@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import Changes
 internal import Flags
 internal import Markup
@@ -12,6 +13,7 @@ struct FlagEditAction: PanelAction {
     func change(_ form: PanelForm) throws -> PanelChange {
         let flag = try self.flag(named: form["key"])
         var draft = flag.definition
+        draft.targeting.rules = FlagGroups(flag).ownRules
         let fields = FlagFields(context: self.context, flag: flag)
         if form.has("schema") {
             draft.labels.schema = try ValueFields(context: self.context).schema(in: form)
@@ -29,9 +31,13 @@ struct FlagEditAction: PanelAction {
             draft.rollout = try self.reading("rollout") { try self.percentage(form["rollout"]) }
         }
         if form.has("turn_on") { (draft.enabled, draft.status) = (true, .active) }
+        let rules = draft.targeting.rules
+        draft.targeting.rules = flag.rules(withOwn: rules)
         var change = try self.change(
             of: flag,
-            to: form.merge(draft, with: flag.definition, by: flag.updatedBy),
+            to: flag.carryingGroups(
+                into: form.merge(draft, with: flag.definition, by: flag.updatedBy)
+            ),
             title: self.say("Save \(flag.key)", "Guardar \(flag.key)")
         )
         guard form.has("whole") else { return change }
@@ -44,7 +50,7 @@ struct FlagEditAction: PanelAction {
             FlagSteps.Step.allCases.map {
                 ("step", FlagSteps(context: self.context, flag: draft).summary($0))
             }
-            + draft.targeting.rules.map { ("rule", self.flagWords.conditions(of: $0)) }
+            + rules.map { ("rule", self.flagWords.conditions(of: $0)) }
         return change
     }
 

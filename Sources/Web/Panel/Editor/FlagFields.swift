@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Changes
 internal import Flags
 internal import Markup
@@ -29,7 +30,7 @@ struct FlagFields: PanelView {
         case .audience: self.audience
         case .rules:
             RuleFields(context: self.context).list(
-                self.flag.targeting.rules.map(self.rule),
+                FlagGroups(self.flag).ownRules.map(self.rule),
                 blank: self.rule(
                     Rule(
                         id: "",

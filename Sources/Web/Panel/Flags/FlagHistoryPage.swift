@@ -62,14 +62,10 @@ struct FlagHistoryPage: PanelPage {
         let difference = row.before.map {
             DifferenceView(context: self.context).lines($0.document, row.after.document)
         }
-        let reason = self.reason(row.reason, of: row.actor) {
-            let cause = self.store.alert(row.revision).flatMap { AlertCause($0, in: self.store) }
-            return cause.map { self.sentence($0.decision, of: $0.experiment) }
-        }
         return """
             <li id="r\(row.revision.description)">\(self.format.time(row.time))
             <div><p><b>\(self.person(row.actor))</b> \(words.verb) \(self.flag.key.rawValue)\(words.fields)\
-            \(reason)</p>\(difference ?? "")</div>
+            \(self.reason(of: row))</p>\(difference ?? "")</div>
             <small class="num">\(self.format.revision(row.revision))</small><div>\(self.control(row))</div></li>
             """
     }
@@ -94,5 +90,15 @@ struct FlagHistoryPage: PanelPage {
         else { return "" }
         let fields = [("key", self.flag.key.rawValue), ("revision", row.revision.description)]
         return self.button(self.tell("Restore…", "Restaurar…"), FlagRestoreAction.self, fields)
+    }
+}
+
+extension PanelView {
+    /// The reason of a flag's change, or the decision of the guardrail that made it.
+    func reason(of row: HistoryRow) -> HTML {
+        self.reason(row.reason, of: row.actor) {
+            let cause = self.store.alert(row.revision).flatMap { AlertCause($0, in: self.store) }
+            return cause.map { self.sentence($0.decision, of: $0.experiment) }
+        }
     }
 }

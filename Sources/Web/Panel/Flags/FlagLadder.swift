@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Flags
 internal import Markup
 
@@ -28,7 +29,7 @@ struct FlagLadder: PanelView {
             case .overrides: FlagOverrideAction(context: self.context).list(of: self.flag)
             case .rollout: self.slider
             case .rules:
-                "<ol class=\"rules\">\(each: self.flag.targeting.rules, self.rule)</ol>\(edit)"
+                "<ol class=\"rules\">\(each: FlagGroups(self.flag).ownRules, self.rule)</ol>\(edit)"
             default:
                 "<ul class=\"rules\">\(each: self.steps.lines(step), { "<li>\($0)</li>" })</ul>\(edit)"
             }

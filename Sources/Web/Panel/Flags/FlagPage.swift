@@ -15,6 +15,7 @@ struct FlagPage: PanelPage {
     private let usage: FlagUsageSection?
     private let history: FlagHistoryPage?
     private let reads: FlagReadsSection
+    private let recipients: RecipientList
 
     private static let historyRows = 8
 
@@ -27,6 +28,7 @@ struct FlagPage: PanelPage {
             ? nil : await ExplanationView(context, key: self.flag.key.rawValue)
         self.usage = try? await FlagUsageSection(context, flag: self.flag)
         self.reads = await FlagReadsSection(context, flag: self.flag.key)
+        self.recipients = await RecipientList(context, flag: self.flag)
         self.history = try? await FlagHistoryPage(context, limit: Self.historyRows)
     }
 
@@ -42,10 +44,11 @@ struct FlagPage: PanelPage {
             \(FlagNotices(context: self.context, flag: self.flag).html)
             <div id="scheduled">\(ComingChanges(self.context, of: self.flag.key).html)\(self.laterSwitch)</div>
             \(self.guide.section)
-            <div class="flagcols"><div><h2>\(self.say("Who gets it", "Quién lo recibe")) <small>\(self.say(
+            <div class="flagcols"><div><h2>\(self.say("Who gets it", "Quién lo recibe"))</h2>
+            \(self.recipients.html)<h3>\(self.say("Steps", "Pasos")) <small>\(self.say(
                 "evaluated top to bottom, the first match decides",
                 "se evalúa de arriba abajo, la primera coincidencia decide"
-            ))</small></h2>
+            ))</small></h3>
             \(FlagLadder(context: self.context, flag: self.flag, decisive: self.why?.decisiveStep).html)
             \(FlagFacts(context: self.context, flag: self.flag).html)</div>
             \(self.question)</div>
@@ -62,7 +65,7 @@ struct FlagPage: PanelPage {
         let (flag, words) = (self.flag, self.flagWords)
         let recipients = words.recipients(of: flag)
         let estimate: HTML =
-            "\(if: reach.unknownAttributes.isEmpty && !flag.isTrueWhileOff && !recipients.isNobody, ": \(ReachView(context: self.context).words(reach.served))")"
+            "\(if: ReachView(context: self.context).substitute(for: reach, of: flag) == nil && !flag.isTrueWhileOff && !recipients.isNobody, ": \(ReachView(context: self.context).words(reach.served))")"
         let isServed =
             flag.isServing && self.context.now >= flag.start ?? self.context.now
             && flag.end.map { self.context.now < $0 } ?? true
@@ -92,15 +95,7 @@ struct FlagPage: PanelPage {
         }
         let across: HTML =
             "<a class=\"button\" href=\"\(self.link(.flags, self.title, "environments"))\">\(icon: .globe)\(self.say("Environments", "Entornos"))</a>"
-        let isOpen =
-            flag.isServing && flag.release == nil && flag.experiment == nil && self.hasChangeSets
-        let more = self.button(
-            "\(icon: .plus)\(self.say("Turn on for…", "Encender para…"))",
-            FlagSwitchAction.self,
-            [("switch", "on \(flag.key)"), ("who", "some")]
-        )
         let links: HTML = """
-            \(if: isOpen, more)
             <a class="button" href="\(self.link(.flags, self.title, "edit"))"\(if: !self.context.may(.prepare), self.needs(flag.rightToEdit))>\(icon: .edit)\(self.say("Edit", "Editar"))</a>
             \(if: self.store.environments(of: self.environment.organization).count > 1, across)
             \(if: flag.release == nil && flag.experiment == nil, ReleaseStartPage.link(self.context, flag: self.title))

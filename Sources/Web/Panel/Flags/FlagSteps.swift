@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Changes
 internal import Flags
 internal import Markup
@@ -11,6 +12,10 @@ struct FlagSteps: PanelView {
 
     let context: PanelContext
     let flag: FlagDefinition
+
+    private var groups: FlagGroups {
+        FlagGroups(Flag(creating: self.flag, time: self.context.now, actor: "", revision: .zero))
+    }
 
     func name(_ step: Step) -> String {
         switch step {
@@ -60,8 +65,16 @@ struct FlagSteps: PanelView {
                 path in
                 "\(FieldWords(context: self.context).label(name)): \(words.some(flag.audience[keyPath: path], of: NameKind(field: name), max: namesMax))"
             }
-        case .rules: return flag.targeting.rules.map(words.rule)
-        case .rollout: return [self.rollout]
+        case .rules: return self.groups.ownRules.map(words.rule)
+        case .rollout:
+            let groups = self.groups
+            let limit =
+                groups.main.condition.isEmpty
+                ? "" : "\(self.say("If", "Si")) \(words.clauses(groups.main.condition)): "
+            let others = groups.others.filter { !groups.main.covers($0) }.map {
+                "\(self.say("If", "Si")) \(words.clauses($0.condition)): \(words.percent($0.share))"
+            }
+            return [([limit + self.rollout] + others).joined(separator: ". ")]
         }
     }
 
@@ -93,7 +106,7 @@ struct FlagSteps: PanelView {
     func summary(_ step: Step) -> String {
         if step == .rules {
             return self.count(
-                self.flag.targeting.rules.count,
+                self.groups.rules.count,
                 ("rule", "rules"),
                 ("regla", "reglas")
             )

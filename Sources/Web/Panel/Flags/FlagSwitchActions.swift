@@ -27,11 +27,13 @@ struct FlagSwitchAction: PanelAction {
             change.undo = ChangeUndoAction(context: self.context).button
         }
         change.isDestructive = !isOn
-        if isOn, self.hasChangeSets {
-            try self.checkNotRolledBack(flag)
-            let fields = try await RecipientFields(self.context, flag: flag, form)
-            (change.request, change.choices, change.flag) = (fields.request, fields.html, flag.key)
-            change.awaitsChoice = fields.isEmpty
+        if isOn || form.has("who"), self.hasChangeSets {
+            if isOn { try self.checkNotRolledBack(flag) }
+            let fields = try await RecipientFields(self.context, flag: flag, isOn: isOn, form)
+            (change.choices, change.flag, change.awaitsChoice) = (
+                fields.html, flag.key, fields.isEmpty
+            )
+            if !fields.isEmpty { change.request = fields.request }
         } else {
             change.writes = try await self.writes(turning: [flag], on: isOn)
         }

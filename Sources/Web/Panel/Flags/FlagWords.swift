@@ -68,16 +68,21 @@ struct FlagWords: PanelView {
 
     /// The users who get a flag, in the sentence that all doors share.
     func recipients(of flag: Flag) -> Recipients {
-        let source = FlagSource(
+        Recipients(of: flag, in: self.source, names: self.names) { self.format.moment($0) }
+    }
+
+    /// The names of IDs, and the keys of segments with their sizes.
+    func names(_ attribute: String, _ ids: [String]) -> [String] {
+        self.source.sizes(of: ids, attribute)
+            ?? self.directory.names(of: ids, NameKind(attribute: attribute))
+    }
+
+    private var source: FlagSource {
+        FlagSource(
             at: self.context.now,
             flag: { self.store.flag(self.environment, $0) },
-            segment: { _ in nil }
+            segment: { self.store.segment(self.environment, $0)?.definition }
         )
-        return Recipients(of: flag, in: source) {
-            self.directory.names(of: $1, NameKind(attribute: $0))
-        } show: {
-            self.format.moment($0)
-        }
     }
 
     /// One text for each list of an audience that restricts it.
@@ -189,7 +194,8 @@ struct FlagWords: PanelView {
             : clauses.map(self.clause).joined(separator: self.say(" and ", " y "))
     }
 
-    func clause(_ clause: Clause) -> String {
+    func clause(_ stored: Clause) -> String {
+        let clause = stored.withoutTwins
         let subject =
             clause.comparison == .segment
             ? self.say("the user", "el usuario") : self.attribute(clause.attribute)
@@ -206,38 +212,8 @@ struct FlagWords: PanelView {
     }
 
     func comparison(_ comparison: ClauseOperator, isNegated: Bool) -> String {
-        let (english, spanish) =
-            Self.comparisons[comparison] ?? ("is \(comparison)", "es \(comparison)")
-        guard isNegated else { return self.say(english, spanish) }
-        return self.say(
-            Self.negations[comparison] ?? "is not\(english.dropFirst(2))",
-            "no \(spanish)"
-        )
+        comparison.words(isNegated: isNegated)[self.format.language]
     }
-
-    private static let comparisons: [ClauseOperator: (String, String)] = [
-        .isIn: ("is", "es"), .startsWith: ("starts with", "empieza con"),
-        .endsWith: ("ends with", "termina con"),
-        .contains: ("contains", "contiene"), .matches: ("matches", "coincide con"),
-        .numberEqual: ("is equal to", "es igual a"), .numberLess: ("is below", "es menor que"),
-        .numberLessOrEqual: ("is at most", "es como máximo"),
-        .numberGreater: ("is above", "es mayor que"),
-        .numberGreaterOrEqual: ("is at least", "es al menos"),
-        .before: ("is before", "es anterior a"),
-        .after: ("is after", "es posterior a"), .versionEqual: ("is version", "es la versión"),
-        .versionLess: ("is below version", "es menor que la versión"),
-        .versionLessOrEqual: ("is at most version", "es como máximo la versión"),
-        .versionGreater: ("is above version", "es mayor que la versión"),
-        .versionGreaterOrEqual: ("is at least version", "es al menos la versión"),
-        .inNetwork: ("is in the network", "está en la red"), .exists: ("is set", "tiene valor"),
-        .segment: ("is in the segment", "está en el segmento"),
-        .position: ("is in the range", "está en el rango"),
-    ]
-
-    private static let negations: [ClauseOperator: String] = [
-        .startsWith: "does not start with", .endsWith: "does not end with",
-        .contains: "does not contain", .matches: "does not match",
-    ]
 }
 
 extension NameKind {

@@ -84,7 +84,10 @@ struct FlagsPage: PanelPage {
         let states =
             [("", self.say("All", "Todos"))]
             + FlagStatus.allCases.map { ($0.rawValue, self.flagWords.name($0)) }
-            + [(FlagSelection.archived, self.say("Archived", "Archivado"))]
+            + [
+                (FlagSelection.off, self.say("Off", "Apagado")),
+                (FlagSelection.archived, self.say("Archived", "Archivado")),
+            ]
         var tabs = states.map { state, name -> (String, HTML) in
             (state, "\(name) <small>\(self.format.whole(self.found.counts[state] ?? 0))</small>")
         }

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
 internal import Declarative
 internal import FlagStore
@@ -45,7 +46,7 @@ extension PanelView {
         }
         var definition = flag.definition
         definition.take(patch)
-        return try self.writes(making: flag, definition)
+        return try self.writes(making: flag, flag.carryingGroups(into: definition))
     }
 
     /// The time of the last waiting change of some flags.
@@ -166,6 +167,17 @@ extension FlagDefinition {
 }
 
 extension Flag {
+    /// An edited definition, in which the groups follow the rollout.
+    func carryingGroups(into definition: FlagDefinition) -> FlagDefinition {
+        guard !definition.changes(since: self.definition).isDisjoint(with: Rule.groupFields) else {
+            return definition
+        }
+        var edited = self
+        edited.definition = definition
+        edited.carryGroups(from: self)
+        return edited.definition
+    }
+
     /// The kind of all its values.
     var kind: Value.Kind { self.variations.first?.value.kind ?? .bool }
 

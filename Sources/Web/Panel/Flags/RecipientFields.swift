@@ -6,7 +6,7 @@ internal import Flags
 internal import Markup
 internal import Views
 
-/// The question for whom a flag is turned on, and the request that its answer means.
+/// The question for whom a flag is turned on or off, and the request that its answer means.
 struct RecipientFields: PanelView {
     /// The values of the field `who`.
     private enum Choice: String {
@@ -18,17 +18,19 @@ struct RecipientFields: PanelView {
     /// Whether it is for some users, but names none yet.
     private(set) var isEmpty = false
     private let form: PanelForm
-    private var choices: [Choice] = [.everybody, .some]
-    private var choice = Choice.everybody
+    private var choices: [Choice]
+    private var choice = Choice.some
 
-    init(_ context: PanelContext, flag: Flag, _ form: PanelForm) async throws {
+    init(_ context: PanelContext, flag: Flag, isOn: Bool, _ form: PanelForm) async throws {
         (self.context, self.form) = (context, form)
-        self.request = context.request(turning: flag.key, on: true)
+        self.request = context.request(turning: flag.key, on: isOn)
+        self.choices = isOn ? [.everybody, .some] : [.some]
         var forAll = self.request
         forAll.isForEverybody = true
         // Its earlier users are a choice only if they can be brought back, and are not everybody.
-        if let usual = try? await context.plan(self.request),
-            try await context.plan(forAll).plan.parts != usual.plan.parts
+        if isOn, !flag.isServing || form["who"] != Choice.some.rawValue,
+            let usual = try? await context.plan(self.request),
+            (try? await context.plan(forAll))?.plan.parts != usual.plan.parts
         {
             self.choices.insert(.before, at: 0)
         }
@@ -37,34 +39,49 @@ struct RecipientFields: PanelView {
         if self.choice == .some { try await self.readSome() }
     }
 
+    /// The entries of a list, by lines and commas; the name of a company can have a comma.
+    private func list(_ name: String) -> [String] {
+        self.form.lines(name).flatMap { line in
+            line.hasPrefix("\"")
+                || name == "companies" && line.contains(",")
+                    && self.directory.id(for: line, .company) != line
+                ? [ValueText.string(line)] : line.split { $0 == "," || $0 == "\t" }.map(\.trimmed)
+        }.filter { !$0.isEmpty }
+    }
+
     private mutating func readSome() async throws {
-        let bare = self.request
-        func list(_ name: String) -> [String] {
-            self.form[name].split(separator: ",").map(\.trimmed).filter { !$0.isEmpty }
-        }
-        // The name of one company can have a comma.
-        let company = self.directory.id(for: self.form["companies"], .company)
-        let lists = (
-            list("users"), list("plans"),
-            company == self.form["companies"] ? list("companies") : [company]
-        )
-        (self.request.users, self.request.plans, self.request.companies) = lists
-        self.request.condition = self.form["condition"]
+        var request = self.request
+        (request.users, request.companies) = (self.list("users"), self.list("companies"))
+        (request.plans, request.roles) = (self.list("plans"), self.list("roles"))
+        request.regions = self.list("regions").map { self.directory.id(for: $0, .region) }
+        let (segments, typed) = (self.list("segments").map(Value.string), self.form["condition"])
+        var clauses = segments.isEmpty ? [] : [Clause(attribute: "", .segment, segments)]
+        if !typed.isEmpty { clauses += try self.reading("condition") { try [Clause](text: typed) } }
+        request.condition = clauses.isEmpty ? "" : clauses.text
         if !self.form["rollout"].isEmpty {
-            self.request.rollout = try self.reading("rollout") {
+            request.rollout = try self.reading("rollout") {
                 try self.percentage(self.form["rollout"])
             }
         }
-        guard self.request != bare else {
-            // Only the confirmation needs an answer.
-            self.isEmpty = true
-            guard self.form.has("_seen"), !self.form.has("_again") else { return }
+        let groups = [request.companies, request.plans, request.roles, request.regions]
+        if request.rollout != nil, !request.users.isEmpty, clauses.isEmpty,
+            groups.allSatisfy(\.isEmpty)
+        {
             throw InputError(
                 self.say(
-                    "Enter a percentage, or name some users.",
-                    "Indica un porcentaje o nombra a algunos usuarios."
+                    "Named users take no percentage.",
+                    "Los usuarios nombrados no llevan porcentaje."
                 ),
                 field: "rollout"
+            )
+        }
+        (self.isEmpty, self.request) = (request == self.request, request)
+        guard !self.isEmpty else {
+            // Only the confirmation needs an answer.
+            guard self.form.has("_seen"), !self.form.has("_again") else { return }
+            throw InputError(
+                self.say("Name some users, or a group.", "Nombra a algunos usuarios o a un grupo."),
+                field: "users"
             )
         }
         self.request.isExclusive = self.form.has("only")
@@ -100,14 +117,29 @@ struct RecipientFields: PanelView {
         let field = { (label: String, name: String, attributes: HTML) in
             HTML.field(label, name, self.form[name], attributes)
         }
+        let list = { (label: String, name: String, kind: NameKind?) in
+            self.listField(label, name, self.list(name), suggestions: kind?.rawValue ?? "")
+        }
+        let question: HTML =
+            "<fieldset class=\"choose\"><legend>\(self.say("For whom?", "¿Para quién?"))</legend><div><span class=\"seg words\">\(radios)</span></div></fieldset>"
+        let only: HTML =
+            "<label><input type=\"checkbox\" name=\"only\"\(if: self.form.has("only"), " checked")> \(self.say("Take it from all others", "Quitárselo a los demás"))</label>"
+        let share = field(
+            self.say("Percentage", "Porcentaje"),
+            "rollout",
+            "inputmode=\"decimal\" placeholder=\"100\""
+        )
+        let hint = self.say(
+            "A group meets all the fields that you fill in. Named users count by themselves.",
+            "Un grupo cumple todos los campos que llenes. Los usuarios nombrados cuentan por sí solos."
+        )
         return """
-            <fieldset class="choose"><legend>\(self.say("For whom?", "¿Para quién?"))</legend><div><span class="seg words">\(radios)</span></div></fieldset>
-            <div data-if="some"><div class="row">\(field(self.say("Percentage", "Porcentaje"), "rollout", "inputmode=\"decimal\" placeholder=\"25\""))\
-            \(field(self.say("Plans", "Planes"), "plans", "data-suggest=\"plan\""))</div>
-            <div class="row">\(field(self.say("Companies", "Empresas"), "companies", "data-suggest=\"company\""))\
-            \(field(self.say("Users", "Usuarios"), "users", "placeholder=\"ana, luis\""))</div>
-            \(field(self.say("Condition", "Condición"), "condition", "class=\"code\" spellcheck=\"false\" placeholder=\"email ends_with @acme.com\""))
-            <label><input type="checkbox" name="only"\(if: self.form.has("only"), " checked")> \(self.say("Take it from all others", "Quitárselo a los demás"))</label></div>
+            \(if: self.request.isOn, question)<div data-if="some">
+            <div class="row">\(list(self.say("Companies", "Empresas"), "companies", .company))\(list(self.say("Users", "Usuarios"), "users", nil))</div>
+            <div class="row">\(list(self.say("Plans", "Planes"), "plans", .plan))\(list("Roles", "roles", .role))</div>
+            <div class="row">\(list(self.say("Regions", "Regiones"), "regions", .region))\(list(self.say("Segments", "Segmentos"), "segments", .segment))</div>
+            <div class="row">\(field(self.say("Condition", "Condición"), "condition", "class=\"code\" spellcheck=\"false\" placeholder=\"app_version < 2.9\""))\(if: self.request.isOn, share)</div>
+            <small>\(hint)</small>\(if: self.request.isOn, only)</div>
             """
     }
 }

@@ -11,6 +11,8 @@ struct ExplanationView: PanelView {
     private var answer: (flag: Flag, evaluation: Evaluation, steps: [StepWords])?
     private var hints: [ContextHint] = []
     private var reason: Phrase?
+    /// The exceptions that apply to the user, with who made them.
+    private var exceptions: HTML = ""
     private var failure: HTML = ""
     /// Whether a scheduled change comes before the moment.
     private var omitsSchedule = false
@@ -37,11 +39,14 @@ struct ExplanationView: PanelView {
             }
             var rules = 0
             let steps = (response.explanation?.steps ?? []).compactMap { step -> StepWords? in
-                if step.name == "rule" { rules += 1 }
+                if step.name == "rule", !step.storesGroup { rules += 1 }
                 return StepWords(context, step, rule: rules)
             }
             self.answer = (flag, response.evaluation, steps)
             self.reason = response.explanation?.reason(show: context.format.moment)
+            if request.time == nil, !flag.givesFeature(response.evaluation.value) {
+                self.exceptions = await RecipientList(context, flag: flag).exceptions(of: user.user)
+            }
             self.hints = response.explanation?.hints ?? []
         } catch {
             self.failure = .notice(
@@ -63,7 +68,7 @@ struct ExplanationView: PanelView {
         )
         return """
             <p class="verdict"><b>\(user.name)</b> \(self.say("gets", "recibe")) \(self.result(evaluation, of: flag))</p><p>\(self.reason.map { "\(self.clusterMessage($0))." } ?? HTML("\(steps.last?.outcome ?? "")"))</p>
-            \(user.assumptions)\(if: self.omitsSchedule, .notice(.warn, scheduled))
+            \(self.exceptions)\(user.assumptions)\(if: self.omitsSchedule, .notice(.warn, scheduled))
             \(each: self.hints, { .notice(.warn, "\(label): \($0.phrase.text(in: self.format.language)).") })
             """
     }

@@ -38,6 +38,9 @@ struct StepWords: PanelView {
         case "override": words = (.overrides, self.override)
         case "target": words = (.targets, self.target)
         case "audience": words = (.audience, self.audience)
+        case "rule" where step.storesGroup:
+            guard let text = step.groupPhrase?.text(in: context.format.language) else { return nil }
+            words = (.rollout, ("\(text.prefix(1).uppercased())\(text.dropFirst()).", ""))
         case "rule": words = (.rules, self.rule(rule))
         case "rollout": words = (.rollout, self.missingUnit ?? self.rollout)
         case "weights": words = (nil, self.missingUnit ?? self.split)

@@ -12,6 +12,8 @@ struct ReachView: PanelView {
 
     /// Flags of one change whose effect is estimated.
     private static let flagsMax = 5
+    /// From this many IDs on, lists would make an estimate wrong.
+    private static let longListMin = 100
 
     /// The counted users and the companies of the organization.
     private var totals: StoreOverview? {
@@ -31,9 +33,11 @@ struct ReachView: PanelView {
             ? self.count(users, ("user", "users"), ("usuario", "usuarios"))
             : self.format.percent(part.users, digits: part.users < 0.01 ? 2 : 0)
                 + self.say(" of users", " de los usuarios")
+        // A few users of each company do not tell in how many of them a percentage reaches somebody.
+        let isWhole = abs(part.companies - part.users) <= 0.05 * part.companies
         let firms: HTML =
             " \(self.say("in", "en")) <b>\(self.companyCount(companies))</b>"
-        return "\(self.say("about", "aprox.")) <b>\(who)</b>\(if: companies > 0, firms)"
+        return "\(self.say("about", "aprox.")) <b>\(who)</b>\(if: companies > 0 && isWhole, firms)"
     }
 
     /// To two significant digits: the estimate has no more.
@@ -52,9 +56,42 @@ struct ReachView: PanelView {
         )
     }
 
-    func bar(_ reach: ReachEstimate, of flag: Flag) -> HTML {
+    /// The number of users whom a flag lists, itself or through segments.
+    private func listedUsers(of flag: Flag, in store: CallerView) -> Int {
+        guard flag.isServing else { return 0 }
+        let isKey = { (attribute: String) in ["", Flag.targetingKeyName].contains(attribute) }
+        var count = flag.targeting.targets.filter { isKey($0.attribute) }.reduce(0) {
+            $0 + $1.values.count
+        }
+        var (open, seen): ([String], Set<String>) = (Array(flag.targeting.segmentKeys), [])
+        while let key = open.popLast() {
+            guard seen.insert(key).inserted,
+                let segment = store.segment(self.environment, key)?.definition
+            else { continue }
+            if isKey(segment.attribute) { count += segment.included.count }
+            open += segment.segmentKeys
+        }
+        return count
+    }
+
+    private func listSize(_ count: Int) -> String {
+        self.say("Lists decide for ", "Las listas deciden para ")
+            + self.count(count, ("user", "users"), ("usuario", "usuarios"))
+    }
+
+    /// The sentence that takes the place of an estimate; `nil` if the sample tells who has the flag.
+    func substitute(for reach: ReachEstimate, of flag: Flag) -> String? {
         guard reach.unknownAttributes.isEmpty else {
-            return "<p class=\"any\">\(self.noEstimate(reach.unknownAttributes))</p>"
+            return self.noEstimate(reach.unknownAttributes)
+        }
+        let listed = self.listedUsers(of: flag, in: self.store)
+        return listed >= (reach.served.users == 0 ? 1 : Self.longListMin)
+            ? "\(self.listSize(listed))." : nil
+    }
+
+    func bar(_ reach: ReachEstimate, of flag: Flag) -> HTML {
+        if let text = self.substitute(for: reach, of: flag) {
+            return "<p class=\"any\">\(text)</p>"
         }
         let with =
             flag.isTrueWhileOff
@@ -135,6 +172,14 @@ struct ReachView: PanelView {
         guard change.unknownAttributes.isEmpty else {
             return
                 "<p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\(self.noEstimate(change.unknownAttributes))</p>"
+        }
+        let (had, has) = (
+            self.listedUsers(of: old, in: before), self.listedUsers(of: new, in: after)
+        )
+        guard max(had, has) < Self.longListMin, had == has || !change.isEmpty else {
+            let now = " (\(self.say("now", "ahora")): \(self.format.whole(had)))"
+            return
+                "<p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\(self.listSize(has))\(had == has ? "" : now).</p>"
         }
         let (gain, loss, other) = (change.gain, change.loss, change.other)
         let examples = change.examples.prefix(isNamed ? 0 : 3).map { user, before, after -> HTML in

@@ -92,7 +92,8 @@ function resolve(area) {
   if (ids.join('\n') !== lines(area).join('\n') && area.value !== area.defaultValue) set(area, ids)
 }
 
-function drawAll() {
+/** Shows all lists of the page as chips. */
+export function drawAll() {
   $$('[data-chips]').map(areaOf).forEach(draw)
   mark()
 }

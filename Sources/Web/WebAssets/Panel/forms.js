@@ -64,10 +64,12 @@ function advance(step, form) {
     const review = dialog('review')
     review.replaceChildren(step)
     if (!review.open) review.showModal()
+    if ($('[data-chips]', step)) import('./edit.js').then(({ drawAll }) => drawAll())
     const field = /** @type {HTMLInputElement | null} */ ($('[name=_reason]:not([type=hidden])', step))
     if (field && !field.value) field.value = reason
     const refused = $('[aria-invalid]', step)
     if (refused) return refused.focus()
+    if ($('.choices ~ .acts [name=_again]', step)) return $('h2', step)?.focus()
     return ($('[name=_typed], [name=_reason]:not([type=hidden])', step) ?? $('h2', step))?.focus({ preventScroll: true })
   }
   const next = $('[data-next]', step)?.getAttribute('href')
@@ -132,11 +134,12 @@ on('input', 'form[data-edit], form:has([data-json])', (/** @type {HTMLFormElemen
 
 // The warnings, effects and approvals of a review are those of the chosen time and users.
 let choice = 0
-on('input', '#review :is([name=_when], [name=_at], [data-again] input)', async (/** @type {HTMLInputElement} */ { form }) => {
+on('input', '#review :is([name=_when], [name=_at], [data-again] [name])', async (/** @type {HTMLInputElement} */ { form }) => {
   const own = ++choice
   const again = Object.assign(document.createElement('button'), { name: '_again' })
   const step = form && (await post(form, again).catch(() => null))
-  if (!form || !step || own !== choice || !$('[name=_seen]', step)) return
+  if (!form || !step || own !== choice) return
+  if (!$('[name=_seen]', step)) return $('[data-again] ~ [data-effect]', form)?.replaceChildren($('[data-problem]', step)?.textContent ?? '')
   for (const query of ['[data-effect]', '[data-approvers]', '.acts', '[name=_seen]']) $(query, form)?.replaceWith($(query, step) ?? '')
   show()
 })

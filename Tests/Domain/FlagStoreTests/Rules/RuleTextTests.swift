@@ -19,6 +19,12 @@ struct RuleTextTests {
         "city contains lima (ignore_case, lenient)": nil,
         #"id matches '^\d+$'"#: #"id matches "^\\d+$""#,
         "name = o'hara": #"name in "o'hara""#, "everybody": nil,
+        "conversion number_greater 0.5": "conversion > 0.5", "email is set": "email exists",
+        "email is not set": "email not exists",
+        "os_version < 17": nil,
+        "app_version = 2.10": "app_version in 2.10", "tier in 2 (strict)": nil,
+        #"a in "True", "null""#: nil,
+        "status in 200,404": "status in 200, 404", "os_version number_less 17": nil,
     ])
     func aConditionIsReadAsPeopleTypeIt(typed: String, printed: String?) throws {
         #expect(try [Clause](text: typed).text == printed ?? typed)
@@ -27,7 +33,7 @@ struct RuleTextTests {
     @Test func aWordHasTheTypeThatItsClauseCompares() throws {
         #expect(
             try [Clause](text: "a in 42, true, 007, 1.10, \"42\"")[0].values == [
-                42, true, "007", "1.10", "42",
+                42, "42", true, "007", 1.1, "1.10", "42",
             ]
         )
         #expect(try [Clause](text: "company in 42")[0].values == ["42"])
@@ -42,7 +48,12 @@ struct RuleTextTests {
         "plan in": "at the end: expected a value", "plan in and a = 1": "at 'and' (character 9)",
         "": "at the end: expected an attribute", "a = \"b": "(character 5): this quote",
         #"a matches "\d""#: "single quotes take a text as it is",
-        "app_version >= 2.10": "at '2.10' (character 16): expected a version with three parts",
+        "spend > 1,500": "at '500' (character 11): expected one value",
+        "spend < 1,5": "expected one value",
+        "spend = 1,000": "expected one value", "spend number_less 12,500.50": "expected one value",
+        "email = *@acme.com": "* is no wildcard", "staff = True": "write true for the Boolean",
+        "email = null": "use 'exists' or 'not exists'",
+        "email is not empty": "use 'exists' or 'not exists'",
         "a = 1 -> on 20 %, off": "at the end: expected a percentage",
         String(repeating: "a", count: 300_000): "at most 256 KiB",
     ])
@@ -62,7 +73,7 @@ struct RuleTextTests {
         var random = SeededGenerator(seed: PropertyCases.seed("rule texts"))
         let words = [
             "and", "NOT", "user", "segment", "in", "with", "a b", "a:", "a-", "12", "true", "", "é",
-            "→",
+            "→", "1.5", "1.50", "True", "null", "v2", "2.1.0", "app_version",
         ]
         func text() -> String {
             random.isOne(in: 2) ? random.pick(words) : RandomValues.text(&random)

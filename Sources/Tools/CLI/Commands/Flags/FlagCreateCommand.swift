@@ -66,7 +66,7 @@ struct FlagCreateCommand: AsyncParsableCommand {
             try self.definition(in: zone)
         }
         if self.values.fallback != nil, Set(definition.variations.map(\.value)).count == 1 {
-            let update = "flag update \(definition.key) --variation on=VALUE --variation off=VALUE"
+            let update = "flag update \(definition.key) --value VALUE"
             StandardStreams.warn(
                 "without --value, the flag has the same value on and off; change that with '\(Invocation.current.suggesting(update))'"
             )

@@ -25,9 +25,10 @@ struct FlagGetCommand: AsyncParsableCommand {
                 in: environment,
                 isLinearizable: self.freshness.linearizable
             )
-            let surroundings =
+            var surroundings =
                 session.format == .table
                 ? try await FlagSurroundings(of: [found.flag], in: environment, session) : nil
+            await surroundings?.readHistory(of: found.flag, in: environment, session)
             session.answer(FlagRendering.document(found, among: surroundings))
         }
     }

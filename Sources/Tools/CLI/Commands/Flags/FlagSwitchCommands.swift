@@ -32,7 +32,7 @@ struct FlagOnCommand: AsyncParsableCommand {
 
     @OptionGroup(title: "For whom") var who: RecipientOptions
 
-    @ArgumentParser.Flag(help: "End the limits to some plans, roles, companies or regions.")
+    @ArgumentParser.Flag(help: "All users, except those for whom it was turned off.")
     var everybody = false
 
     @ArgumentParser.Flag(help: "Take the flag from all other users.")

@@ -20,6 +20,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var flag: FlagArgument
+    @OptionGroup var values: ValueOptions
     @OptionGroup var fields: FlagFieldOptions
     @OptionGroup var lists: FlagListOptions
     @OptionGroup var change: ChangeOptions
@@ -32,7 +33,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
             try self.patch(in: zone)
         }
         let lists = try self.lists.changes()
-        guard lists.isEmpty else {
+        guard lists.isEmpty, self.values.isEmpty else {
             try await self.change(key, patch, lists)
             return
         }
@@ -54,7 +55,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
     func patch(in zone: TimeZoneRules = .utc) throws(CommandFailure) -> FlagPatch {
         let patch = try self.fields.patch(in: zone)
         let lists = try self.lists.changes()
-        guard patch != FlagPatch() || !lists.isEmpty else {
+        guard patch != FlagPatch() || !lists.isEmpty || !self.values.isEmpty else {
             throw .usage(
                 "no field to update is set",
                 next: "'bandera help flag update' lists the options"
@@ -63,7 +64,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
         return patch
     }
 
-    /// Changes the lists as they are now; when somebody is faster, again on what they left.
+    /// Changes the lists and values as they are now; when somebody is faster, again on what they left.
     private func change(
         _ key: FlagKey,
         _ patch: FlagPatch,
@@ -76,6 +77,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
                 let flag = try await session.client.getFlag(key, in: environment).flag
                 var patch = patch
                 try lists.add(to: &patch, for: flag)
+                try self.values.add(to: &patch, for: flag)
                 var mutation = Mutation(
                     "update",
                     "flag",

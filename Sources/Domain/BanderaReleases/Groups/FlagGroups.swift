@@ -1,0 +1,148 @@
+package import Flags
+
+/// The rules and the rollout of a flag as people mean them: their own rules, and groups with a share each.
+///
+/// SDKs evaluate ordered rules, whose first match decides. All shares use the bucket of the rollout, so rules in the order
+/// of falling shares serve the union of their groups. `stored()` writes that form, and `init` reads it back.
+///
+/// The state machine uses both from format level 5 on, so a change of their results needs a new level.
+package struct FlagGroups: Sendable {
+    /// A rule that people see: an exception, a whole group, or one that they have written.
+    package struct OwnRule: Sendable {
+        package var rule: Rule
+        /// The conditions of the groups that get their share although this rule matches first.
+        package var yieldsTo: [[Clause]] = []
+
+        package init(_ rule: Rule) { self.rule = rule }
+    }
+
+    /// The other fields of the flag; its audience limits all rules and groups.
+    package var flag: Flag
+    package var rules: [OwnRule] = []
+    /// The group whose share is the flag's rollout; only its users are measured, and divided by the weights.
+    package var main: UserGroup
+    package var others: [UserGroup] = []
+    /// The rules for contexts without a targeting key, which imports write.
+    package var fallbacks: [Rule] = []
+    /// The last rules as they were stored, which stay while they mean the condition of `main`.
+    var ending: (rules: [Rule], condition: [Clause])?
+
+    /// Reads a flag without changing any value; generated rules that somebody has rearranged become their own.
+    package init(_ flag: Flag) {
+        self.init(flag, readsShares: true)
+        let rules = flag.targeting.rules
+        guard rules.contains(where: \.followsRollout) else { return }
+        let isExact = self.storedRules(isMeasured: false).elementsEqual(rules) {
+            $0.clauses == $1.clauses && $0.serve == $1.serve
+        }
+        if !isExact { self = FlagGroups(flag, readsShares: false) }
+    }
+
+    private init(_ flag: Flag, readsShares: Bool) {
+        (self.flag, self.main) = (flag, UserGroup([], at: flag.rollout))
+        var rules = flag.targeting.rules
+        let isOff = { (rule: Rule) in rule.serve == .variation(flag.offVariation) }
+        var last = Array(
+            rules.reversed().prefix { ($0.isRolloutCondition || $0.isRolloutFallback) && isOff($0) }
+                .reversed()
+        )
+        // A rule that yields to a group is not one of the last.
+        if rules.dropLast(last.count).last?.id.hasSuffix(Rule.overlapSuffix) == true {
+            last = Array(last.dropFirst())
+        }
+        // A main group that no rules can limit has a rule of its own, before one for all others.
+        let isClosed =
+            readsShares && last.count == 1 && last[0].clauses.isEmpty
+            && rules.dropLast().last?.id.hasSuffix(Rule.groupSuffix) == true
+        if isClosed {
+            rules.removeLast()
+        } else if let condition = Self.condition(limitedBy: last.filter(\.isRolloutCondition)) {
+            rules.removeLast(last.count)
+            (self.main.condition, self.ending) = (condition, (last, condition))
+            self.fallbacks = last.filter(\.isRolloutFallback)
+        }
+        while readsShares, let rule = rules.last, rule.followsRollout {
+            rules.removeLast()
+            guard rule.id.hasSuffix(Rule.groupSuffix) else { continue }
+            self.others.insert(UserGroup(rule.clauses, at: flag.share(of: rule.serve)), at: 0)
+        }
+        if !self.others.isEmpty, let rule = rules.last, rule.isRolloutFallback, isOff(rule) {
+            self.fallbacks.append(rules.removeLast())
+        }
+        if isClosed, let group = self.others.popLast() { self.main = group }
+        self.readOwnRules(rules, readsOverlaps: readsShares)
+    }
+
+    private mutating func readOwnRules(_ rules: [Rule], readsOverlaps: Bool) {
+        var overlaps: [Rule] = []
+        for rule in rules {
+            guard !readsOverlaps || !rule.id.hasSuffix(Rule.overlapSuffix) else {
+                overlaps.append(rule)
+                continue
+            }
+            var own = OwnRule(rule)
+            if rule.followsRollout { own.rule.id += "-edited" }
+            own.yieldsTo = overlaps.map { overlap in
+                let added = overlap.clauses.dropFirst(rule.clauses.count)
+                return Array(added.last?.comparison == .position ? added.dropLast() : added)
+            }
+            overlaps = []
+            self.rules.append(own)
+        }
+    }
+
+    /// The condition of the users who pass some rules; `nil` if no list of clauses says that.
+    private static func condition(limitedBy limits: [Rule]) -> [Clause]? {
+        guard limits.allSatisfy({ $0.clauses.count == 1 }) else { return nil }
+        let clauses = limits.map { $0.clauses[0].negated }
+        let needed = clauses.compactMap(\.presence)
+        guard needed.allSatisfy(clauses.contains) else { return nil }
+        return clauses.filter { !needed.contains($0) }
+    }
+
+    /// All groups, with the flag's audience in their conditions.
+    package var groups: [UserGroup] {
+        ([self.main] + self.others).map {
+            UserGroup(self.flag.audience.clauses + $0.condition, at: $0.share)
+        }
+    }
+
+    /// The rules that people see and edit; a rule that keeps its result yields to the same groups.
+    package var ownRules: [Rule] {
+        get { self.rules.map(\.rule) }
+        set {
+            let known = Dictionary(self.rules.map { ($0.rule.id, $0) }) { first, _ in first }
+            self.rules = newValue.map { rule in
+                var own = OwnRule(rule)
+                if let old = known[rule.id], old.rule.serve == rule.serve {
+                    own.yieldsTo = old.yieldsTo
+                }
+                return own
+            }
+        }
+    }
+}
+
+extension Clause {
+    var negated: Clause {
+        var clause = self
+        clause.isNegated.toggle()
+        return clause
+    }
+
+    /// The clause that its attribute exists, if neither it nor its negation is met otherwise.
+    var presence: Clause? {
+        [.exists, .segment].contains(self.comparison)
+            ? nil : Clause(attribute: self.attribute, .exists)
+    }
+}
+
+extension Flag {
+    /// Its stored rules, after those that people see were replaced.
+    package func rules(withOwn rules: [Rule]) -> [Rule] {
+        var groups = FlagGroups(self)
+        guard groups.ownRules != rules else { return self.targeting.rules }
+        groups.ownRules = rules
+        return groups.stored().targeting.rules
+    }
+}

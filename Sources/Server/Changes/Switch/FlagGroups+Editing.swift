@@ -1,0 +1,189 @@
+internal import Advice
+internal import BanderaReleases
+internal import Flags
+
+/// The edits of the switch to groups and exceptions.
+extension FlagGroups {
+    /// Gives a group its share, in place of its earlier one and of its exception.
+    mutating func add(_ asked: UserGroup) {
+        var group = asked
+        let isControlled = self.flag.release != nil || self.flag.phase != nil
+        let hasWeights = !self.flag.targeting.weights.isEmpty && self.main.share > .none
+        if self.groups[0].condition.isSame(as: asked.condition) {
+            group.condition = self.main.condition
+        } else if !isControlled || !asked.condition.implies(self.flag.audience.clauses) {
+            self.openAudience()
+        }
+        self.removeRules(replacedBy: asked)
+        self.others.removeAll { group.covers($0) || $0.condition.isSame(as: group.condition) }
+        let isWhole = self.rules.contains {
+            asked.share == .all && self.flag.share(of: $0.rule.serve) == .all
+                && $0.rule.clauses.isSame(as: group.condition)
+        }
+        if self.main.condition.isSame(as: group.condition) {
+            self.main.share = group.share
+        } else if group.condition.isEmpty || hasWeights && !isControlled && group.covers(self.main)
+        {
+            if !group.covers(self.main) { self.others.append(self.main) }
+            self.main = group
+        } else if hasWeights, self.rules.allSatisfy({ self.isFinal($0.rule) }),
+            let both = self.main.covers(group)
+                ? self.main : isControlled ? nil : self.main.joined(with: group)
+        {
+            // A rule cannot divide its users by the flag's weights.
+            self.main = both
+        } else if !isWhole {
+            self.others.append(group)
+        }
+        if !isControlled, !hasWeights { self.chooseMain(after: group) }
+        self.others.removeAll { $0.share == .none }
+        self.writeWholeGroups()
+        self.putAboveRules(group.condition, passesLimits: true)
+        if asked == UserGroup([], at: .all) {
+            self.fallbacks = []
+            if self.flag.definition.importedOffWeight != nil { self.removeOffWeight() }
+        }
+        if !isControlled { self.closeAudience() }
+    }
+
+    /// Makes an exception; only a company goes before the exception of its plan.
+    mutating func except(_ condition: [Clause]) {
+        let earlier = self.rules.first {
+            $0.rule.clauses.isSame(as: condition) && self.isException($0.rule)
+        }
+        self.rules.removeAll {
+            $0.rule.clauses.isSame(as: condition) && !$0.rule.isRolloutCondition
+        }
+        let isCompany = { (own: OwnRule) in own.rule.clauses.listedField == "company" }
+        let first = self.rules.prefix {
+            self.isException($0.rule) || isCompany($0) && self.isFinal($0.rule)
+        }
+        let company = condition.listedField == "plan" ? first.lastIndex(where: isCompany) : nil
+        self.rules.insert(
+            earlier ?? OwnRule(Rule(if: condition, serve: self.serve(.none))),
+            at: company.map { $0 + 1 } ?? 0
+        )
+    }
+
+    /// Ends all groups, and keeps the exceptions and the condition of the rollout.
+    mutating func removeGroups(andRules removesRules: Bool) {
+        (self.main.share, self.others) = (.none, [])
+        if removesRules {
+            self.rules = self.rules.filter { self.flag.share(of: $0.rule.serve) == .none }
+        }
+    }
+
+    /// Moves the flag's audience into the conditions that it limits.
+    mutating func openAudience() {
+        let audience = self.flag.audience.clauses
+        guard !audience.isEmpty else { return }
+        let limited = { (condition: [Clause]) in
+            audience.filter { !condition.implies([$0]) } + condition
+        }
+        for (index, own) in self.rules.enumerated() {
+            self.rules[index].yieldsTo = own.yieldsTo.map(limited)
+            if self.flag.share(of: own.rule.serve) > .none {
+                self.rules[index].rule.clauses = limited(own.rule.clauses)
+            }
+        }
+        self.others = self.others.map { UserGroup(limited($0.condition), at: $0.share) }
+        self.main.condition = limited(self.main.condition)
+        self.flag.audience = Audience()
+    }
+
+    /// A single group of plans, roles, companies or regions needs no rules.
+    mutating func closeAudience() {
+        let (audience, rest) = self.main.condition.audienceAndRest
+        guard self.flag.audience.isEverybody, rest.isEmpty, self.others.isEmpty,
+            self.rules.allSatisfy({ self.isException($0.rule) })
+        else { return }
+        (self.flag.audience, self.main.condition) = (audience, [])
+    }
+
+    /// The rollout is for everybody, if that is a group; else for the smallest share that adds users.
+    private mutating func chooseMain(after added: UserGroup) {
+        let old = self.main
+        guard !old.condition.isEmpty || old.share == .none else { return }
+        let isKept = old.share > .none && (old == added || !added.covers(old))
+        let all = (isKept ? [old] : []) + self.others.filter { $0.share > .none }
+        let wider = all + self.ownRules.map(self.group).filter { $0.share == .all }
+        let open = all.filter { group in !wider.contains { $0.covers(group) && !group.covers($0) } }
+        let candidates = open.filter {
+            $0.share < .all || $0 == old || $0.condition.audienceAndRest.rest.isEmpty
+        }
+        let idle =
+            added.share == .none
+            ? added : UserGroup(old.share == .none ? old.condition : [], at: .none)
+        let main = candidates.min { $0.share < $1.share } ?? idle
+        (self.main, self.others) = (main, all.filter { $0 != main })
+    }
+
+    /// A group at 100 % becomes a rule, which a lower rollout leaves alone, unless it extends the rollout's lists.
+    private mutating func writeWholeGroups() {
+        let (main, isMeasured) = (self.main, self.flag.phase != nil)
+        let isRule = { (group: UserGroup) in
+            group.share == .all && (isMeasured || main.joined(with: group) == nil)
+        }
+        self.rules += self.others.filter(isRule).map {
+            OwnRule(Rule(if: $0.condition, serve: self.serve(.all)))
+        }
+        self.others.removeAll(where: isRule)
+    }
+
+    /// Removes the group's exception and its larger share, and the percentages of earlier versions that it covers.
+    private mutating func removeRules(replacedBy asked: UserGroup) {
+        var isLast = self.flag.targeting.weights.isEmpty
+        for (index, own) in self.rules.enumerated().reversed() {
+            let (rule, group) = (own.rule, self.group(of: own.rule))
+            let isPlain = group.share > .none && rule.serve == self.serve(group.share)
+            let isSame = group.condition.isSame(as: asked.condition)
+            let isListed = asked.condition.listedField.map {
+                $0 == rule.clauses.listedField
+                    && (self.isException(rule)
+                        || $0 == "company" && group.share == .all && asked.share < .all)
+            }
+            let isReplaced: Bool
+            if isListed == true {
+                let named = Set(asked.condition[0].values)
+                self.rules[index].rule.clauses[0].values.removeAll(where: named.contains)
+                isReplaced = self.rules[index].rule.clauses[0].values.isEmpty
+            } else if group.share == .none {
+                isReplaced =
+                    rule.isRolloutCondition
+                    ? asked == UserGroup([], at: .all)
+                    : rule.clauses.map(\.withoutTwins).isSame(
+                        as: asked.condition.map(\.withoutTwins)
+                    )
+            } else {
+                let isUnnamed = rule.id == Rule(if: rule.clauses, serve: rule.serve).id
+                isReplaced =
+                    isSame && group.share > asked.share
+                    || isLast && isPlain && group.share < .all && asked.covers(group)
+                        && (isSame || isUnnamed)
+            }
+            if isReplaced { self.rules.remove(at: index) } else { isLast = isLast && isPlain }
+        }
+    }
+
+    /// Imported weights can stand for a percentage; its users keep their variation.
+    private mutating func removeOffWeight() {
+        switch self.widening(Split(weights: self.flag.targeting.weights), to: .all) {
+        case .variation(let name): self.flag.targeting.weights = WeightedVariation.equal([name])
+        case .split(let split): self.flag.targeting.weights = split.weights
+        }
+    }
+
+    private func group(of rule: Rule) -> UserGroup {
+        UserGroup(self.flag.audience.clauses + rule.clauses, at: self.flag.share(of: rule.serve))
+    }
+
+    private func isException(_ rule: Rule) -> Bool {
+        self.flag.share(of: rule.serve) == .none && !rule.clauses.isEmpty
+            && !rule.isRolloutCondition
+    }
+
+    /// Whether it yields to no group.
+    private func isFinal(_ rule: Rule) -> Bool {
+        self.isException(rule) || self.flag.share(of: rule.serve) == .all
+    }
+}

@@ -1,0 +1,59 @@
+internal import BanderaClientProtocol
+internal import Flags
+
+/// The meaning of a flag that only the switch has edited, as plain sets of users.
+struct SetModel {
+    private var shares: [Set<Int>: RolloutPercentage] = [:]
+    private var exceptions: Set<Set<Int>> = []
+    /// Whether each user's ID, or company, was turned on or off.
+    private var listed: [String: [Int: Bool]] = [:]
+    /// Groups that a wider one has covered; the switch may forget them.
+    private var covered: Set<Set<Int>> = []
+
+    mutating func apply(_ command: SwitchCommand, to members: Set<Int>, among crowd: Crowd) {
+        let (isOn, share) = (command.request.isOn, command.share)
+        if command.request.isExclusive {
+            (self.shares, self.listed) = ([:], self.listed.mapValues { $0.filter { !$0.value } })
+        }
+        for attribute in ["user", "company"] where !command.ids(of: attribute).isEmpty {
+            for user in members {
+                self.listed[attribute, default: [:]][user] = share == .all ? isOn : nil
+            }
+            if share == .all { return }
+        }
+        // An exception for several plans, roles or regions is one for each.
+        let parts = ["plan", "role", "region"].flatMap { field in
+            command.ids(of: field).map { crowd.members(field, in: [$0]) }
+        }
+        guard isOn else {
+            self.covered.insert(members)
+            return self.exceptions.formUnion(parts.isEmpty ? [members] : parts)
+        }
+        self.exceptions.subtract(parts + [members])
+        self.covered.formUnion(self.shares.filter { $0.isSubset(of: members) && $1 <= share }.keys)
+        self.covered.remove(members)
+        self.shares[members] = share
+    }
+
+    /// The users for whom a flag differs from the model.
+    func differences(from flag: Flag, among crowd: Crowd) -> Set<Int> {
+        let has = crowd.holders(of: flag)
+        var (certain, possible): (Set<Int>, Set<Int>) = ([], [])
+        for (members, share) in self.shares {
+            let inside = members.intersection(crowd.members(below: share, of: flag))
+            possible.formUnion(inside)
+            if !self.covered.contains(members) { certain.formUnion(inside) }
+        }
+        let excepted = Set(self.exceptions.joined())
+        return Set(crowd.users.indices).filter { user in
+            let hasIt = has.contains(user)
+            if let isOn = self.listed["user"]?[user] { return hasIt != isOn }
+            if let isOn = self.listed["company"]?[user] {
+                // A listed company may stay against an exception.
+                return hasIt != isOn && !(isOn && excepted.contains(user))
+            }
+            guard !excepted.contains(user) else { return hasIt }
+            return hasIt ? !possible.contains(user) : certain.contains(user)
+        }
+    }
+}

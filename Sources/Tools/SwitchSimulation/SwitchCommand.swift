@@ -1,0 +1,54 @@
+internal import Advice
+package import BanderaClientProtocol
+internal import Flags
+
+/// A request to the switch, with its meaning for a population.
+package struct SwitchCommand {
+    package let request: SwitchFlagRequest
+    /// The positions of the users whom it names; `nil` if it is about the flag as a whole.
+    let members: Set<Int>?
+
+    package init(_ request: SwitchFlagRequest, among crowd: Crowd) {
+        self.request = request
+        let lists = Audience(
+            plans: request.plans,
+            roles: request.roles,
+            companies: request.companies,
+            regions: request.regions
+        )
+        let clauses = lists.clauses + ((try? [Clause](text: request.condition)) ?? [])
+        if !request.users.isEmpty {
+            // With listed users, a percentage is that of the rollout.
+            self.members = request.rollout == nil ? crowd.members("", in: request.users) : nil
+        } else {
+            self.members = clauses.isEmpty && !request.isForEverybody ? nil : crowd.members(clauses)
+        }
+    }
+
+    var share: RolloutPercentage { self.request.rollout ?? .all }
+
+    /// The values of a field that it names, if it names nothing else.
+    func ids(of attribute: String) -> [String] {
+        let lists = self.lists
+        return lists.count == 1 && lists[0].name == attribute ? lists[0].values : []
+    }
+
+    private var lists: [(name: String, values: [String])] {
+        let request = self.request
+        return [
+            ("user", request.users), ("company", request.companies), ("plan", request.plans),
+            ("role", request.roles), ("region", request.regions),
+            ("if", request.condition.isEmpty ? [] : ["'\(request.condition)'"]),
+        ].filter { !$0.1.isEmpty }
+    }
+
+    /// As a person would type it.
+    var text: String {
+        var words = [self.request.isOn ? "on" : "off"]
+        words += self.request.rollout.map { ["\($0)%"] } ?? []
+        words += self.lists.map { "--\($0.name) \($0.values.joined(separator: ","))" }
+        if self.request.isForEverybody { words.append("--everybody") }
+        if self.request.isExclusive { words.append("--only") }
+        return words.joined(separator: " ")
+    }
+}

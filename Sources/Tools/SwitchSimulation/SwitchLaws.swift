@@ -1,0 +1,128 @@
+internal import Advice
+internal import BanderaClientProtocol
+package import Flags
+
+/// The laws that one command must keep, judged by the values of a crowd.
+package struct SwitchLaws {
+    /// An override, a target or a rule, as the set of its users.
+    private struct Entry {
+        /// `user`, `company` or `plan` for a list of IDs; empty for other conditions.
+        var attribute = ""
+        var ids: [String] = []
+        let members: Set<Int>
+    }
+
+    private let crowd: Crowd
+    private var before: Flag
+    private var after: Flag
+
+    /// Dates and prerequisites are left out: the switch does not decide them.
+    package init(from before: Flag, to after: Flag, among crowd: Crowd) {
+        (self.crowd, self.before, self.after) = (crowd, before, after)
+        for side in [\Self.before, \.after] {
+            (self[keyPath: side].start, self[keyPath: side].end) = (nil, nil)
+            self[keyPath: side].targeting.prerequisites = []
+        }
+    }
+
+    /// The first of the laws 1 to 4 that a command has broken.
+    ///
+    /// - Parameter answer: the sentence that its author was told.
+    package func violation(by command: SwitchCommand, answer: String) -> String? {
+        guard let named = command.members,
+            self.after.givesFeature(variation: self.after.onVariation)
+        else { return nil }
+        let (had, has) = (self.crowd.holders(of: self.before), self.crowd.holders(of: self.after))
+        let (old, new) = (self.crowd.values(of: self.before), self.crowd.values(of: self.after))
+        let others =
+            command.request.isExclusive ? has : Set(old.indices.filter { old[$0] != new[$0] })
+        if let found = self.naming(others.subtracting(named), "law 3: changed outside the group") {
+            return found
+        }
+        guard command.request.isOn else {
+            let kept = has.intersection(named)
+            let singles = self.entries(giving: true).filter {
+                ["user", "company"].contains($0.attribute) && !Self.names(command, $0)
+            }
+            return self.naming(has.subtracting(had), "law 2: gained")
+                ?? self.naming(Self.rest(of: kept, singles), "law 4: still has it")
+                ?? self.naming(
+                    answer.contains("stays on") || answer.contains("always") ? [] : kept,
+                    "law 4: stays untold"
+                )
+        }
+        let mayLose = command.request.isExclusive || command.share < .all && answer.contains("was:")
+        let exceptions = self.entries(giving: false).filter {
+            !Self.names(command, $0) && $0.members != named
+        }
+        let missed = self.missed(of: named, at: command.share)
+        return self.naming(mayLose ? [] : had.subtracting(has), "law 1: lost")
+            ?? self.naming(Self.rest(of: missed, exceptions), "law 4: lacks it")
+            ?? self.naming(answer.contains("except") ? [] : missed, "law 4: lacks it untold")
+    }
+
+    /// Law 6, after a release that has reached everybody.
+    var violationByRelease: String? {
+        guard !self.before.targeting.overrides.contains(where: { $0.level < .plan }) else {
+            return nil
+        }
+        let missed = self.missed(of: Set(self.crowd.users.indices), at: .all)
+        return self.naming(Self.rest(of: missed, self.entries(giving: false)), "law 6: lacks it")
+    }
+
+    /// A user in the control group of a split takes part in the flag.
+    private func missed(of group: Set<Int>, at share: RolloutPercentage) -> Set<Int> {
+        var undivided = self.after
+        undivided.targeting.weights = []
+        return group.intersection(self.crowd.members(below: share, of: self.after))
+            .subtracting(self.crowd.holders(of: undivided))
+    }
+
+    /// The entries of the flag before the command that give the feature to all their users, or to none.
+    private func entries(giving isOn: Bool) -> [Entry] {
+        let (flag, targeting) = (self.before, self.before.targeting)
+        let overrides = targeting.overrides.filter { $0.level >= .plan }.map {
+            Target(variation: $0.variation, attribute: $0.level.rawValue, values: [$0.subject])
+        }
+        let lists = (overrides + targeting.targets).filter {
+            flag.givesFeature(variation: $0.variation) == isOn
+        }.flatMap { list in
+            list.values.map {
+                Entry(
+                    attribute: ["", Flag.targetingKeyName].contains(list.attribute)
+                        ? "user" : list.attribute,
+                    ids: [$0],
+                    members: self.crowd.members(list.attribute, in: [$0])
+                )
+            }
+        }
+        let rules = targeting.rules.filter {
+            flag.share(of: $0.serve) == (isOn ? .all : .none) && !$0.clauses.isEmpty
+                && !$0.id.contains("-rollout")
+        }
+        return lists
+            + rules.map {
+                Entry(
+                    attribute: $0.clauses.count == 1 ? $0.clauses[0].attribute : "",
+                    members: self.crowd.members($0.clauses)
+                )
+            }
+    }
+
+    private static func names(_ command: SwitchCommand, _ entry: Entry) -> Bool {
+        command.ids(of: entry.attribute).contains(where: entry.ids.contains)
+    }
+
+    private static func rest(of users: Set<Int>, _ excused: [Entry]) -> Set<Int> {
+        excused.reduce(users) { $0.subtracting($1.members) }
+    }
+
+    /// The fault with its first user; `nil` without users.
+    func naming(_ users: Set<Int>, _ fault: String) -> String? {
+        users.min().map {
+            let user = self.crowd.users[$0]
+            let fields = [user.targetingKey, user.company, user.plan, user.role, user.region]
+            return "\(fault): \(fields.joined(separator: " ")) and \(users.count - 1) more"
+        }
+    }
+}

@@ -1,0 +1,141 @@
+internal import Advice
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Flags
+
+/// One seeded sequence of commands to the switch, checked against its laws.
+package struct SwitchRun {
+    private static let length = 5
+
+    /// The steps with their answers.
+    package private(set) var script: [String] = []
+    /// The first law that was broken.
+    package private(set) var violation: String?
+    package private(set) var commands = 0
+    /// The messages of the commands that were refused.
+    package private(set) var refusals: [String] = []
+    private var world: SwitchWorld
+    private var choices: SwitchChoices
+    /// `nil` if more than the switch edits the flag.
+    private var model: SetModel?
+
+    /// Runs a seed on a copy of a world without a flag.
+    package init(seed: UInt64, in world: SwitchWorld) throws {
+        (self.world, self.choices) = (world, SwitchChoices(seed: seed))
+        if self.choices.chance(35) { self.model = SetModel() }
+        let flag = try self.choices.flag(isNew: self.model != nil)
+        try self.world.apply([.createFlag(SwitchWorld.place, flag)])
+        self.noteFlag()
+        guard let crowd = self.world.crowd else { return }
+        while self.commands < Self.length, self.violation == nil, let flag = self.world.flag {
+            if self.model == nil, self.choices.chance(25) {
+                let (command, text) = try self.choices.edit(of: flag)
+                if (try? self.world.apply([command])) != nil { self.script.append(text) }
+            } else if self.model == nil,
+                flag.release != nil ? self.choices.chance(60) : self.choices.chance(10)
+            {
+                self.violation = try self.release(flag, among: crowd)
+            } else {
+                self.violation = self.turn(flag, among: crowd)
+            }
+        }
+        self.noteFlag()
+    }
+
+    private mutating func turn(_ before: Flag, among crowd: Crowd) -> String? {
+        let command = SwitchCommand(
+            self.choices.request(isOn: self.choices.chance(68)),
+            among: crowd
+        )
+        let (start, answer): (SwitchWorld, String)
+        self.commands += 1
+        do {
+            start = self.world
+            answer = try self.world.run(command.request)
+        } catch {
+            let message = (error as? Status)?.message ?? "\(error)"
+            self.refusals.append(message)
+            self.script.append("\(command.text)  # \(message)")
+            return self.model == nil ? nil : "a command was refused without an obstacle"
+        }
+        self.script.append("\(command.text)  # \(answer)")
+        guard let after = self.world.flag, let members = command.members else { return nil }
+        let laws = SwitchLaws(from: before, to: after, among: crowd)
+        self.model?.apply(command, to: members, among: crowd)
+        if let broken = laws.violation(by: command, answer: answer)
+            ?? laws.naming(
+                self.model?.differences(from: after, among: crowd) ?? [],
+                "differs from the sets"
+            )
+        {
+            return broken
+        }
+        var again = self.world
+        guard (try? again.run(command.request)) != nil, again.flag?.revision == after.revision
+        else {
+            return "law 5: the repetition was refused, or changed the flag"
+        }
+        return self.choices.chance(30)
+            ? self.checkOrder(of: command, from: start, among: crowd) : nil
+    }
+
+    /// Law 5, for the last command and another one.
+    private mutating func checkOrder(
+        of first: SwitchCommand,
+        from start: SwitchWorld,
+        among crowd: Crowd
+    ) -> String? {
+        let second = SwitchCommand(self.choices.request(isOn: true), among: crowd)
+        var (one, other) = (self.world, start)
+        guard first.request.isOn, first.members != second.members,
+            !first.request.isExclusive, !second.request.isExclusive,
+            (try? [one.run(second.request), other.run(second.request), other.run(first.request)])
+                != nil,
+            let left = one.flag, let right = other.flag
+        else { return nil }
+        return SwitchLaws(from: left, to: right, among: crowd).naming(
+            crowd.holders(of: left).symmetricDifference(crowd.holders(of: right)),
+            "law 5: differs if '\(second.text)' comes first"
+        )
+    }
+
+    /// Starts a release, or completes the running one.
+    private mutating func release(_ before: Flag, among crowd: Crowd) throws -> String? {
+        let (place, isStart) = (SwitchWorld.place, before.release == nil)
+        let first = max(before.rollout, RolloutPercentage(thousandths: 30_000) ?? .all)
+        var last = ReleaseStep(rollout: .all)
+        last.audience = Audience()
+        let plan = ReleasePlan(steps: [ReleaseStep(rollout: first, holdMilliseconds: 60_000), last])
+        try self.world.apply([
+            isStart
+                ? .startRelease(place, before.key, plan)
+                : .controlRelease(place, before.key, .skip, step: 0)
+        ])
+        self.script.append(
+            isStart
+                ? "release to \(first) %"
+                : "release to 100 % of all plans, roles, companies and regions"
+        )
+        if !isStart, self.world.flag?.release != nil {
+            try self.world.apply([.controlRelease(place, before.key, .skip, step: 1)])
+        }
+        guard let after = self.world.flag else { return nil }
+        let laws = SwitchLaws(from: before, to: after, among: crowd)
+        // A step cannot name other conditions, so the release of such a group stays within it.
+        let isForEverybody =
+            !isStart && !after.targeting.rules.contains { $0.id.contains("-outside-rollout") }
+        return laws.naming(
+            crowd.holders(of: before).subtracting(crowd.holders(of: after)),
+            "a release took it"
+        )
+            ?? (isForEverybody ? laws.violationByRelease : nil)
+    }
+
+    private mutating func noteFlag() {
+        guard let flag = self.world.flag else { return }
+        let rules = flag.targeting.rules.map { "\n    \($0.text)" }.joined()
+        self.script.append(
+            "flag: \(flag.rollout) % of \(flag.audience.clauses.text) \(flag.targeting.weights.formula)\(rules)"
+        )
+    }
+}

@@ -1,0 +1,62 @@
+"""The switch's groups and exceptions, in Spanish. Served values are the judge."""
+
+import pytest
+from playwright.sync_api import expect
+
+from cluster import Client
+
+KEY = "crm_advanced_features"
+PILOT = {"plan": "PREMIUM", "role": "ADMIN", "region": "MX", "company": "cafe"}
+
+
+def enter(person, label, text):
+    field = person.review.locator(f".chips input[aria-label={label}]")
+    field.fill(text)
+    field.press("Enter")
+
+
+@pytest.mark.parametrize("width", [1440, 390])
+def test_a_pilot_is_widened_and_one_company_is_stopped(tenant, reader, width):
+    for path, name in {"plans/PREMIUM": "Premium", "plans/ENTERPRISE": "Enterprise", "companies/bank": "Banco Andino"}.items():
+        tenant.operator.change("PUT", f"{tenant.path}/{path}", {"name": name})
+    tenant.operator.change("POST", tenant.flags, {"key": KEY})
+    service = Client(tenant.create_token({"id": "shop", "role": "server_sdk", "environment": "production"}))
+
+    def holders(**fields):
+        tenant.flag(KEY)
+        contexts = [PILOT | fields | {"targetingKey": f"u{number}"} for number in range(60)]
+        path = f"/ofrep/v1/evaluate/flags/{KEY}"
+        return {one["targetingKey"] for one in contexts if service.post(path, json={"context": one}).json()["value"]}
+
+    def save(result, name, reason=""):
+        expect(ana.review.locator("p[data-result]")).to_contain_text(result)
+        ana.check(f"switch-{name}-{width}")
+        ana.confirm(reason)
+
+    ana = reader(tenant.name, locale="es-MX", viewport={"width": width, "height": 900}).open(f"flags/{KEY}")
+    rows = ana.main.locator("#recipients li")
+    ana.main.get_by_role("switch").click()
+    ana.review.get_by_text("Algunos usuarios").click()
+    for label, text in {"Planes": "Premium, Enterprise", "Roles": "ADMIN, MANAGER", "Regiones": "MX, CO, AR"}.items():
+        enter(ana, label, text)
+    ana.review.get_by_label("Porcentaje").fill("10")
+    save("10 % de los usuarios con plan Premium, Enterprise y rol ADMIN, MANAGER y región MX, CO, AR", "pilot")
+    first = holders()
+    assert 0 < len(first) < 15 and not holders(plan="FREE")
+
+    rows.get_by_role("button", name="Cambiar…").click()
+    ana.review.get_by_label("Porcentaje").fill("50")
+    save("(ahora: 10 %)", "wider")
+    assert first < holders() and not holders(region="PE")
+
+    ana.press("Encender para…")
+    ana.review.get_by_text("Todos", exact=True).click()
+    save("estará encendido para todos", "everybody")
+    assert len(holders()) == len(holders(plan="FREE")) == 60
+
+    ana.press("Apagar para…")
+    enter(ana, "Empresas", "Banco Andino")
+    save("estará apagado para empresa Banco Andino", "exception", reason="P1 1234")
+    assert not holders(company="bank") and len(holders()) == 60
+    expect(rows).to_contain_text(["P1 1234", "Encendido para todos"])
+    ana.check(f"switch-rows-{width}")
