@@ -27,10 +27,13 @@ struct RecipientFields: PanelView {
         self.choices = isOn ? [.everybody, .some] : [.some]
         var forAll = self.request
         forAll.isForEverybody = true
+        let result = { (plan: PlanView?) in
+            plan?.after.flag(context.environment, flag.key)?.definition
+        }
         // Its earlier users are a choice only if they can be brought back, and are not everybody.
         if isOn, !flag.isServing || form["who"] != Choice.some.rawValue,
             let usual = try? await context.plan(self.request),
-            (try? await context.plan(forAll))?.plan.parts != usual.plan.parts
+            result(try? await context.plan(forAll)) != result(usual)
         {
             self.choices.insert(.before, at: 0)
         }
