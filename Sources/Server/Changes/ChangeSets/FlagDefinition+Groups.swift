@@ -35,14 +35,16 @@ extension Flag {
     /// Whether a promotion to `target` cannot simply replace the audience and the rules, and keep the rollout.
     func needsGroups(of target: Flag) -> Bool {
         let rules = self.targeting.rules + target.targeting.rules
-        guard !rules.contains(where: \.followsRollout) else { return true }
         let isImported =
             rules.contains(where: \.hasOwnHashing)
-            || [self, target].contains { !$0.targeting.hashing.isEmpty }
+            || [self, target].contains {
+                !$0.targeting.hashing.isEmpty || !$0.targeting.weightsHashing.isEmpty
+            }
             || self.definition.mayDifferByWholeRule(from: target.definition)
         // Without a group in the source, the share of the target's audience would go to everybody.
         let hasNoGroup =
             self.rollout == .none && self.audience.isEverybody && !target.audience.isEverybody
-        return !isImported && (hasNoGroup || rules.contains(where: \.isRolloutCondition))
+        return !isImported
+            && (hasNoGroup || rules.contains { $0.isRolloutCondition || $0.followsRollout })
     }
 }

@@ -30,6 +30,7 @@ extension FlagDefinition {
         let old = target.targeting.rules.filter { !$0.isRolloutFallback }
         if self.mayDifferByWholeRule(from: target) { return false }
         return new.filter(\.hasOwnHashing) == old.filter(\.hasOwnHashing)
+            && new.filter(\.followsRollout) == old.filter(\.followsRollout)
             && new.filter(\.isRolloutCondition).elementsEqual(old.filter(\.isRolloutCondition)) {
                 $0.id == $1.id || $0.clauses == $1.clauses
             }
