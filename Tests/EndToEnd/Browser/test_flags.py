@@ -237,7 +237,7 @@ def test_without_javascript(tenant, reader):
     ana.press("Filter")
     expect(ana.main.locator(".what a")).to_have_text(["search"])
     ana.main.locator(".what a").click()
-    ana.main.locator("[name=rollout]").fill("20")
+    ana.main.locator("#rollout").fill("20")
     ana.press("Review and save")
     ana.confirm()
     assert tenant.flag("search")["rollout_percentage"] == 20

@@ -93,8 +93,10 @@ def test_warnings_come_once_and_before_the_question(shop):
         terminal.shows("Continue? [y/N]")
         assert b"did you mean" in terminal.output
         terminal.press(b"y\n")
-        terminal.shows("effect:")
-        assert terminal.output.count(b"did you mean") == 1
+        assert terminal.process.wait(60) == 0
+        terminal.text()
+        assert b"updated flag pay" in terminal.output
+        assert terminal.output.count(b"did you mean") == terminal.output.count(b"lose flag pay") == 1
 
 
 def test_a_file_is_refused_before_the_question(shop, tmp_path):

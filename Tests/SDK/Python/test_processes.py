@@ -22,7 +22,8 @@ flags = bandera.Client.from_environment(report_interval=3600)
 flags.wait_until_ready(PATIENCE)
 
 def join(child):
-    assert os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]) == 0
+    status = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
+    assert status == 0, status
 """
 
 
