@@ -1,3 +1,4 @@
+import Flags
 import RepositoryTestKit
 import Testing
 
@@ -24,6 +25,20 @@ import Testing
     ])
     func aCommandKeepsThePlace(typed: String, words: String, added: String) {
         #expect(self.suggestions(after: typed).command(words) == "bandera \(words)\(added)")
+    }
+
+    /// The variable may have been set for one command, in a shell that selects another environment.
+    @Test(arguments: [
+        ("acme/production", "flag on k", true), ("acme/production", "flag rollout k 5", true),
+        ("acme/production", "undo 7", false), ("acme/production", "proposal approve 7", false),
+        ("acme/staging", "undo 7", true),
+    ])
+    func aCommandKeepsTheEnvironmentOfAVariable(place: String, words: String, isNamed: Bool) throws
+    {
+        var suggestions = self.suggestions(after: "flag off k")
+        suggestions.selected = try EnvironmentID(parsing: place)
+        suggestions.variables = ["BANDERA_ENVIRONMENT": place]
+        #expect(suggestions.command(words) == "bandera \(words)" + (isNamed ? " -e \(place)" : ""))
     }
 
     @Test func aCommandKeepsTheKeyAndAProfileThatOnlyAVariableNames() {

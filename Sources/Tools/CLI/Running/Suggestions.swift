@@ -24,8 +24,10 @@ struct Suggestions {
     func command(_ words: String, in environment: String? = nil) -> String {
         let typed = UnparsedOptions(self.arguments)
         var values = typed.values.filter { Self.kept.contains($0.key) }
-        // A variable can be set for one command, in a shell that otherwise selects production.
-        if values["--environment"] == nil, let selected = self.selected, !selected.isProduction {
+        // A variable can be set for one command, in a shell that selects another environment.
+        if values["--environment"] == nil, let selected = self.selected,
+            !(selected.isProduction && Self.namesChange(words))
+        {
             values["--environment"] = [selected.description]
         }
         // So can a profile; as an option, it would also replace these variables.
@@ -67,6 +69,13 @@ struct Suggestions {
                     }.joined(separator: " ")
                 ) + piece[words.endIndex...]
         }
+    }
+
+    /// Whether a command names a change by its number, which is the same in all environments.
+    private static func namesChange(_ command: String) -> Bool {
+        let words = command.split(separator: " ")
+        return ["undo", "proposal", "schedule"].contains(words.first)
+            && words.prefix(3).contains { UInt64($0) != nil }
     }
 
     /// The key of the flag that the typed command names first.
