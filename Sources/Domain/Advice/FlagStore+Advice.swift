@@ -69,6 +69,6 @@ extension FlagStore {
 extension Phrase {
     fileprivate static let developersPropose = Phrase(
         en: "{0}; a developer can propose changes (--propose)",
-        es: "{0}; un developer puede proponer cambios (--propose)"
+        es: "{0}; un desarrollador puede proponer cambios (--propose)"
     )
 }

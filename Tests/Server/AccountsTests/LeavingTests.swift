@@ -45,7 +45,7 @@ struct LeavingTests {
         let done = try omar.send("DELETE", Self.path)["warnings"]
         for end in [
             "revoke them: omar, pipeline", "these tokens: eva, own, script, second",
-            "changes of this person: \(schedule)", "owner: production/pay",
+            "changes of this person: \(schedule) (pay)", "owner: production/pay",
         ] {
             for warnings in [trial, done] {
                 #expect(warnings.array.contains { $0.string.hasSuffix(end) }, "\(end)")

@@ -51,7 +51,7 @@ struct AdministrationTests {
 
     @Test func aSearchCanNameARevision() {
         #expect(AuditFilter.rowIDs(ofRevision: "r1,000") == 8_000..<8_008)
-        #expect(AuditFilter.rowIDs(ofRevision: "r2-4") == 16..<40)
+        #expect(AuditFilter.rowIDs(ofRevision: "#2-4") == 16..<40)
         for text in ["", "r", "r0", "r-1", "r1-", "r4-2", "12", "reports", "r\(UInt64.max)"] {
             #expect(AuditFilter.rowIDs(ofRevision: text) == nil)
         }

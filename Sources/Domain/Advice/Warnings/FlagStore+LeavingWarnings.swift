@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import FlagStore
 package import Flags
 
@@ -45,9 +46,9 @@ extension FlagStore {
                 (.endingTokens, ending),
                 (.spellings, held.members.count > 1 ? held.members.map(\.name) : []),
                 (.leftChannels, channels),
-                (.heldProposals, held.proposals.map(\.description)),
-                (.heldSchedules, held.schedules.map(\.description)),
-                (.heldApprovals, held.approvals.map(\.description)),
+                (.heldProposals, self.labels(of: held.proposals, in: command.organization)),
+                (.heldSchedules, self.labels(of: held.schedules, in: command.organization)),
+                (.heldApprovals, self.labels(of: held.approvals, in: command.organization)),
                 (.heldReleases, held.releases),
                 (.ownedFlags, held.flags),
                 (.tooFewReviewersLeft, self.environments(needing: held.members)),
@@ -58,6 +59,19 @@ extension FlagStore {
             let named = items.prefix(Self.holdingsNamedMax).joined(separator: ", ")
             let rest = items.count - Self.holdingsNamedMax
             return entry(rest > 0 ? "\(named), … (+\(rest))" : named)
+        }
+    }
+
+    /// The IDs of waiting changes, each with the first object that it changes.
+    private func labels(of ids: [Revision], in organization: String) -> [String] {
+        let proposals = self.environments(of: organization).flatMap {
+            self.proposals(in: $0.id, includeFinished: false) ?? []
+        }
+        let subjects = Dictionary(proposals.map { ($0.id, $0.subject) }) { first, _ in first }
+        return ids.map { id in
+            let subject =
+                self.changeSet(id, of: organization)?.parts.first?.object.subject ?? subjects[id]
+            return subject.map { "\(id) (\($0))" } ?? id.description
         }
     }
 
@@ -142,7 +156,7 @@ extension Phrase {
         en:
             "too few members remain to approve each other's changes; add a release_manager for: {0}",
         es:
-            "quedan muy pocos miembros para aprobarse los cambios; añade un release_manager para: {0}"
+            "quedan muy pocos miembros para aprobarse los cambios; añade a alguien que pueda lanzar en: {0}"
     )
     fileprivate static let ownedFlags = Phrase(
         en: "these flags need a new owner: {0}",

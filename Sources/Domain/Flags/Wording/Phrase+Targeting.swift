@@ -143,14 +143,17 @@ extension Phrase {
     )
     static let toGiveToTargets = Phrase(
         en: "to give to targets",
-        es: "para asignarla a los targets"
+        es: "para asignarla a las listas de usuarios"
     )
     static let targetAttribute = Phrase(
         en: "the attribute of a target",
-        es: "el atributo de un target"
+        es: "el atributo de una lista de usuarios"
     )
-    static let targetValues = Phrase(en: "values of a target", es: "valores de un target")
-    static let targetsOf = Phrase(en: "targets of \"{0}\"", es: "targets de «{0}»")
+    static let targetValues = Phrase(
+        en: "values of a target",
+        es: "valores de una lista de usuarios"
+    )
+    static let targetsOf = Phrase(en: "targets of \"{0}\"", es: "listas de usuarios de «{0}»")
     static let ownPrerequisite = Phrase(
         en: "flag {0} cannot be its own prerequisite",
         es: "el flag {0} no puede ser su propio prerrequisito"
@@ -183,7 +186,7 @@ extension Phrase {
     static let texts = Phrase(en: "texts", es: "textos")
     static let rules = Phrase(en: "rules", es: "reglas")
     static let weights = Phrase(en: "weights", es: "pesos")
-    static let targets = Phrase(en: "targets", es: "targets")
+    static let targets = Phrase(en: "targets", es: "listas de usuarios")
     static let overrides = Phrase(en: "overrides", es: "overrides")
     static let prerequisites = Phrase(en: "prerequisites", es: "prerrequisitos")
     static let segments = Phrase(en: "segments", es: "segmentos")

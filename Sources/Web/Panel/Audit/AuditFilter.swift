@@ -72,13 +72,14 @@ struct AuditFilter: PanelView {
         return request
     }
 
-    /// The ids that rows of a revision such as `r48,213`, or of a range such as `r12-40`, can have; `nil` for another text.
+    /// The ids that rows of a revision such as `#48213`, or of a range such as `r12-40`, can have; `nil` for another text.
     static func rowIDs(ofRevision text: String) -> Range<UInt64>? {
         let ends = text.dropFirst().filter { !",.".contains($0) }
             .split(separator: "-", maxSplits: 1, omittingEmptySubsequences: false).map {
                 UInt64($0)
             }
-        guard text.first == "r", case let first?? = ends.first, case let last?? = ends.last,
+        guard ["#", "r"].contains(text.first), case let first?? = ends.first,
+            case let last?? = ends.last,
             first > 0, first <= last, last < UInt64.max >> 4
         else { return nil }
         return HistoryRowID(firstOf: Revision(first))

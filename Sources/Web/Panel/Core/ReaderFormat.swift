@@ -58,8 +58,8 @@ struct ReaderFormat: Sendable {
         }
     }
 
-    /// `r48,213`.
-    func revision(_ revision: Revision) -> String { "r" + self.whole(revision.rawValue) }
+    /// `#48213`, with the digits that commands take.
+    func revision(_ revision: Revision) -> String { "#\(revision)" }
 
     // MARK: Times
 

@@ -12,7 +12,7 @@ struct AttentionList: PanelView {
     /// Running or paused.
     let releases: [Release]
     /// Open.
-    let proposals: [Proposal]
+    private let proposals: [Proposal]
 
     init(_ context: PanelContext) {
         let id = context.environment
@@ -51,7 +51,7 @@ struct AttentionList: PanelView {
             hidden += all.count - shown.count
         }
         add(self.alerts, self.alert)
-        add(self.blockedChanges, self.blocked)
+        add(self.blockedChanges) { self.blocked($0, in: .releases) }
         add(self.unapproved, self.release)
         add(self.proposals, self.proposal)
         add(self.releases.filter { $0.state == .paused }, self.release)
@@ -81,7 +81,7 @@ struct AttentionList: PanelView {
             }
     }
 
-    private func blocked(_ change: Blocked) -> HTML {
+    private func blocked(_ change: Blocked, in section: PanelSection) -> HTML {
         self.item(
             "blocked-\(change.id)",
             .warn,
@@ -90,7 +90,7 @@ struct AttentionList: PanelView {
                 "Un cambio de \(change.name) está bloqueado"
             ),
             "\(self.clusterMessage(change.cause)).",
-            self.open(.releases, self.say("Review", "Revisar"))
+            self.open(section, self.say("Review", "Revisar"))
         )
     }
 
@@ -124,7 +124,10 @@ struct AttentionList: PanelView {
     }
 
     private func proposal(_ proposal: Proposal) -> HTML {
-        self.item(
+        if let cause = self.store.problems(in: self.environment)[proposal.id] {
+            return self.blocked((proposal.id, self.subject(of: proposal), cause), in: .approvals)
+        }
+        return self.item(
             "proposal-\(proposal.id)",
             .people,
             self.say(

@@ -63,7 +63,7 @@ struct OverviewPage: PanelPage {
             ("plan", "plans"),
             ("plan", "planes")
         )
-        let waiting = self.format.whole(attention.unapproved.count + attention.proposals.count)
+        let waiting = self.format.whole(attention.unapproved.count)
         let of = self.say("of ", "de ")
         return [
             self.figure(
@@ -74,7 +74,7 @@ struct OverviewPage: PanelPage {
             ),
             self.figure(
                 self.say("Pending releases", "Lanzamientos"),
-                self.format.whole(attention.releases.count + attention.proposals.count),
+                self.format.whole(attention.releases.count),
                 self.say("\(waiting) to approve", "\(waiting) por aprobar"),
                 .releases
             ),

@@ -43,7 +43,8 @@ struct ReachWords: PanelView {
     var html: HTML {
         let note: HTML = "\(if: !self.note.isEmpty, " <small>\(self.note)</small>")"
         guard case .overridden(let override) = self.reach else {
-            return "<span class=\"gives\">\(self.text)\(note)</span>"
+            return
+                "<span class=\"gives\(if: self.reach != .nobody, " some")\">\(self.text)\(note)</span>"
         }
         let lock: HTML =
             " \(icon: .lock)<span class=\"sr\">\(self.say("locked", "bloqueado"))</span>"
