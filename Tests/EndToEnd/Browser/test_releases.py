@@ -123,7 +123,7 @@ def test_a_release_by_region_begins_in_one_region(tenant, reader):
     tenant.create_flag("search", rollout_percentage=10, target_regions=["AR", "CO", "MX"])
     ana = reader(tenant.name).open("releases/new?flag=search")
     ana.main.get_by_label("By region").check()
-    ana.main.get_by_label("Regions, in order").fill("CO, MX")
+    ana.main.locator("[data-if=regions] .chips input").press_sequentially("CO\nMX\n")
     for button, regions in [("Review and start", ["CO"]), ("Advance", ["CO", "MX"])]:
         ana.press(button)
         ana.confirm()

@@ -22,16 +22,12 @@ struct ReleasePlanFields: PanelView {
             id: "new-step",
             add: self.say("Step", "Paso")
         ) { self.row(rollout: $0.0, hold: $0.1) }
-        let regions = HTML.field(
-            self.say("Regions, in order", "Regiones, en orden"),
-            "regions",
-            "",
-            "placeholder=\"AR, CO, MX\" data-suggest=\"region\"",
-            hint: self.say(
-                "Other regions do not get the flag.",
-                "Las demás regiones no reciben el flag."
-            )
+        let hint = self.say(
+            "The release reaches no other regions.",
+            "El lanzamiento no llega a otras regiones."
         )
+        let regions: HTML =
+            "\(self.listField(self.say("Regions, in order", "Regiones, en orden"), "regions", [], suggestions: "region"))<small>\(hint)</small>"
         return
             "<div data-if=\"regions\">\(regions)</div><div class=\"stages\" data-if=\"custom\">\(steps)</div>"
     }
@@ -75,7 +71,8 @@ struct ReleasePlanFields: PanelView {
             plan = ReleasePlan(
                 steps: try form.groups("rollout").map(self.step).filter { $0 != ReleaseStep() }
             )
-        case "regions": plan = ReleasePlan(steps: self.waves(form["regions"]))
+        case "regions":
+            plan = ReleasePlan(steps: self.waves(form.lines("regions").joined(separator: ",")))
         default: plan = try self.named(form["plan"]).plan
         }
         guard let last = plan.steps.last else {
