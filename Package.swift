@@ -302,8 +302,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "TeamSimulation",
             """
-            BanderaClientProtocol BanderaReleases Drills FlagStore Flags Raft SwitchSimulation
-            VirtualCluster
+            Advice BanderaClientProtocol BanderaReleases Drills FlagStore Flags Raft
+            SwitchSimulation VirtualCluster
             """
         ),
         library("Linearizability"),

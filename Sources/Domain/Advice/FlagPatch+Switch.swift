@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import Flags
 
 extension FlagPatch {
@@ -15,5 +16,20 @@ extension FlagPatch {
         // A first step without a percentage keeps that of the flag.
         if case .startRelease(_, _, let plan) = start, plan.steps.first?.rollout == nil { return }
         self.rollout = RolloutPercentage.none
+    }
+}
+
+extension FlagDefinition {
+    /// Turns a new flag on as the switch would: for its users, or for everybody if it has none.
+    package mutating func turnOn() {
+        var flag = Flag(
+            creating: self,
+            time: Timestamp(milliseconds: 0),
+            actor: "",
+            revision: .zero
+        )
+        if flag.rollout == .none, !flag.isForAnybody { flag.moveRollout(to: .all) }
+        (self.enabled, self.status) = (true, .active)
+        (self.rollout, self.targeting) = (flag.rollout, flag.targeting)
     }
 }

@@ -30,7 +30,7 @@ extension Release {
             revision: revision,
             startedWith: token
         )
-        return (release, StepEffect(plan.steps[0]))
+        return (release, StepEffect(plan.steps[0], of: plan))
     }
 
     /// Begins the step after `step`, whose gate is open, or ends with the last one.
@@ -263,7 +263,7 @@ extension Release {
         self.step = UInt32(next)
         self.stepStartedAt = startedAt
         self.evaluationsBefore = evaluations
-        return StepEffect(self.plan.steps[next])
+        return StepEffect(self.plan.steps[next], of: self.plan)
     }
 
     private mutating func finish(_ state: State, at now: Timestamp) {

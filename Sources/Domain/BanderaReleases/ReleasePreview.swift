@@ -31,7 +31,7 @@ extension ReleasePlan {
         var time = start
         var previews: [ReleasePreview] = []
         for (index, step) in self.steps.enumerated() {
-            StepEffect(step).apply(to: &flag, movesGroups: false)
+            StepEffect(step, of: self).apply(to: &flag, movesGroups: false)
             let held = time.advanced(by: max(0, step.holdMilliseconds))
             let end = self.hours(after: index)?.opening(from: held) ?? held
             previews.append(

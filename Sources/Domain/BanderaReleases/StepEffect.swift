@@ -3,6 +3,8 @@ package import Flags
 /// What a step of a release sets when it begins, or several steps one after the other.
 package struct StepEffect: Hashable, Sendable {
     private var steps: [ReleaseStep] = []
+    /// A plan that names regions or audiences is for those users, so it leaves other groups than the rollout's alone.
+    private var namesUsers = false
 
     /// Changes nothing.
     package static let none = StepEffect()
@@ -10,7 +12,10 @@ package struct StepEffect: Hashable, Sendable {
     private init() {}
 
     /// What `step` sets.
-    package init(_ step: ReleaseStep) { self.steps = [step] }
+    package init(_ step: ReleaseStep, of plan: ReleasePlan) {
+        self.steps = [step]
+        self.namesUsers = plan.steps.contains { $0.audience != nil || !$0.regions.isEmpty }
+    }
 
     /// Does it to `flag`.
     ///
@@ -22,14 +27,17 @@ package struct StepEffect: Hashable, Sendable {
     package func apply(
         to flag: inout Flag,
         comparesBytes: Bool = true,
-        movesGroups: Bool = true
+        movesGroups: Bool
     ) -> Bool {
         var isComplete = true
         for step in self.steps {
             let isMoved =
                 movesGroups && !flag.targeting.rules.isEmpty
                 && flag.editGroups(isMeasured: flag.phase != nil) { groups in
-                    groups.moveRollout(to: step.rollout ?? groups.main.share)
+                    groups.moveRollout(
+                        to: step.rollout ?? groups.main.share,
+                        isAlone: self.namesUsers
+                    )
                     groups.rolloutAudience = step.audience(
                         after: groups.rolloutAudience,
                         comparesBytes
@@ -46,7 +54,10 @@ package struct StepEffect: Hashable, Sendable {
     }
 
     /// Adds what later steps set.
-    package mutating func append(_ later: StepEffect) { self.steps += later.steps }
+    package mutating func append(_ later: StepEffect) {
+        self.steps += later.steps
+        self.namesUsers = self.namesUsers || later.namesUsers
+    }
 }
 
 extension ReleaseStep {

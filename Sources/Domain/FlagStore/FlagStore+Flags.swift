@@ -74,9 +74,9 @@ extension FlagStore {
         let keepsForced = self.rules.protectsForcedValues
         let undoesCompletion = self.undoesCompletion
         let level = self.evaluationLevel
-        let movesGroups =
-            self.rules.movesGroups && patch.rules == nil
-            && !patch.fields.isDisjoint(with: Rule.groupFields)
+        let movesGroups = self.movesGroups
+        let carriesGroups =
+            movesGroups && patch.rules == nil && !patch.fields.isDisjoint(with: Rule.groupFields)
         let row = try self.change(
             key,
             in: environment,
@@ -87,7 +87,9 @@ extension FlagStore {
             var flag = try Refusal.checking { () throws(FlagsError) in
                 try patch.applied(to: previous, at: level)
             }
-            if movesGroups, previous.experiment == nil { flag.carryGroups(from: previous) }
+            if carriesGroups, previous.experiment == nil, !flag.carryGroups(from: previous) {
+                throw Refusal(code: .limitExceeded, message: .tooManyPercentages(key))
+            }
             if undoesCompletion, previous.status == .completed, flag.status != .completed {
                 throw Refusal(code: .illegalTransition, message: .completionNeedsRollback(key))
             }
@@ -104,7 +106,11 @@ extension FlagStore {
                 if flag.status == .rolledBack { flag.release = nil }
                 if flag.release != nil {
                     let running = tenants[environment.organization]?.releases[release]?.release
-                    try running?.checkRest(of: flag, at: time)
+                    try running?.checkRest(
+                        of: flag,
+                        at: time,
+                        movesGroups: movesGroups && patch.rules != nil
+                    )
                 }
             }
             flag.settleDates(since: previous, at: time)

@@ -39,7 +39,7 @@ extension FlagStore {
             }
             if let release = flag.release {
                 let running = tenants[environment.organization]?.releases[release]?.release
-                try running?.checkRest(of: flag, at: time)
+                try running?.checkRest(of: flag, at: time, movesGroups: false)
             }
             return (flag, action)
         }

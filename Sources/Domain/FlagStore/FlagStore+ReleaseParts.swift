@@ -139,12 +139,12 @@ extension Flag {
 extension Release {
     /// Refuses what would make of `flag`, which it is the release of, something that the steps to
     /// come cannot be made for.
-    func checkRest(of flag: Flag, at time: Timestamp) throws(Refusal) {
+    func checkRest(of flag: Flag, at time: Timestamp, movesGroups: Bool) throws(Refusal) {
         let begun = Int(self.step) + 1
         guard self.isUnfinished, begun < self.plan.steps.count else { return }
         let rest = ReleasePlan(steps: Array(self.plan.steps[begun...]))
         do throws(Refusal) {
-            try rest.checkSteps(of: flag, at: time)
+            try rest.checkSteps(of: flag, at: time, movesGroups: movesGroups)
         } catch {
             throw Refusal(
                 code: error.code,
@@ -156,7 +156,7 @@ extension Release {
 
 extension ReleasePlan {
     /// Refuses a plan that would make of `flag` what it may not be.
-    func checkSteps(of flag: Flag, at time: Timestamp) throws(Refusal) {
+    func checkSteps(of flag: Flag, at time: Timestamp, movesGroups: Bool) throws(Refusal) {
         // Only the flag's own audience counts, at every format level.
         var plain = flag
         plain.targeting.rules = []
@@ -167,6 +167,15 @@ extension ReleasePlan {
             patch.companies = preview.audience.companies
             patch.regions = preview.audience.regions
             try Refusal.checking { () throws(FlagsError) in _ = try patch.applied(to: flag) }
+        }
+        var last = flag
+        guard
+            !movesGroups
+                || self.steps.allSatisfy({
+                    StepEffect($0, of: self).apply(to: &last, movesGroups: true)
+                })
+        else {
+            throw Refusal(code: .limitExceeded, message: .tooManyPercentages(flag.key))
         }
     }
 }

@@ -45,11 +45,7 @@ extension FlagStore {
             (previous) throws(Refusal) in
             try previous.checkIdle()
             try previous.checkServing()
-            try plan.checkSteps(of: previous, at: time)
-            var last = previous
-            guard !movesGroups || plan.steps.allSatisfy({ StepEffect($0).apply(to: &last) }) else {
-                throw Refusal(code: .limitExceeded, message: .tooManyPercentages(key))
-            }
+            try plan.checkSteps(of: previous, at: time, movesGroups: movesGroups)
             var flag = previous
             started.effect.apply(to: &flag, comparesBytes: comparesBytes, movesGroups: movesGroups)
             if movesGroups, phase != nil {

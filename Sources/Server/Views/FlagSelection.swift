@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import FlagStore
 package import Flags
 internal import Service
@@ -42,7 +43,7 @@ package struct FlagSelection {
         var found: [(revision: UInt64, key: FlagKey)] = []
         for stored in view.unsortedFlags {
             let flag = stored.flag
-            let audience = flag.audience
+            let audience = flag.overallAudience
             let labels = flag.labels
             self.plans.formUnion(audience.plans)
             self.regions.formUnion(audience.regions)

@@ -72,7 +72,9 @@ struct SwitchChoices {
             request.users = self.some(["u1", "u2", "u3"])
             return request
         }
-        if isOn, self.chance(55) { request.rollout = self.share() }
+        if isOn, self.chance(55) {
+            request.rollout = self.chance(4) ? RolloutPercentage.none : self.share()
+        }
         request.isForEverybody = isOn && self.chance(15)
         guard !request.isForEverybody else { return request }
         for _ in 0..<self.pick([1, 1, 1, 2]) {

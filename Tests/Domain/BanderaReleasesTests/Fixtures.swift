@@ -23,7 +23,7 @@ struct Bench {
         )
         self.release = release
         self.flag = flag
-        effect.apply(to: &self.flag)
+        effect.apply(to: &self.flag, movesGroups: true)
     }
 
     static func flag(audience: Audience = Audience()) -> Flag {
@@ -71,7 +71,7 @@ struct Bench {
                 evaluations: self.evaluations,
                 revision: Revision(self.revision)
             )
-            effect.apply(to: &self.flag)
+            effect.apply(to: &self.flag, movesGroups: true)
             return nil
         } catch {
             return error.code
@@ -97,7 +97,7 @@ struct Bench {
                 evaluations: self.evaluations,
                 revision: Revision(self.revision)
             )
-            effect.apply(to: &self.flag)
+            effect.apply(to: &self.flag, movesGroups: true)
             return nil
         } catch {
             return error.code

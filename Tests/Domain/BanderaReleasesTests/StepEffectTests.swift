@@ -25,11 +25,11 @@ import Testing
             var together = StepEffect.none
             var folded = flag
             for _ in 0..<4 {
-                let effect = StepEffect(generator.step())
-                effect.apply(to: &flag)
+                let effect = StepEffect(generator.step(), of: ReleasePlan(steps: []))
+                effect.apply(to: &flag, movesGroups: true)
                 together.append(effect)
             }
-            together.apply(to: &folded)
+            together.apply(to: &folded, movesGroups: true)
             #expect(folded == flag, "seed \(seed)")
         }
     }

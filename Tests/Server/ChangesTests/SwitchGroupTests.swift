@@ -56,12 +56,16 @@ struct SwitchGroupTests {
         #expect(try self.served() == [true, true, false])
     }
 
-    @Test func aStepForOneRegionLimitsEveryGroup() throws {
+    @Test(arguments: ["--if country=MX", "--if country=MX --region CO,AR"])
+    func aReleaseByRegionChangesNobodyElsewhere(group: String) throws {
+        try self.admin.run("flag on dark 0.001% \(group) --only")
+        try self.admin.run("flag on dark 0.002% --plan A")
+        try self.admin.run("flag on dark --if country=DE")
         try self.admin.run("release start dark --steps 100%:regions=CO:1h,100%:regions=*")
-        #expect(try self.served() == [false, false, false])
+        #expect(try self.served() == [false, false, true])
         #expect(try self.admin.refusal("flag on dark 100% --everybody").contains("release"))
         try self.admin.run("release skip dark")
-        #expect(try self.served() == [true, true, false])
+        #expect(try self.served() == [true, false, true])
     }
 
     @Test func anExperimentMovesNoGroupThatItCannotMeasure() throws {
@@ -108,12 +112,138 @@ struct SwitchGroupTests {
         #expect(try self.served().contains(true) && !self.served()[2])
     }
 
-    @Test func theRolloutOfAFileMovesTheGroups() throws {
-        let file = try self.admin.output("export -o json").replacing(
-            /("rollout_percentage": ?)0.001/
-        ) { "\($0.1)100" }
+    @Test(arguments: ["--if country=MX", "--role ADMIN"])
+    func anEditedExportServesWhatItSays(group: String) throws {
+        try self.admin.run("flag on dark 0.001% \(group) --only")
+        try self.admin.run("flag on dark 0.002% --plan A")
+        let rules = try self.admin.flag("dark")["rules"].array.map { "\($0)" } + ["country = DE"]
+        let file =
+            "flags: [{key: dark, enabled: true, status: active, rollout_percentage: 100, rules: [\(rules.joined(separator: ", "))]}]"
         try self.admin.command("apply -f -", input: file)
+        let inBoth = try self.admin.run(
+            "evaluate dark --user u --plan A --role ADMIN --attribute country=MX"
+        )
+        #expect(try inBoth["value"] == true && self.served().suffix(2) == [false, true])
+        #expect(try self.admin.command("apply -f -", input: file).json["state"] == "unchanged")
+    }
+
+    @Test func aPromotionKeepsTheWholeGroupsOfItsTarget() throws {
+        try self.admin.run("flag on dark --if country=DE")
+        try self.admin.send("PUT", Acme.staging, [:])
+        try self.admin.run("flag create dark --rule os=ios -e staging")
+        try self.admin.run("flag promote dark --from staging --to production")
+        #expect(try self.served() == [false, false, true])
+    }
+
+    @Test func aRuleAndARolloutChangeTogether() throws {
+        try self.admin.run("flag update dark --add-rule os=ios --rollout 100")
         #expect(try self.served() == [true, true, false])
+    }
+
+    @Test(arguments: ["--user u", "--company bank", "--plan B"])
+    func aPromotionKeepsTheExceptionsOfItsTarget(who: String) throws {
+        let gets = {
+            try self.admin.run("evaluate dark --user u --company bank --plan B")["value"] == true
+        }
+        try self.admin.run("flag on dark --everybody")
+        try self.admin.run("flag off dark \(who)")
+        try self.admin.send("PUT", Acme.staging, [:])
+        try self.admin.run("flag create dark --on --target on=ana -e staging")
+        let promote = "flag promote dark --from staging --to production"
+        #expect(try self.admin.command(promote).error.contains("stays off"))
+        #expect(try !gets())
+        #expect(try self.admin.run(promote)["state"] == "unchanged")
+        try self.admin.run("\(promote) --include targets,rules")
+        #expect(try gets())
+    }
+
+    @Test func aReleaseOfARegionsGroupLeavesThePilotsAlone() throws {
+        try self.admin.run("flag on dark --if country=MX --only")
+        try self.admin.run("flag on dark 0% --region CO")
+        try self.admin.run("release start dark --steps 100%:regions=CO:1h,100%:regions=*")
+        #expect(try self.served() == [true, false, false])
+        try self.admin.run("release skip dark")
+        #expect(try self.served() == [true, true, true])
+    }
+
+    @Test func theFilterOfAPlanKnowsTheGroups() throws {
+        try self.admin.run("flag on dark 5% --plan A --only")
+        try self.admin.run("flag on dark 9% --plan B")
+        let isListed = try ["A", "B", "C"].map {
+            try self.admin.request("GET", "\(Acme.flags)?plan=\($0)").text.contains("dark")
+        }
+        #expect(isListed == [true, true, false])
+    }
+
+    @Test func aRolloutThatItsGroupsCannotFollowIsRefused() throws {
+        try self.admin.run("flag on dark 0.001% --everybody")
+        let rules = (1...499).flatMap { ["--add-rule", "n\($0) exists -> off"] }
+        try self.admin.command("flag update dark", rules)
+        #expect(try self.admin.refusal("flag rollout dark 100").contains("limits"))
+    }
+
+    @Test(arguments: [
+        "flag update dark --rule country=MX", "apply -f -",
+        "flag promote dark --from staging --to production --include targets,rules",
+        "flag promote dark --from staging --to production --exclude rules",
+    ])
+    func newRulesLeaveTheRolloutWithItsGroup(command: String) throws {
+        try self.admin.run("flag on dark --if country=MX --only")
+        try self.admin.run("flag on dark --plan A")
+        try self.admin.send("PUT", Acme.staging, [:])
+        try self.admin.run("flag create dark --rule country=MX -e staging")
+        try self.admin.command(
+            command,
+            input: "flags: [{key: dark, ignore: [state], rules: [country = MX]}]"
+        )
+        #expect(try self.served() == [true, true, false])
+    }
+
+    @Test(arguments: [
+        ("--if country=MX", "0.001% --if country=MX"), ("1%", "--plan A"),
+        ("5% --plan B", "--plan A"),
+    ])
+    func aPromotionRaisesNoShare(staging: String, production: String) throws {
+        try self.admin.send("PUT", Acme.staging, [:])
+        try self.admin.run("flag create dark -e staging")
+        try self.admin.run("flag on dark \(staging) -e staging")
+        try self.admin.run("flag on dark \(production) --only")
+        let before = try self.served()
+        try self.admin.run("flag promote dark --from staging --to production")
+        #expect(try self.served() == before)
+    }
+
+    @Test func aScheduleDoesNotEndAnExceptionThatItNeverSaw() throws {
+        try self.admin.run("flag on dark --everybody --at 2h")
+        #expect(try self.admin.command("flag off dark --plan A --at 1h").error.contains("stops"))
+        self.admin.cluster.skip(.seconds(3 * 3_600))
+        #expect(try !self.served()[1])
+    }
+
+    @Test func aCancelledScheduleDoesNotRunInsideALaterOne() throws {
+        let id = try self.admin.run("flag on dark --if country=DE --at 1h")["id"]
+        try self.admin.run("flag on dark --plan A --at 2h")
+        #expect(try self.admin.command("schedule cancel \(id)").error.contains("stops"))
+        self.admin.cluster.skip(.seconds(3 * 3_600))
+        #expect(try !self.served()[2])
+    }
+
+    @Test func theSharesOfOneGroupCanBeScheduledInAnyOrder() throws {
+        try self.admin.run("flag on dark 0.001% --plan A --only")
+        let id = try self.admin.run("flag on dark 0.002% --plan A --at 1h")["id"]
+        try self.admin.run("flag on dark --plan A --at 3h")
+        try self.admin.run("flag on dark 0.003% --plan A --at 2h")
+        try self.admin.run("schedule cancel \(id)")
+        self.admin.cluster.skip(.seconds(4 * 3_600))
+        #expect(try self.served() == [false, true, false])
+    }
+
+    @Test func aGroupThatRejoinsTheRolloutFollowsIt() throws {
+        try self.admin.run("flag on dark 99.999% --everybody")
+        try self.admin.run("flag off dark --plan A")
+        try self.admin.run("flag on dark 99.999% --plan A")
+        try self.admin.run("flag rollout dark 0")
+        #expect(try self.served() == [false, false, false])
     }
 
     @Test func anAddedRuleTakesEffect() throws {

@@ -200,6 +200,66 @@ struct SwitchTests {
         #expect(values == ["green", "7"])
     }
 
+    @Test func aGroupInsideASplitKeepsItsVariationsAndItsShare() throws {
+        try self.run(
+            "create theme --values off,blue,green --weight green=100 --on",
+            "on theme --plan A"
+        )
+        let values = {
+            try ["A", "B"].map {
+                try self.admin.run("evaluate theme --user u --plan \($0)")["value"]
+            }
+        }
+        #expect(try values() == ["green", "green"])
+        try self.admin.run("flag rollout theme 0")
+        #expect(try values()[0] != "off" && values()[1] == "off")
+    }
+
+    @Test func aConditionTakesTheNamesOfCompanies() throws {
+        try self.run("on dark --if company=Globex")
+        #expect(try self.gets("--company globex"))
+    }
+
+    @Test(arguments: [
+        ("--region", "ar", "AR"), ("--role", "admin", "ADMIN"),
+        ("--if", "Plan = FREE", "field plan"),
+        ("--user", "u1 u2", "commas"),
+    ])
+    func aNameThatProbablyMatchesNobodyIsQuestioned(
+        option: String,
+        value: String,
+        meant: String
+    ) throws {
+        try self.run("on dark --if os=ios", "on dark 5% --role ADMIN --region AR")
+        let error = try self.admin.command("flag on dark", [option, value]).error
+        #expect(error.split(separator: "\n").count { $0.contains(meant) } == 1, "\(error)")
+    }
+
+    @Test func aColumnOfUsersIsAList() throws {
+        try self.admin.command("flag on dark --user", ["v\r\nu\nw"])
+        #expect(try self.gets(""))
+    }
+
+    @Test(arguments: ["release start dark", "experiment start dark --goal conversion"])
+    func turningOnForAStartNamesItsObstacle(command: String) throws {
+        try self.admin.run("flag override set dark off --for organization --locked")
+        #expect(
+            try self.admin.refusal("\(command) --turn-on").contains("off for everybody (locked)")
+        )
+    }
+
+    @Test func aReleaseOfAFinishedGroupNamesTheWayToEverybody() throws {
+        try self.run("on dark --plan PREMIUM")
+        #expect(
+            try self.admin.refusal("release start dark").contains("flag on dark 0% --everybody")
+        )
+        try self.run("on dark 0% --everybody")
+        try self.admin.run("release start dark --steps 0.001%:1h,100%")
+        #expect(try self.gets("--plan PREMIUM") && !self.gets(""))
+        try self.admin.run("release skip dark")
+        #expect(try self.gets(""))
+    }
+
     @Test func anEmptyListIsNotEverybody() throws {
         for option in ["--user", "--if", "--segment"] {
             #expect(try self.admin.outcome("flag on dark", [option, ""]).status == 2)
@@ -235,44 +295,6 @@ struct SwitchTests {
         #expect(try self.gets("--plan A") && self.gets("--company globex") && !self.gets(""))
         self.admin.cluster.skip(.seconds(2 * 3_600))
         #expect(try !self.gets("--plan A"))
-    }
-
-    @Test func undoTakesBackOnesOwnLastChange() throws {
-        let ana = try self.admin.addMember("ana")
-        #expect(try ana.command("undo", status: 1).error.contains("no change of yours"))
-        try self.run("on dark 25%")
-        try ana.run("flag on dark 50%")
-        try self.admin.run("flag create other")
-        try ana.run("undo")
-        #expect(try self.admin.flag("dark")["rollout_percentage"] == 25)
-        try ana.run("flag emergency-rollback dark --reason x")
-        #expect(try ana.request("POST", "\(Acme.path)/undo").status == 409)
-    }
-
-    @Test func eachUndoGoesOneMoreChangeBack() throws {
-        let ana = try self.admin.addMember("ana")
-        for share in [10, 20, 30] { try ana.run("flag on dark \(share)%") }
-        let first = try ana.run("undo")
-        #expect(
-            first["summary"] == "dark is on for 20 % of users in production (was: 30 % of users)"
-        )
-        // An undo that is undone by its ID no longer counts.
-        try ana.run("undo \(first["id"])")
-        for share: JSON in [20, 10, 0] {
-            try ana.run("undo")
-            #expect(try self.admin.flag("dark")["rollout_percentage"] == share)
-        }
-        #expect(try ana.refusal("undo").contains("no change of yours that is left to undo"))
-    }
-
-    @Test func eachUndoOfAFlagGoesOneMoreOfItsChangesBack() throws {
-        let ana = try self.admin.addMember("ana")
-        for share in [10, 20, 30] { try ana.run("flag on dark \(share)%") }
-        try self.admin.run("flag create other")
-        for share: JSON in [20, 10] {
-            try self.admin.run("undo dark")
-            #expect(try self.admin.flag("dark")["rollout_percentage"] == share)
-        }
     }
 
     @Test func thePanelsBulkSwitchTurnsANewFlagOnForEverybody() throws {

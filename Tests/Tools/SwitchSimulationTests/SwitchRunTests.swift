@@ -5,11 +5,16 @@ import Testing
 struct SwitchRunTests {
     @Test func theSwitchKeepsItsLaws() throws {
         let world = try SwitchWorld()
-        let runs = try (1...TestSize.count(3_000, small: 60)).map {
+        // The last seeds reach rare forms: equal shares, needless clauses and rearranged rules.
+        let seeds =
+            Array(1...TestSize.count(3_000, small: 60)) + [
+                9_107, 9_446, 28_665, 32_151, 41_177, 41_421, 51_890, 60_271,
+            ]
+        let runs = try seeds.map {
             try SwitchRun(seed: UInt64($0), in: world)
         }
-        let faults = runs.enumerated().compactMap { index, run in
-            run.violation.map { "seed \(index + 1): \($0)\n\(run.script.joined(separator: "\n"))" }
+        let faults = zip(seeds, runs).compactMap { seed, run in
+            run.violation.map { "seed \(seed): \($0)\n\(run.script.joined(separator: "\n"))" }
         }
         let (broken, refused) = (faults.count, runs.flatMap(\.refusals).count)
         #expect(broken == 0, "\(faults.prefix(5).joined(separator: "\n\n"))")

@@ -67,6 +67,36 @@ struct SwitchTests {
         #expect(isListed == [false, true])
     }
 
+    @Test func thePlansShowTheSharesOfTheirGroups() throws {
+        for (plan, share) in [("A", 17), ("B", 43)] {
+            try self.admin.run("plan put \(plan)")
+            try self.admin.run("flag on dark \(share)% --plan \(plan)")
+        }
+        let page = try self.panel.visit("\(Visitor.home)/plans").text
+        #expect(page.matches(of: /"gives some">(\d+)/).map(\.1) == ["17", "43"])
+    }
+
+    @Test func aPlanThatAlwaysGetsAFlagLeavesAStoppedCompanyOff() throws {
+        try self.admin.run("flag on dark")
+        try self.admin.run("flag off dark --company globex")
+        let trial = try self.admin.command("flag override set dark on --for plan=A --dry-run")
+        #expect((trial.output + trial.error).contains("although it is off for company globex"))
+        _ = try self.panel.act("grant-features", ["cell": "dark A", "grant": "always"])
+        #expect(try self.gets("--plan A") && !self.gets("--plan A --company globex"))
+    }
+
+    @Test func aSecondGroupIsShownAsOneAddition() throws {
+        try self.admin.run("flag on dark 60% --role ADMIN")
+        let form = ["switch": "on dark", "who": "some", "roles": "GUEST", "rollout": "5"]
+        let review = try self.panel.visit("\(Visitor.home)/do/flag-switch", form).text
+        #expect(review.contains("Will also get it") && !review.contains("Will lose it"))
+        _ = try self.panel.act("flag-switch", form)
+        let history = try self.panel.visit("\(Visitor.home)/flags/dark/history").text
+        #expect(history.contains("GUEST: 5") && !history.contains("is not GUEST"))
+        let reason = try self.admin.output("flag explain dark --user u --role ADMIN -o table")
+        #expect(reason.contains("that group is at 60 %"))
+    }
+
     @Test func aListShowsItsSize() throws {
         try self.admin.run("segment add beta a b c")
         try self.admin.run("flag on dark --segment beta")

@@ -35,12 +35,13 @@ extension ChangeImpact {
     mutating func addLaterSteps(
         of release: Release,
         at time: Timestamp,
+        movesGroups: Bool,
         dependents: [FlagKey],
         in source: FlagSource
     ) {
         guard release.state == .running, let flag = source.flag(release.flag) else { return }
         let dependents = Array(dependents.filter { $0 != release.flag }.prefix(Self.flagsMax))
-        let stretches = release.stretches(from: flag, at: time)
+        let stretches = release.stretches(from: flag, at: time, movesGroups: movesGroups)
         for keys in [[release.flag], dependents] where !keys.isEmpty {
             // Only a flag that requires an off variation can lose users while the release grows.
             let hasOpposite = keys.filter { $0 != release.flag }.contains { key in
@@ -82,7 +83,8 @@ extension ChangeImpact {
 
 extension Release {
     /// Joins the later steps that widen the release, up to the first approval and after it.
-    fileprivate func stretches(from flag: Flag, at time: Timestamp) -> [Stretch] {
+    fileprivate func stretches(from flag: Flag, at time: Timestamp, movesGroups: Bool) -> [Stretch]
+    {
         let gate = self.gate(evaluations: self.evaluationsBefore)
         var needsPerson = gate.approvalsMissing > 0
         var start = gate.opening(from: time)
@@ -95,7 +97,7 @@ extension Release {
                 start = self.plan.hours(after: index)?.opening(from: start) ?? start
             }
             var before = flag
-            StepEffect(step).apply(to: &flag)
+            StepEffect(step, of: self.plan).apply(to: &flag, movesGroups: movesGroups)
             guard flag != before else { continue }
             let narrows =
                 flag.rollout < before.rollout

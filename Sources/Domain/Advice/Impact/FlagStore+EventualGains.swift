@@ -51,8 +51,8 @@ extension FlagStore {
         let own = earlier.first { Int($0.step) + 1 < $0.plan.steps.count }
         guard let last = earlier.first(where: { $0.flag != key }) ?? own else { return }
         let gains = add(
-            from: earlier.reduce(old) { $0.completing($1, as: new) },
-            to: releases.reduce(new) { $0.completing($1, as: new) }
+            from: earlier.reduce(old) { $0.completing($1, as: new, self.movesGroups) },
+            to: releases.reduce(new) { $0.completing($1, as: new, self.movesGroups) }
         ) { .atReleaseEnd($0, last.flag) }
         impact.eventualGains += gains
     }
@@ -70,13 +70,17 @@ extension FlagSource {
     }
 
     /// The flags after the last step of a release, whose flag is in `current`.
-    fileprivate func completing(_ release: Release, as current: FlagSource) -> FlagSource {
+    fileprivate func completing(
+        _ release: Release,
+        as current: FlagSource,
+        _ movesGroups: Bool
+    ) -> FlagSource {
         guard var flag = self.flag(release.flag), var last = current.flag(release.flag) else {
             return self
         }
         for step in release.plan.steps.dropFirst(Int(release.step) + 1) {
-            StepEffect(step).apply(to: &last)
-            StepEffect(step).apply(to: &flag)
+            StepEffect(step, of: release.plan).apply(to: &last, movesGroups: movesGroups)
+            StepEffect(step, of: release.plan).apply(to: &flag, movesGroups: movesGroups)
         }
         flag.rollout = last.rollout
         flag.audience = last.audience

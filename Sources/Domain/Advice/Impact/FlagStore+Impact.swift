@@ -146,7 +146,13 @@ extension FlagStore {
         }
         for release in edit.releases.prefix(limit) {
             let reached = self.flags(reachedFrom: [.flag(release.flag.rawValue)], in: environment)
-            impact.addLaterSteps(of: release, at: self.time, dependents: reached, in: new)
+            impact.addLaterSteps(
+                of: release,
+                at: self.time,
+                movesGroups: self.movesGroups,
+                dependents: reached,
+                in: new
+            )
         }
         guard self.hasOpenExperiments || self.hasWaitingChanges(in: environment.organization) else {
             return impact

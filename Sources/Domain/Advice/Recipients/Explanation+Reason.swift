@@ -14,7 +14,7 @@ extension Explanation {
         guard let last = self.steps.last, let cause = last.cause(show: show) else { return nil }
         let rules = self.steps.compactMap(CheckedRule.init)
         if last.name == "weights", let rule = rules.last, rule.isMet {
-            return .nextReason(rule.phrase, cause)
+            return .nextReason(rule.phrase, rule.isShare ? last.placeInShare ?? cause : cause)
         }
         let isLeftOut =
             last.name == "rollout" && !last.isWithinRollout
@@ -101,6 +101,16 @@ extension Explanation.Step {
         return isMisspelled ? .caseMatters(cause) : cause
     }
 
+    /// The reason at the split of a group, whose first weight is its share.
+    fileprivate var placeInShare: Phrase? {
+        guard let bucket = self["bucket"].finiteNumber,
+            let share = self.inputs.lazy.compactMap(\.value.finiteNumber).first
+        else { return nil }
+        let state = Phrase.groupIsAt(Value.number(share).json)
+        return bucket < (share * 1_000).rounded()
+            ? state : .outsideRollout(state, Value.number((bucket + 1) / 1_000).json)
+    }
+
     private var rollout: Phrase {
         let percent = self["percentage"].json
         guard let bucket = self["bucket"].finiteNumber, percent != "0" else {
@@ -132,19 +142,22 @@ private struct CheckedRule {
         self.id.hasSuffix(Rule.rolloutConditionSuffix) && self.clauses.count <= 1
     }
 
+    var isShare: Bool { self.id.hasSuffix(Rule.groupSuffix) }
+
     var isOverlap: Bool { self.id.hasSuffix(Rule.overlapSuffix) }
 
     var phrase: Phrase {
         let isGenerated = Rule.name(of: self.id) != self.id
+        let rule = Rule(id: self.id, clauses: self.clauses, serve: .variation("")).phrase
         guard var clause = self.clauses.last, !self.isMet || self.isOfRollout else {
             if self.id.hasSuffix(Rule.rolloutConditionSuffix) { return .outsideGroups }
             if isGenerated { return .isInGroup(Phrase.condition(self.clauses)) }
-            return .ruleMatches(self.id, Phrase.condition(self.clauses))
+            return .ruleMatches(rule, Phrase.condition(self.clauses))
         }
         if self.isMet, clause.comparison == .exists { return .unitMissing(clause.attribute) }
         if self.isMet { clause.isNegated.toggle() }
         let condition = Phrase.condition([clause])
-        let need: Phrase = isGenerated ? .rolloutNeeds(condition) : .ruleNeeds(self.id, condition)
+        let need: Phrase = isGenerated ? .rolloutNeeds(condition) : .ruleNeeds(rule, condition)
         guard clause.comparison != .segment else { return need }
         return self.value == .null
             ? .contextLacks(need, clause.attribute) : .contextHas(need, self.value.excerpt)

@@ -1,4 +1,4 @@
-internal import BanderaReleases
+package import BanderaReleases
 package import Flags
 
 extension Flag {
@@ -99,5 +99,12 @@ extension Flag {
             self.rankedOverrides.map(Decider.overrides)
             + self.targeting.targets.filter { !$0.values.isEmpty }.map(Decider.target)
         return (lists + rules.map(Decider.rule)).compactMap { RecipientRow($0, of: self) }
+    }
+}
+
+extension FlagGroups {
+    /// Whether a rule is the form of a group at 100 %.
+    package func isWholeGroup(_ rule: Rule) -> Bool {
+        !rule.isNamed && rule.serve == self.serve(.all)
     }
 }

@@ -28,7 +28,13 @@ struct RecipientGroups {
         }
         if base.isEmpty, giving.isEmpty { taking = [] }
         let listed = lists.filter { !$0.isException }.map { $0.phrase(names: names) }
-        if !taking.isEmpty { self.exempt = listed }
+        if !taking.isEmpty {
+            self.exempt = listed
+        } else if lists.drop(while: { !$0.givesToPlans }).contains(where: {
+            $0.isException && $0.group.condition.listedField != "plan"
+        }) {
+            self.exempt = lists.filter(\.givesToPlans).map { $0.phrase(names: names) }
+        }
         self.granted =
             isForAll
             ? [.everybodyGets]
@@ -40,7 +46,7 @@ struct RecipientGroups {
     }
 
     private static func counting(_ rules: [RecipientRow], _ names: Recipients.Naming) -> [Phrase] {
-        rules.count > Self.rulesMax
-            ? [.usersOfRules(rules.count)] : rules.map { $0.phrase(names: names) }
+        guard rules.count > Self.rulesMax else { return rules.map { $0.phrase(names: names) } }
+        return [.andOtherGroups(rules[0].phrase(names: names), rules.count - 1)]
     }
 }

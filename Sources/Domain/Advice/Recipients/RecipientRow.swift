@@ -29,6 +29,11 @@ package struct RecipientRow: Hashable, Sendable {
         return [.list, .lock].contains(self.origin) || self.group.condition.listedField == "company"
     }
 
+    /// Whether it is the override or the target of plans, which comes before the exceptions after it.
+    var givesToPlans: Bool {
+        self.isList && !self.isException && self.group.condition.listedField == "plan"
+    }
+
     /// A row for each of its IDs, or itself.
     package var singles: [RecipientRow] {
         guard self.isList else { return [self] }

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import Flags
 
 /// Rules as people read and type them. `text` can be read back; `formula` shortens long lists and hashings.
@@ -12,6 +13,17 @@ extension Rule {
     package var formula: String {
         "\(Self.name(of: self.id)): \(self.clauses.formula) → \(self.serve.formula)"
     }
+
+    /// Whether a person chose its ID; others end in a hash of the condition, or in the purpose of a group's rule.
+    package var isNamed: Bool {
+        let start = self.clauses.stem + "-"
+        let hash = self.id.dropFirst(start.count)
+        let isHashed = self.id.hasPrefix(start) && hash.count > 4 && UInt32(hash, radix: 16) != nil
+        return !isHashed && Self.name(of: self.id) == self.id
+    }
+
+    /// `rule staff`, or `a rule` if it has no name.
+    var phrase: Phrase { self.isNamed ? .namedRule(self.id) : .unnamedRule }
 
     /// An ID for people: the purpose of a rule that stores groups, and else the ID itself.
     package static func name(of id: String) -> String {

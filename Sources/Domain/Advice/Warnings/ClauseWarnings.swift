@@ -1,6 +1,6 @@
 package import Flags
 
-/// Lists of rules whose values have another type than contexts may have.
+/// Clauses whose attribute or values have another form than contexts may have.
 package enum ClauseWarnings {
     /// The warnings about the rules that a command sets.
     package static func all(about command: Command) -> [Phrase] {
@@ -16,7 +16,7 @@ package enum ClauseWarnings {
     }
 
     private static func all(about rules: [Rule], of flag: FlagKey) -> [Phrase] {
-        rules.flatMap { self.warnings(about: $0.clauses, of: .ruleOfFlag($0.id, flag)) }
+        rules.flatMap { self.warnings(about: $0.clauses, of: .ruleOfFlag($0.phrase, flag)) }
     }
 
     /// The parts of a context that are always strings.
@@ -24,6 +24,10 @@ package enum ClauseWarnings {
 
     private static func warnings(about clauses: [Clause], of place: Phrase) -> [Phrase] {
         clauses.compactMap { clause in
+            let field = clause.attribute.lowercased()
+            if field != clause.attribute, self.strings.contains(field) {
+                return Phrase.readsOtherAttribute(place, clause.attribute, field)
+            }
             guard clause.comparison == .isIn, !clause.isLenient, clause.withoutTwins == clause,
                 !self.strings.contains(clause.attribute)
             else {
@@ -34,6 +38,9 @@ package enum ClauseWarnings {
             let hasStrings = clause.values.contains { $0.kind == .string }
             if hasNumbers, hasStrings {
                 return Phrase.comparesMixedTypes(place, clause.attribute)
+            }
+            if hasNumbers, 2 * clause.values.count > FlagsLimits.valuesPerClauseMax {
+                return Phrase.comparesOnlyNumbers(place, clause.attribute)
             }
             return number.map { Phrase.comparesQuotedNumber(place, clause.attribute, $0, $0, $0) }
         }

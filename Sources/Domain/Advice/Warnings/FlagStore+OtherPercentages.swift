@@ -15,13 +15,13 @@ extension FlagStore {
                 ? self.upgradeWarnings(about: flag) + flag.definition.percentageWarnings : []
         case .startRelease(let environment, let key, let plan):
             guard var flag = self.flag(environment, key)?.flag else { return [] }
-            guard self.cluster.format >= FormatLevel.fifth else {
+            guard self.movesGroups else {
                 return self.upgradeWarnings(about: flag) + flag.definition.percentageWarnings
             }
             guard let first = plan.steps.first, !plan.guardrails.isEmpty else {
                 return flag.definition.releaseWarnings
             }
-            StepEffect(first).apply(to: &flag)
+            StepEffect(first, of: plan).apply(to: &flag, movesGroups: true)
             return flag.definition.releaseWarnings
                 + flag.unmeasuredGroups(joinsLists: plan.keepsAudience)
         default: return []
@@ -30,8 +30,8 @@ extension FlagStore {
 
     private func upgradeWarnings(about flag: Flag) -> [Phrase] {
         let waits =
-            self.cluster.format < FormatLevel.fifth
-            && flag.targeting.rules.contains { $0.followsRollout || $0.isRolloutCondition }
+            !self.movesGroups
+            && flag.hasGroupRules
         return waits ? [.groupsWaitForUpgrade(flag.key)] : []
     }
 }
@@ -59,7 +59,7 @@ extension Flag {
             !known.contains($0.id) && !$0.followsRollout && self.share(of: $0.serve) > .none
                 && !$0.clauses.implies(audience)
         }
-        return added.map { [.audienceLimitsRule($0.id, self.key, Phrase.condition(audience))] }
+        return added.map { [.audienceLimitsRule($0.phrase, self.key, Phrase.condition(audience))] }
             ?? []
     }
 }

@@ -65,6 +65,13 @@ extension FlagStore {
             let set = stored.set
             var name: Phrase { stored.set.name(show: show) }
             if let mine = change.at, let theirs = set.at {
+                if mine < theirs,
+                    let conflict = self.conflict(of: stored, withUnplanned: change.effects)
+                {
+                    return .stopsSchedule(name, conflict.object)
+                }
+                // The switch has planned on the results of the earlier set.
+                if mine >= theirs, change.source == ChangeSet.switchSource { return nil }
                 guard let object = own.sharedObject(with: claims, among: FlagPatch.lists) else {
                     return nil
                 }

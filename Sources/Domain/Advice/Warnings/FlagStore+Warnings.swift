@@ -152,8 +152,17 @@ extension FlagStore {
     ) -> [Phrase] {
         guard !names.isEmpty, let view = self.view(of: environment) else { return [] }
         let flags = view.unsortedFlags.prefix(Self.sampleMax)
-        let known = Set(flags.flatMap { $0.compiled.flag.audience[keyPath: part] } + others())
-        let unknown = names.filter { name in !known.contains { $0.isSame(as: name) } }
+        let inRules = flags.lazy.flatMap(\.flag.targeting.rules).flatMap(\.clauses).prefix(
+            Self.sampleMax
+        )
+        .filter { clause in Audience.fields.contains { $0 == clause.attribute && $1 == part } }
+        .flatMap(\.texts).prefix(Self.sampleMax)
+        let known = Set(
+            flags.flatMap { $0.flag.audience[keyPath: part] } + Array(inRules) + others()
+        )
+        let unknown = names.filter { name in
+            known.firstIndex(of: name).map { !known[$0].isSame(as: name) } ?? true
+        }
         return unknown.prefix(Self.warningsMax).compactMap { name in
             Self.nearest(to: name, known.sorted()).map {
                 .didYouMean(entry(name), $0)
@@ -169,14 +178,21 @@ extension FlagStore {
 }
 
 extension [Rule] {
-    /// The plans and companies that the rules ask for.
+    /// The plans, roles, companies and regions that the rules ask for.
     fileprivate var audience: Audience {
         func names(_ attribute: String) -> [String] {
-            self.flatMap(\.clauses).filter { $0.attribute == attribute && $0.comparison == .isIn }
-                .flatMap(\.values).compactMap { value in
-                    if case .string(let text) = value { text } else { nil }
-                }
+            self.flatMap(\.clauses).filter {
+                $0.attribute == attribute && $0.comparison == .isIn && !$0.ignoresCase
+            }
+            .flatMap(\.values).compactMap { value in
+                if case .string(let text) = value { text } else { nil }
+            }
         }
-        return Audience(plans: names("plan"), companies: names("company"))
+        return Audience(
+            plans: names("plan"),
+            roles: names("role"),
+            companies: names("company"),
+            regions: names("region")
+        )
     }
 }

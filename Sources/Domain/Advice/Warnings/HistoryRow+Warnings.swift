@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import FlagStore
 package import Flags
 
@@ -15,7 +16,27 @@ extension HistoryRow {
         if let id = before.release, self.after.release == nil, self.action == .rollback {
             warnings.append(.releaseEndsToo(id, before.key))
         }
+        let overruled = self.overruledExceptions(since: before)
+        if !overruled.isEmpty {
+            warnings.append(.overrulesExceptions(before.key, overruled.phrase { $1 }))
+        }
         return warnings
+    }
+
+    /// The exceptions before which it puts the override of a plan.
+    private func overruledExceptions(since before: Flag) -> [RecipientRow] {
+        let plans = Override.changes(
+            from: before.targeting.overrides,
+            to: self.after.targeting.overrides
+        ).set
+            .filter { $0.level == .plan && self.after.isOn($0.variation) }
+        guard !plans.isEmpty, let row = RecipientRow(.overrides(plans), of: self.after) else {
+            return []
+        }
+        return self.after.recipientRows.drop { !$0.givesToPlans }.filter {
+            $0.isException && !$0.group.condition.isEmpty
+                && !$0.group.condition.excludes(row.group.condition)
+        }
     }
 }
 
@@ -30,6 +51,12 @@ extension Command {
 }
 
 extension Phrase {
+    fileprivate static let overrulesExceptions = Phrase(
+        en:
+            "the override gives flag {0} to the whole plan, although it is off for {1}; to keep that, turn the flag on for the plan instead",
+        es:
+            "el override da el flag {0} a todo el plan, aunque está apagado para {1}; para conservar eso, mejor enciende el flag para el plan"
+    )
     fileprivate static let releaseEndsToo = Phrase(
         en: "this also ends release {0} of flag {1}",
         es: "esto también termina el lanzamiento {0} del flag {1}"

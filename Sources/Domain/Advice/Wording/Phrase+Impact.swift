@@ -50,13 +50,14 @@ extension Phrase {
         es: "un grupo del flag {0} entra en vigor al {1} %: {2}"
     )
     static let liveRule = Phrase(
-        en: "rule {0} of flag {1} goes live and serves {2}, regardless of the rollout, to: {3}",
+        en: "{0} of flag {1} goes live and serves {2}, regardless of the rollout, to: {3}",
         es:
-            "la regla {0} del flag {1} entra en vigor y entrega {2}, sin importar el rollout, a: {3}"
+            "{0} del flag {1} entra en vigor y entrega {2}, sin importar el rollout, a: {3}"
     )
     static let liveTarget = Phrase(
         en: "a target of flag {0} goes live and serves {1}, regardless of the rollout, to: {2}",
-        es: "un target del flag {0} entra en vigor y entrega {1}, sin importar el rollout, a: {2}"
+        es:
+            "una lista de usuarios del flag {0} entra en vigor y entrega {1}, sin importar el rollout, a: {2}"
     )
     static let liveOverride = Phrase(
         en: "an override of flag {0} goes live and serves {1}, regardless of the rollout, to: {2}",

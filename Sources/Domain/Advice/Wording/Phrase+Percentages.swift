@@ -22,9 +22,9 @@ extension Phrase {
     )
     static let audienceLimitsRule = Phrase(
         en:
-            "rule {0} applies only within the audience of flag {1}: {2}; to add other users, turn the flag on for them",
+            "{0} applies only within the audience of flag {1}: {2}; to add other users, turn the flag on for them",
         es:
-            "la regla {0} solo se aplica dentro de la audiencia del flag {1}: {2}; para agregar a otros usuarios, enciende el flag para ellos"
+            "{0} solo se aplica dentro de la audiencia del flag {1}: {2}; para agregar a otros usuarios, enciende el flag para ellos"
     )
     static let releaseRaisesRules = Phrase(
         en:

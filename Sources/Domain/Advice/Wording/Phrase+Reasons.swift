@@ -40,8 +40,8 @@ extension Phrase {
         en: "{0}, and the context has {1}",
         es: "{0}, y el contexto tiene {1}"
     )
-    static let ruleMatches = Phrase(en: "rule {0} matches: {1}", es: "se cumple la regla {0}: {1}")
-    static let ruleNeeds = Phrase(en: "rule {0} needs {1}", es: "la regla {0} requiere {1}")
+    static let ruleMatches = Phrase(en: "{0} matches: {1}", es: "se cumple {0}: {1}")
+    static let ruleNeeds = Phrase(en: "{0} needs {1}", es: "{0} requiere {1}")
     static let rolloutNeeds = Phrase(en: "the rollout needs {0}", es: "el rollout requiere {0}")
     static let isInGroup = Phrase(
         en: "the rollout has a share for this user's group: {0}",
@@ -55,6 +55,7 @@ extension Phrase {
         en: "no other rule matches ({0})",
         es: "no se cumple ninguna otra regla ({0})"
     )
+    static let groupIsAt = Phrase(en: "that group is at {0} %", es: "ese grupo está al {0} %")
     static let rolloutIsAt = Phrase(en: "the rollout is at {0} %", es: "el rollout está al {0} %")
     static let withinRollout = Phrase(
         en: "this user is within the rollout of {0} %",

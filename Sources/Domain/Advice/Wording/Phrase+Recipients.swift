@@ -17,7 +17,10 @@ extension Phrase {
         en: "{0} % of users in segment {1}",
         es: "{0} % de los usuarios del segmento {1}"
     )
-    static let usersOfRules = Phrase(en: "users of {0} rules", es: "los usuarios de {0} reglas")
+    static let andOtherGroups = Phrase(
+        en: "{0}, and {1} other groups",
+        es: "{0}, y otros {1} grupos"
+    )
     static let namedGroup = Phrase(en: "{0} {1}", es: "{0} {1}")
     private static let contextNouns = [
         "user": Phrase(en: "user", es: "usuario"), "company": Phrase(en: "company", es: "empresa"),

@@ -3,10 +3,22 @@ package import Flags
 
 /// Warnings and alerts about changes.
 extension Phrase {
-    static let ruleOfFlag = Phrase(en: "rule {0} of flag {1}", es: "la regla {0} del flag {1}")
+    static let namedRule = Phrase(en: "rule {0}", es: "la regla {0}")
+    static let unnamedRule = Phrase(en: "a rule", es: "una regla")
+    static let ruleOfFlag = Phrase(en: "{0} of flag {1}", es: "{0} del flag {1}")
     static let ruleOfSegment = Phrase(
         en: "rule {0} of segment {1}",
         es: "la regla {0} del segmento {1}"
+    )
+    static let readsOtherAttribute = Phrase(
+        en: "{0} reads the attribute {1}, not the field {2}: letter case matters",
+        es: "{0} lee el atributo {1}, no el campo {2}: las mayúsculas importan"
+    )
+    static let comparesOnlyNumbers = Phrase(
+        en:
+            "{0} matches {1} only as a number; if your application sends a text, put the values in quotes",
+        es:
+            "{0} solo reconoce {1} como número; si tu aplicación envía un texto, pon los valores entre comillas"
     )
     static let comparesMixedTypes = Phrase(
         en:
@@ -118,13 +130,13 @@ extension Phrase {
     static let exceptionsUnmeasured = Phrase(
         en: "users that match a rule, target or override of flag {0} are not measured",
         es:
-            "no se mide a los usuarios que coinciden con una regla, un target o un override del flag {0}"
+            "no se mide a los usuarios que coinciden con una regla, una lista de usuarios o un override del flag {0}"
     )
     static let gateExcludes = Phrase(
         en:
             "users that flag {0} excludes get the off variation of flag {1}, even if a rule, target or override matches them",
         es:
-            "los usuarios que el flag {0} excluye reciben la variación de apagado del flag {1}, aunque coincidan con una regla, un target o un override"
+            "los usuarios que el flag {0} excluye reciben la variación de apagado del flag {1}, aunque coincidan con una regla, una lista de usuarios o un override"
     )
     static let flagGatesExperiment = Phrase(
         en:

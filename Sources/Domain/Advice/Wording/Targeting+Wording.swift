@@ -27,7 +27,7 @@ extension Flag {
         }
         phrases += groups.ownRules.map {
             .liveRule(
-                Rule.name(of: $0.id),
+                $0.phrase,
                 self.key,
                 $0.serve.formula.cut(to: 100),
                 Phrase.condition($0.clauses)

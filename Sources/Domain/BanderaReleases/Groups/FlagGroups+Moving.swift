@@ -2,14 +2,36 @@ package import Flags
 
 /// The changes that a new rollout and the steps of a release make to groups.
 extension FlagGroups {
-    /// Gives the main group a share, and with it the groups that have its old share, or that it passes.
-    package mutating func moveRollout(to share: RolloutPercentage) {
-        let reached = self.main.share...max(self.main.share, share)
-        for (index, group) in self.others.enumerated()
-        where reached.contains(group.share) && !group.condition.implies(self.main.condition) {
-            self.others[index].share = share
+    /// Gives the main group a share, and with it the groups that have its old share, or that it rises above.
+    ///
+    /// - Parameter isAlone: whether the other groups keep their shares.
+    package mutating func moveRollout(to share: RolloutPercentage, isAlone: Bool = false) {
+        for (index, group) in self.others.enumerated() where !isAlone {
+            let isInside = group.condition.implies(self.main.condition)
+            let isLevel = group.share == self.main.share && (!isInside || group.share < .all)
+            let isPassed = !isInside && max(group.share, self.main.share) < share
+            if isLevel || isPassed { self.others[index].share = share }
+        }
+        if share != self.main.share {
+            self.dormant = self.dormant.filter {
+                !self.lists($0) && ($0.share < self.main.share || $0.share == .all)
+            }
         }
         self.main.share = share
+        self.wakeGroups()
+    }
+
+    /// Whether a group is a part of a list of the main group, such as one of its plans.
+    package func lists(_ group: UserGroup) -> Bool {
+        let main = self.groups[0]
+        return !main.condition.isSame(as: group.condition)
+            && main.joined(with: UserGroup(group.condition, at: main.share)) == main
+    }
+
+    /// Gives rules to the dormant groups that the main one no longer covers.
+    package mutating func wakeGroups() {
+        self.others += self.dormant.filter { !self.main.covers($0) }
+        self.dormant = self.dormant.filter(self.main.covers)
     }
 
     /// Gives a group its share also where a rule with a percentage matches first.
@@ -41,8 +63,9 @@ extension FlagGroups {
         set {
             let (old, (listed, rest)) = (self.main.condition, self.main.condition.audienceAndRest)
             var own = listed
+            let hasGroups = !old.isEmpty || !self.others.isEmpty
             for (_, list) in Audience.fields {
-                if self.flag.audience[keyPath: list].isEmpty, !listed[keyPath: list].isEmpty {
+                if self.flag.audience[keyPath: list].isEmpty, hasGroups {
                     own[keyPath: list] = newValue[keyPath: list]
                 } else {
                     self.flag.audience[keyPath: list] = newValue[keyPath: list]
@@ -61,6 +84,7 @@ extension FlagGroups {
 
     /// Makes other groups a part of the main one where no value changes, so that their users are measured.
     mutating func absorbOthers(joinsLists: Bool) {
+        self.dormant = []
         guard self.flag.targeting.weights.isEmpty, self.rules.allSatisfy(\.yieldsTo.isEmpty) else {
             return
         }
@@ -77,32 +101,55 @@ extension Flag {
         self.targeting.rules.isEmpty ? self.audience : FlagGroups(self).rolloutAudience
     }
 
+    /// Its audience, with the lists that all its groups and rules have if rules store its groups.
+    package var overallAudience: Audience {
+        guard self.targeting.rules.contains(where: \.isRolloutCondition) else {
+            return self.audience
+        }
+        let groups = FlagGroups(self)
+        let rules = groups.ownRules.filter { self.share(of: $0.serve) > .none }
+        let all =
+            (groups.groups.map(\.condition) + rules.map { self.audience.clauses + $0.clauses }).map(
+                \.audienceAndRest.audience
+            )
+        var audience = Audience()
+        for (_, list) in Audience.fields where all.allSatisfy({ !$0[keyPath: list].isEmpty }) {
+            audience[keyPath: list] = all.flatMap { $0[keyPath: list] }
+        }
+        if !audience.plans.isEmpty {
+            audience.plans += self.targeting.overrides.filter {
+                $0.level == .plan && self.isOn($0.variation)
+            }.map(\.subject)
+        }
+        return audience
+    }
+
     /// Sets the rollout, and the shares of the groups that move with it.
     package mutating func moveRollout(to share: RolloutPercentage) {
-        if self.targeting.rules.contains(where: \.followsRollout) {
+        if self.targeting.storesGroups {
             self.editGroups { $0.moveRollout(to: share) }
         }
         self.rollout = share
     }
 
-    /// Makes its groups follow an edit of the `Rule.groupFields`.
-    package mutating func carryGroups(from before: Flag) {
-        guard self.targeting.rules.contains(where: \.followsRollout) else { return }
-        var (old, edited) = (before, self)
+    /// Makes its groups follow an edit of the `Rule.groupFields`; `false` if that would exceed the limits of a flag.
+    @discardableResult
+    package mutating func carryGroups(from before: Flag) -> Bool {
+        guard self.targeting.storesGroups else { return true }
+        var old = before
         old.targeting.rules = self.targeting.rules
-        edited.editGroups { groups in
+        return self.editGroups { [edited = self] groups in
             groups = FlagGroups(old)
-            groups.flag = self
-            groups.moveRollout(to: self.rollout)
+            groups.flag = edited
+            groups.moveRollout(to: edited.rollout)
         }
-        self = edited
     }
 
     /// Lets as many users of its groups as possible reach the rollout, where SDKs report them.
     ///
     /// - Parameter joinsLists: whether the main group may take the plans or regions of groups with its share.
     package mutating func prepareMeasurement(joinsLists: Bool) {
-        guard self.targeting.rules.contains(where: \.followsRollout) else { return }
+        guard self.targeting.storesGroups else { return }
         self.editGroups(isMeasured: true) { $0.absorbOthers(joinsLists: joinsLists) }
     }
 

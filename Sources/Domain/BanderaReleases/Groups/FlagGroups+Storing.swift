@@ -14,7 +14,14 @@ extension FlagGroups {
         var flag = self.flag
         flag.rollout = self.main.share
         var taken: Set<String> = []
-        flag.targeting.rules = self.storedRules(isMeasured: isMeasured).map { rule in
+        let dormant = self.dormant.map {
+            Rule(
+                id: $0.condition.stem + Rule.overlapSuffix,
+                clauses: Rule.never + $0.condition,
+                serve: self.serve($0.share)
+            )
+        }
+        flag.targeting.rules = (self.storedRules(isMeasured: isMeasured) + dormant).map { rule in
             var (unique, number) = (rule, 1)
             while !taken.insert(unique.id).inserted {
                 number += 1

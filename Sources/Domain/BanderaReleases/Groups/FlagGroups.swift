@@ -22,6 +22,10 @@ package struct FlagGroups: Sendable {
     /// The group whose share is the flag's rollout; only its users are measured, and divided by the weights.
     package var main: UserGroup
     package var others: [UserGroup] = []
+    /// Groups that `main` covers; they get no rule until it stops doing so, because weights do not divide a rule's users.
+    package var dormant: [UserGroup] = []
+    /// Whether the stored rules were those of these groups, in their order.
+    package private(set) var isExact = true
     /// The rules for contexts without a targeting key, which imports write.
     package var fallbacks: [Rule] = []
     /// The last rules as they were stored, which stay while they mean the condition of `main`.
@@ -29,13 +33,22 @@ package struct FlagGroups: Sendable {
 
     /// Reads a flag without changing any value; generated rules that somebody has rearranged become their own.
     package init(_ flag: Flag) {
-        self.init(flag, readsShares: true)
-        let rules = flag.targeting.rules
-        guard rules.contains(where: \.followsRollout) else { return }
-        let isExact = self.storedRules(isMeasured: false).elementsEqual(rules) {
-            $0.clauses == $1.clauses && $0.serve == $1.serve
+        var awake = flag
+        let dormant = flag.targeting.rules.filter(\.isDormant)
+        if !dormant.isEmpty { awake.targeting.rules.removeAll(where: \.isDormant) }
+        self.init(awake, readsShares: true)
+        let isExact =
+            !awake.targeting.storesGroups
+            || self.storedRules(isMeasured: false).elementsEqual(awake.targeting.rules) {
+                $0.clauses == $1.clauses && $0.serve == $1.serve
+            }
+        if !isExact { self = FlagGroups(awake, readsShares: false) }
+        self.isExact = isExact
+        self.dormant = dormant.map {
+            UserGroup(Array($0.clauses.dropFirst(Rule.never.count)), at: flag.share(of: $0.serve))
+        }.filter { [main = self.main] in
+            main.covers($0) && $0.condition.implies(flag.audience.clauses)
         }
-        if !isExact { self = FlagGroups(flag, readsShares: false) }
     }
 
     private init(_ flag: Flag, readsShares: Bool) {
@@ -92,7 +105,7 @@ package struct FlagGroups: Sendable {
     }
 
     /// The condition of the users who pass some rules; `nil` if no list of clauses says that.
-    private static func condition(limitedBy limits: [Rule]) -> [Clause]? {
+    package static func condition(limitedBy limits: [Rule]) -> [Clause]? {
         guard limits.allSatisfy({ $0.clauses.count == 1 }) else { return nil }
         let clauses = limits.map { $0.clauses[0].negated }
         let needed = clauses.compactMap(\.presence)
@@ -123,6 +136,19 @@ package struct FlagGroups: Sendable {
     }
 }
 
+extension Rule {
+    /// A condition that nobody meets.
+    static let never = [true, false].map {
+        Clause(attribute: Flag.targetingKeyName, .exists, isNegated: $0)
+    }
+
+    /// Whether it stores a share or a condition of the rollout's groups.
+    package var isGenerated: Bool { self.followsRollout || self.isRolloutCondition }
+
+    /// Whether it only remembers a dormant group.
+    package var isDormant: Bool { self.clauses.starts(with: Self.never) && self.followsRollout }
+}
+
 extension Clause {
     var negated: Clause {
         var clause = self
@@ -138,6 +164,9 @@ extension Clause {
 }
 
 extension Flag {
+    /// Whether rules store its groups, or the condition of its rollout.
+    package var hasGroupRules: Bool { self.targeting.rules.contains(where: \.isGenerated) }
+
     /// Its stored rules, after those that people see were replaced.
     package func rules(withOwn rules: [Rule]) -> [Rule] {
         var groups = FlagGroups(self)

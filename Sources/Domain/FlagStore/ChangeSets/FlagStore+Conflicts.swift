@@ -40,9 +40,15 @@ extension FlagStore {
             (change: $0, dependents: self.flags(dependingOn: [$0.object], in: organization))
         }
         return waiting.sorted { $0.key < $1.key }.compactMap { id, claims in
-            guard let set = self.changeSets[organization, id]?.set else { return nil }
+            guard let stored = self.changeSets[organization, id] else { return nil }
+            let set = stored.set
             let isReviewed = set.isReviewed
             if let applied, applied.at != nil, set.at != nil {
+                if (applied.createdAt, applied.id) > (set.plannedAt, id),
+                    let conflict = self.conflict(of: stored, withUnplanned: effects)
+                {
+                    return (id, conflict)
+                }
                 // Not the IDs: a set gets its ID while it is staged, and nobody sees it.
                 let wasShown =
                     applied.createdAt < set.createdAt

@@ -121,7 +121,10 @@ extension FlagStore {
                 let (object, isShaped) = claims.reliance(on: own, under: self.rules),
                 self.wasShown(earlier.set, in: later.set)
             else { return nil }
-            return (later.set, object, isShaped && later.set.isReviewed)
+            return (
+                later.set, object,
+                isShaped && later.set.isReviewed || self.repeats(earlier, with: own, in: later)
+            )
         }
     }
 
@@ -134,7 +137,7 @@ extension FlagStore {
         let proposal = self.storedProposal(later.id, of: later.organization)
         let times = later.approvals.map(\.time) + (proposal?.approvals.map(\.time) ?? [])
         return (times + [later.createdAt]).contains {
-            $0 >= earlier.firstCreatedAt ?? earlier.createdAt
+            $0 >= earlier.plannedAt
         }
     }
 
@@ -151,7 +154,7 @@ extension FlagStore {
         return self.dependents(of: old).allSatisfy { time < $0.set.at ?? time }
     }
 
-    /// Stops the reviewed schedules whose results depend on a set that ends without running.
+    /// Stops the schedules whose results depend on a set that ends without running.
     mutating func stopDependents(of set: ChangeSet, _ stamp: CommandStamp) -> [Effect] {
         guard let earlier = self.changeSets[set.organization, set.id] else { return [] }
         return self.dependents(of: earlier).filter(\.mustStop).flatMap { later -> [Effect] in

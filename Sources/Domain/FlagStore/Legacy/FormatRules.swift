@@ -105,4 +105,7 @@ struct FormatRules {
 
 extension FlagStore {
     var rules: FormatRules { FormatRules(self.cluster.format, guardsEarly: self.guardsEarly) }
+
+    /// Whether rollouts and releases move the groups that rules store.
+    package var movesGroups: Bool { self.rules.movesGroups }
 }

@@ -14,7 +14,7 @@ extension FlagPatch {
         self.fields.subtract([.overrides])
         // Without the rules, these fields would change the groups that they store.
         if !self.fields.isDisjoint(with: Rule.groupFields),
-            target.targeting.rules.contains(where: \.followsRollout)
+            target.targeting.storesGroups
         {
             self.fields = self.fields.union([.rules])
         }

@@ -33,3 +33,8 @@ extension Rule {
         return self.clauses.contains { $0.comparison == .position }
     }
 }
+
+extension Targeting {
+    /// Whether its rules store shares of groups.
+    package var storesGroups: Bool { self.rules.contains(where: \.followsRollout) }
+}

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaReleases
 internal import Declarative
 internal import Flags
@@ -6,25 +7,77 @@ internal import Flags
 extension FlagDefinition {
     /// Sets the shares of all groups that it has from `original` to 0.
     mutating func clearShares(of original: Flag) {
-        guard original.targeting.rules.contains(where: \.followsRollout),
+        guard original.targeting.storesGroups,
             self.targeting.rules == original.targeting.rules
         else { return }
         var groups = FlagGroups(original)
         groups.flag.definition = self
-        groups.main.share = .none
+        (groups.main.share, groups.dormant) = (.none, [])
         groups.others = groups.others.map { UserGroup($0.condition, at: .none) }
         self = groups.stored().definition
     }
 
     /// Keeps the groups of `target` with their shares, beside the own rules of `original`.
-    mutating func keepGroups(of target: Flag, withRulesOf original: Flag) {
+    ///
+    /// - Parameters:
+    ///   - keepsAudience: whether the target's audience also limits those rules.
+    ///   - replacesRules: whether they replace the target's groups at 100 %, which are rules.
+    mutating func keepGroups(
+        of target: Flag,
+        withRulesOf original: Flag,
+        keepsAudience: Bool,
+        replacesRules: Bool
+    ) {
         var (kept, given) = (FlagGroups(target), FlagGroups(original))
-        kept.openAudience()
+        if !keepsAudience { kept.openAudience() }
         given.openAudience()
+        let shared = Set(kept.groups.filter { $0.share > .none }.map(\.condition.key))
+        let rules = given.ownRules.filter {
+            !given.isWholeGroup($0) || !shared.contains($0.clauses.key)
+        }
+        let known = Set(rules.map(\.clauses.key))
+        let whole = kept.ownRules.filter {
+            !replacesRules && kept.isWholeGroup($0) && !known.contains($0.clauses.key)
+        }
+        self.audience = kept.flag.audience
         kept.flag.definition = self
-        (kept.flag.audience, kept.ownRules) = (Audience(), given.ownRules)
-        kept.closeAudience()
+        kept.ownRules =
+            rules + whole.map { Rule(id: $0.id, clauses: $0.clauses, serve: kept.serve(.all)) }
+        if !keepsAudience { kept.closeAudience() }
         self = kept.stored().definition
+    }
+
+    /// Adds the exceptions of `target` that it lacks, and returns them: IDs that are off, and such rules without a name.
+    ///
+    /// - Parameter replaced: the fields whose exceptions end.
+    mutating func keepExceptions(
+        of target: Flag,
+        unlessIn replaced: FieldSet<Flag.Field>
+    ) -> [RecipientRow] {
+        var (flag, kept) = (target, [Decider]())
+        flag.definition = self
+        for var list in target.targeting.targets
+        where !replaced.contains(.targets) && !target.isOn(list.variation) {
+            let known = Set(
+                flag.targeting.targets.filter { $0.field == list.field && !flag.isOn($0.variation) }
+                    .flatMap(\.values)
+            )
+            list.values.removeAll(where: known.contains)
+            guard !list.values.isEmpty else { continue }
+            flag.list(list.values, of: list.field, as: flag.offVariation)
+            kept.append(.target(list))
+        }
+        flag.targeting.overrides = self.targeting.overrides
+        let own = FlagGroups(target)
+        var groups = FlagGroups(flag)
+        let known = Set(groups.ownRules.filter(groups.isException).map(\.clauses.key))
+        let rules = own.ownRules.filter {
+            !replaced.contains(.rules) && own.isException($0) && !$0.isNamed
+                && !known.contains($0.clauses.key)
+        }
+        for rule in rules.reversed() { groups.except(rule.clauses) }
+        self = (rules.isEmpty ? flag : groups.stored()).definition
+        return (kept + rules.map(Decider.rule)).compactMap { RecipientRow($0, of: target) }
     }
 }
 
@@ -41,10 +94,10 @@ extension Flag {
                 !$0.targeting.hashing.isEmpty || !$0.targeting.weightsHashing.isEmpty
             }
             || self.definition.mayDifferByWholeRule(from: target.definition)
-        // Without a group in the source, the share of the target's audience would go to everybody.
-        let hasNoGroup =
-            self.rollout == .none && self.audience.isEverybody && !target.audience.isEverybody
-        return !isImported
-            && (hasNoGroup || rules.contains { $0.isRolloutCondition || $0.followsRollout })
+        // Users whom only the source has would get the larger share of the target.
+        let widens =
+            !self.audience.clauses.implies(target.audience.clauses)
+            && (self.rollout < target.rollout || self.rollout == .none && self.audience.isEverybody)
+        return !isImported && (widens || rules.contains(where: \.isGenerated))
     }
 }

@@ -133,17 +133,27 @@ private struct Promotion {
         wanted.takeMark(from: own)
         let keepsShares =
             self.kept.contains(.rollout)
-            && self.kept.union(self.included).isDisjoint(with: Flag.conditionFields)
+            && self.included.isDisjoint(with: [.plans, .roles, .companies, .regions])
         guard let present else {
             if keepsShares { wanted.clearShares(of: original) }
             return wanted
         }
-        if keepsShares, present.release == nil, present.phase == nil,
+        if keepsShares,
             original.needsGroups(of: present)
         {
             self.keepShares(of: present, in: &wanted, from: original)
         } else {
             self.keepPercentages(of: present, in: &wanted, from: source)
+        }
+        let exceptions = wanted.keepExceptions(of: present, unlessIn: self.included)
+        if !exceptions.isEmpty, self.chosen.contains(present.key) {
+            let isRanked =
+                exceptions.contains { $0.origin == .rule }
+                && wanted.targeting.targets.contains { $0.variation != wanted.offVariation }
+            let who = exceptions.phrase { $1 }
+            self.draft.warnings.append(
+                .exceptionsStay(present.key, self.target, isRanked ? Phrase.unlessListed(who) : who)
+            )
         }
         wanted.salt = own.salt
         wanted.bucketBy = own.bucketBy
@@ -169,10 +179,20 @@ private struct Promotion {
         from original: Flag
     ) {
         let (own, given) = (FlagGroups(present).groups, FlagGroups(original).groups)
-        guard own.contains(where: { $0.share > .none }) else {
+        guard present.isControlled || own.contains(where: { $0.share > .none }) else {
             return wanted.clearShares(of: original)
         }
-        wanted.keepGroups(of: present, withRulesOf: original)
+        guard !self.kept.contains(.rules) else {
+            wanted.audience = present.audience
+            return
+        }
+        wanted.keepGroups(
+            of: present,
+            withRulesOf: original,
+            keepsAudience: present.isControlled
+                || !self.kept.isDisjoint(with: Flag.conditionFields),
+            replacesRules: self.included.contains(.rules)
+        )
         if self.chosen.contains(present.key),
             Set(own.map(\.condition)) != Set(given.map(\.condition))
         {
@@ -186,8 +206,7 @@ private struct Promotion {
         in wanted: inout FlagDefinition,
         from source: FlagDefinition
     ) {
-        let isControlled = present.release != nil || present.phase != nil
-        guard self.kept.contains(.rollout) || isControlled else { return }
+        guard self.kept.contains(.rollout) || present.isControlled else { return }
         let own = present.definition
         let decided = self.kept.union(self.included)
         if !decided.contains(.rules) { wanted.takeRolloutFallback(from: own) }
@@ -200,11 +219,9 @@ private struct Promotion {
 
     private mutating func addDependencies(of flag: FlagDefinition, original: Flag) throws(Status) {
         // The target's own rules and prerequisites, if they stay, have what they need.
-        let rules = [flag.targeting, original.targeting].map {
-            $0.rules.filter { !$0.isRolloutFallback }
-        }
+        let given = self.kept.contains(.rules) ? [] : Set(original.targeting.segmentKeys)
         for key in flag.targeting.segmentKeys
-        where rules[0] == rules[1] || self.context.store.segment(self.target, key) == nil {
+        where given.contains(key) || self.context.store.segment(self.target, key) == nil {
             self.addSegment(key)
         }
         for needed in flag.targeting.prerequisites

@@ -226,7 +226,7 @@ struct Undoing {
     ) throws(Status) {
         let changed = later.definition.changes(since: earlier.definition)
         let hasGroups = [earlier, later, present].contains {
-            $0.targeting.rules.contains(where: \.followsRollout)
+            $0.targeting.storesGroups
         }
         guard
             earlier.rollout > later.rollout

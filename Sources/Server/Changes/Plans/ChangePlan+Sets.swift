@@ -79,6 +79,7 @@ extension ChangePlan {
             self.add(write, effects, needing: rights)
         }
 
+        try context.checkStarts(in: self.effects, from: self.before, to: run.store)
         self.environmentToAsk = run.environmentToAsk
         self.at = schedule?.time(repeating: self.parts, of: organization, in: context)
         if self.followsSchedules, let at, let home {

@@ -35,7 +35,7 @@ extension ReleasePlan {
                 step.audience?.regions = []
                 step.regions = []
             }
-            StepEffect(step).apply(to: &flag, movesGroups: false)
+            StepEffect(step, of: self).apply(to: &flag, movesGroups: false)
             plan.steps[index] = step
         }
         return plan

@@ -86,9 +86,11 @@ extension FlagStore {
         guard let named = plans.first(where: { $0.isNamed(name) })
         else { throw .noReleasePlan(name, of: environment.organization) }
         guard let plan = named.plan.fitted(to: flag, at: now) else {
+            let passed = Phrase.releasePlanPassed(key, flag.rollout, TextRules.quoted(named.name))
+            let isForAll = FlagGroups(flag).groups[0].condition.isEmpty
             throw Status(
                 code: .failedPrecondition,
-                message: .releasePlanPassed(key, flag.rollout, TextRules.quoted(named.name))
+                message: isForAll ? passed : .releaseToEverybody(passed, key, environment)
             )
         }
         return FitReleasePlanResponse(flagRevision: flag.revision, plan: plan)
@@ -109,7 +111,7 @@ extension FlagStore {
             if plan.guardrails.isEmpty { plan.guardrails = usual.guardrails }
         }
         // Before level 5, a step would limit all rules by the lists that it only repeats from the rollout.
-        if self.cluster.format < FormatLevel.fifth, let flag = self.flag(environment, key)?.flag {
+        if !self.movesGroups, let flag = self.flag(environment, key)?.flag {
             let limit = flag.rolloutAudience
             for (_, list) in Audience.fields {
                 for index in plan.steps.indices

@@ -1,6 +1,6 @@
 internal import Advice
 internal import BanderaReleases
-internal import Flags
+package import Flags
 
 /// The edits of the switch to overrides and targets, which come before all rules. Locks are never edited.
 extension Flag {
@@ -29,6 +29,22 @@ extension Flag {
         {
             self.override(target.values, at: .user, with: target.variation)
         }
+    }
+
+    /// The overrides that keep its listed companies and users off despite a wider override.
+    package func overrides(keepingExceptionsFrom wider: Override) -> [Override] {
+        var flag = self
+        flag.targeting.overrides.append(wider)
+        let known = Set(flag.targeting.overrides)
+        for level in [OverrideLevel.company, .user]
+        where level > wider.level && self.isOn(wider.variation) {
+            let ids = self.targeting.targets.filter {
+                $0.field == level.attribute && !self.isOn($0.variation)
+            }.flatMap(\.values)
+            let open = self.withoutOverride(ids, at: level)
+            if !open.isEmpty { flag.name(open, at: level, isOn: false, keepsUsers: true) }
+        }
+        return flag.targeting.overrides.filter { !known.contains($0) }
     }
 
     /// Removes IDs from the overrides and targets of some variations.
@@ -103,7 +119,7 @@ extension Flag {
     }
 
     /// Puts IDs into the target of a variation: users before all other targets, and companies after the users.
-    private mutating func list(_ ids: [String], of attribute: String, as variation: String) {
+    mutating func list(_ ids: [String], of attribute: String, as variation: String) {
         self.unlist(ids, of: attribute) { $0 != variation }
         let (targets, isUser) = (self.targeting.targets, attribute == Flag.targetingKeyName)
         let start = isUser ? 0 : targets.lastIndex(where: \.isOfUsers).map { $0 + 1 } ?? 0
@@ -123,7 +139,7 @@ extension Flag {
 }
 
 extension Target {
-    fileprivate var field: String {
+    var field: String {
         self.attribute.isEmpty ? Flag.targetingKeyName : self.attribute
     }
     fileprivate var isOfUsers: Bool { self.field == Flag.targetingKeyName }

@@ -7,15 +7,25 @@ extension FlagGroups {
     /// Gives a group its share, in place of its earlier one and of its exception.
     mutating func add(_ asked: UserGroup) {
         var group = asked
-        let isControlled = self.flag.release != nil || self.flag.phase != nil
+        let isControlled = self.flag.isControlled
         let hasWeights = !self.flag.targeting.weights.isEmpty && self.main.share > .none
         if self.groups[0].condition.isSame(as: asked.condition) {
             group.condition = self.main.condition
         } else if !isControlled || !asked.condition.implies(self.flag.audience.clauses) {
             self.openAudience()
         }
+        // A rule that stored a group at 0 % was never an exception.
+        for (index, own) in self.rules.enumerated()
+        where own.rule.isRearranged && self.isException(own.rule) {
+            self.rules[index].rule.id += Rule.rolloutConditionSuffix
+        }
         self.removeRules(replacedBy: asked)
-        self.others.removeAll { group.covers($0) || $0.condition.isSame(as: group.condition) }
+        if !hasWeights { (self.others, self.dormant) = (self.others + self.dormant, []) }
+        for list in [\Self.others, \.dormant] {
+            self[keyPath: list].removeAll {
+                group.covers($0) || $0.condition.isSame(as: group.condition)
+            }
+        }
         let isWhole = self.rules.contains {
             asked.share == .all && self.flag.share(of: $0.rule.serve) == .all
                 && $0.rule.clauses.isSame(as: group.condition)
@@ -24,18 +34,25 @@ extension FlagGroups {
             self.main.share = group.share
         } else if group.condition.isEmpty || hasWeights && !isControlled && group.covers(self.main)
         {
-            if !group.covers(self.main) { self.others.append(self.main) }
+            if !group.covers(self.main) { self.others.insert(self.main, at: 0) }
             self.main = group
         } else if hasWeights, self.rules.allSatisfy({ self.isFinal($0.rule) }),
             let both = self.main.covers(group)
                 ? self.main : isControlled ? nil : self.main.joined(with: group)
         {
             // A rule cannot divide its users by the flag's weights.
+            if both != self.main { self.dormant.append(self.main) }
+            if !isControlled, !isWhole, group.share > .none { self.dormant.append(group) }
             self.main = both
         } else if !isWhole {
             self.others.append(group)
         }
-        if !isControlled, !hasWeights { self.chooseMain(after: group) }
+        self.wakeGroups()
+        // The end of one group must not put another under the weights.
+        let isEnd =
+            !self.flag.targeting.weights.isEmpty && group.share == .none
+            && self.others.contains { $0.share > .none }
+        if !isControlled, !hasWeights, !isEnd { self.chooseMain(after: group) }
         self.others.removeAll { $0.share == .none }
         self.writeWholeGroups()
         self.putAboveRules(group.condition, passesLimits: true)
@@ -54,7 +71,9 @@ extension FlagGroups {
         self.rules.removeAll {
             $0.rule.clauses.isSame(as: condition) && !$0.rule.isRolloutCondition
         }
-        let isCompany = { (own: OwnRule) in own.rule.clauses.listedField == "company" }
+        let isCompany = { (own: OwnRule) in
+            own.rule.clauses.listedField == "company" && !own.rule.isRearranged
+        }
         let first = self.rules.prefix {
             self.isException($0.rule) || isCompany($0) && self.isFinal($0.rule)
         }
@@ -67,7 +86,7 @@ extension FlagGroups {
 
     /// Ends all groups, and keeps the exceptions and the condition of the rollout.
     mutating func removeGroups(andRules removesRules: Bool) {
-        (self.main.share, self.others) = (.none, [])
+        (self.main.share, self.others, self.dormant) = (.none, [], [])
         if removesRules {
             self.rules = self.rules.filter { self.flag.share(of: $0.rule.serve) == .none }
         }
@@ -78,12 +97,15 @@ extension FlagGroups {
         let audience = self.flag.audience.clauses
         guard !audience.isEmpty else { return }
         let limited = { (condition: [Clause]) in
-            audience.filter { !condition.implies([$0]) } + condition
+            (audience.filter { !condition.implies([$0]) } + condition).simplified
         }
         for (index, own) in self.rules.enumerated() {
             self.rules[index].yieldsTo = own.yieldsTo.map(limited)
             if self.flag.share(of: own.rule.serve) > .none {
-                self.rules[index].rule.clauses = limited(own.rule.clauses)
+                // The ID of a rule without a name follows from its first clause.
+                let clauses = own.rule.clauses
+                self.rules[index].rule.clauses =
+                    (clauses + audience.filter { !clauses.implies([$0]) }).simplified
             }
         }
         self.others = self.others.map { UserGroup(limited($0.condition), at: $0.share) }
@@ -100,7 +122,7 @@ extension FlagGroups {
         (self.flag.audience, self.main.condition) = (audience, [])
     }
 
-    /// The rollout is for everybody, if that is a group; else for the smallest share that adds users.
+    /// The rollout is for everybody, if that is a group; else for the smallest share that adds users, or a group named at 0 %.
     private mutating func chooseMain(after added: UserGroup) {
         let old = self.main
         guard !old.condition.isEmpty || old.share == .none else { return }
@@ -109,13 +131,16 @@ extension FlagGroups {
         let wider = all + self.ownRules.map(self.group).filter { $0.share == .all }
         let open = all.filter { group in !wider.contains { $0.covers(group) && !group.covers($0) } }
         let candidates = open.filter {
-            $0.share < .all || $0 == old || $0.condition.audienceAndRest.rest.isEmpty
+            $0.share < .all
+                || added.share > .none && ($0 == old || $0.condition.audienceAndRest.rest.isEmpty)
         }
         let idle =
             added.share == .none
             ? added : UserGroup(old.share == .none ? old.condition : [], at: .none)
         let main = candidates.min { $0.share < $1.share } ?? idle
-        (self.main, self.others) = (main, all.filter { $0 != main })
+        // The added group comes last, where a repetition puts it.
+        let rest = all.filter { $0 != main }
+        (self.main, self.others) = (main, rest.filter { $0 != added } + rest.filter { $0 == added })
     }
 
     /// A group at 100 % becomes a rule, which a lower rollout leaves alone, unless it extends the rollout's lists.
@@ -151,15 +176,14 @@ extension FlagGroups {
                 isReplaced =
                     rule.isRolloutCondition
                     ? asked == UserGroup([], at: .all)
-                    : rule.clauses.map(\.withoutTwins).isSame(
+                    : rule.clauses.simplified.map(\.withoutTwins).isSame(
                         as: asked.condition.map(\.withoutTwins)
                     )
             } else {
-                let isUnnamed = rule.id == Rule(if: rule.clauses, serve: rule.serve).id
                 isReplaced =
                     isSame && group.share > asked.share
                     || isLast && isPlain && group.share < .all && asked.covers(group)
-                        && (isSame || isUnnamed)
+                        && (isSame || !rule.isNamed)
             }
             if isReplaced { self.rules.remove(at: index) } else { isLast = isLast && isPlain }
         }
@@ -177,7 +201,7 @@ extension FlagGroups {
         UserGroup(self.flag.audience.clauses + rule.clauses, at: self.flag.share(of: rule.serve))
     }
 
-    private func isException(_ rule: Rule) -> Bool {
+    func isException(_ rule: Rule) -> Bool {
         self.flag.share(of: rule.serve) == .none && !rule.clauses.isEmpty
             && !rule.isRolloutCondition
     }
@@ -185,5 +209,24 @@ extension FlagGroups {
     /// Whether it yields to no group.
     private func isFinal(_ rule: Rule) -> Bool {
         self.isException(rule) || self.flag.share(of: rule.serve) == .all
+    }
+}
+
+extension [Clause] {
+    /// The condition without `exists` for attributes that it compares, as stored limits are read back.
+    var simplified: [Clause] {
+        let compared = Set(
+            self.filter { ![.exists, .segment].contains($0.comparison) }.map(\.attribute)
+        )
+        return self.filter {
+            $0.comparison != .exists || $0.isNegated || !compared.contains($0.attribute)
+        }
+    }
+}
+
+extension Rule {
+    /// Whether it stored a group until somebody changed the order of the rules.
+    fileprivate var isRearranged: Bool {
+        [Self.groupSuffix, Self.overlapSuffix].contains { self.id.hasSuffix($0 + "-edited") }
     }
 }

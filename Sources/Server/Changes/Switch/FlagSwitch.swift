@@ -29,6 +29,13 @@ struct FlagSwitch {
 
     /// Lists keep their order among each other if possible, and else as far as the laws demand.
     func applied(to flag: Flag) throws(Obstacle) -> Result {
+        // Weights divide one group with one share, into which the switch joins lists.
+        if self.isOn, !flag.targeting.weights.isEmpty, self.group.share < flag.rollout,
+            case let groups = FlagGroups(flag), groups.lists(self.group),
+            !groups.others.contains(self.group)
+        {
+            throw Obstacle(decider: .rollout)
+        }
         do throws(Obstacle) {
             return try self.checking(self.editing(flag, reordersLists: true), from: flag)
         } catch {
@@ -37,7 +44,15 @@ struct FlagSwitch {
         }
     }
 
-    private func editing(_ present: Flag, reordersLists: Bool) -> Flag {
+    /// Limits that an edit leaves as the last rules are read as the rollout's; a second edit settles that, so a repetition changes nothing.
+    private func editing(_ flag: Flag, reordersLists: Bool) -> Flag {
+        self.editingOnce(
+            self.editingOnce(flag, reordersLists: reordersLists),
+            reordersLists: reordersLists
+        )
+    }
+
+    private func editingOnce(_ present: Flag, reordersLists: Bool) -> Flag {
         var flag = present
         let (condition, share) = (self.group.condition, self.group.share)
         if !self.isRollout, let field = condition.listedField {
@@ -67,8 +82,7 @@ struct FlagSwitch {
         } else {
             groups.except(condition)
         }
-        // Limits that have become the last rules are read as the rollout's from now on.
-        return FlagGroups(groups.stored()).stored()
+        return groups.stored()
     }
 
     private func checking(_ flag: Flag, from before: Flag) throws(Obstacle) -> Result {
@@ -122,7 +136,21 @@ struct FlagSwitch {
     }
 }
 
+extension FlagSwitch {
+    /// The switch that moves the rollout of a flag.
+    init(rolloutOf flag: Flag, to share: RolloutPercentage) {
+        self.init(
+            isOn: true,
+            group: UserGroup(FlagGroups(flag).groups[0].condition, at: share),
+            isRollout: true
+        )
+    }
+}
+
 extension Flag {
+    /// Whether a release or an experiment decides its rollout.
+    var isControlled: Bool { self.release != nil || self.phase != nil }
+
     /// The flag without its percentages; with `everything`, also without the lists and rules that give it to anybody.
     func withoutGroups(everything: Bool, keepsLimit: Bool = true) -> Flag {
         var groups = FlagGroups(self)

@@ -10,8 +10,6 @@ internal import Service
 internal import TimeZones
 
 extension SwitchFlagRequest: ChangeSetRequest {
-    /// The source of its change set.
-    package static let source = "switch"
     /// The changes of a flag that are searched for its last users.
     private static let historyRowsMax = 200
 
@@ -22,7 +20,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         let context = try present.anticipating(
             self.terms,
             of: self.organization,
-            source: Self.source
+            source: ChangeSet.switchSource
         )
         guard let flag = try context.liveFlag(self.key, in: place),
             let view = context.store.view(of: place)
@@ -64,7 +62,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         let basis = self.isOn || self.namesUsers ? flag.revision : nil
         var draft = ChangeDraft(
             commands.map { WriteRequest(command: $0, basedOn: basis) },
-            source: Self.source
+            source: ChangeSet.switchSource
         )
         draft.turnsOff = !self.isOn
         draft.summary = wording.summary(
@@ -75,6 +73,9 @@ extension SwitchFlagRequest: ChangeSetRequest {
         )
         if self.isOn, flag.isServing, !self.isExclusive {
             draft.warnings = wording.warnings(about: switches, results, leaving: wanted)
+        }
+        if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
+            draft.warnings.append(.isOneUser(TextRules.quoted(id)))
         }
         return draft
     }
@@ -123,10 +124,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
             throw .invalid(.onlyForWhom)
         }
         let audience = Audience(
-            plans: directory.ids(for: self.plans, .plan),
+            plans: self.plans,
             roles: self.roles,
-            companies: directory.ids(for: self.companies, .company),
-            regions: directory.ids(for: self.regions, .region)
+            companies: self.companies,
+            regions: self.regions
         )
         let users = [Clause(attribute: Flag.targetingKeyName, .isIn, self.users.map(Value.string))]
         var condition = audience.clauses
@@ -140,6 +141,9 @@ extension SwitchFlagRequest: ChangeSetRequest {
         }
         guard self.condition.isEmpty || !condition.isEmpty else { throw .invalid(.everybodyOrSome) }
         for index in condition.indices {
+            if condition[index].listedField != nil {
+                condition[index].replaceNames { directory.ids(for: $1, $0) }
+            }
             var seen: Set<Value> = []
             condition[index].values.removeAll { !seen.insert($0).inserted }
         }
@@ -147,10 +151,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
             self.users.isEmpty
             ? [] : [FlagSwitch(isOn: self.isOn, group: UserGroup(users, at: .all))]
         if !condition.isEmpty || self.isOn && self.isForEverybody {
-            let plans = audience.companies.map {
+            let plans = condition.filter { $0.listedField == "company" }.flatMap(\.texts).map {
                 store.company($0, of: self.organization)?.plan ?? ""
             }
-            let group = UserGroup(condition, at: self.rollout ?? .all)
+            let group = UserGroup(condition.simplified, at: self.rollout ?? .all)
             switches.append(
                 FlagSwitch(
                     isOn: self.isOn,
@@ -159,8 +163,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
                 )
             )
         } else if let share = self.rollout {
-            let group = UserGroup(FlagGroups(flag).groups[0].condition, at: share)
-            switches.append(FlagSwitch(isOn: true, group: group, isRollout: true))
+            switches.append(FlagSwitch(rolloutOf: flag, to: share))
         }
         return switches
     }
@@ -210,7 +213,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
 
     /// Refuses other groups than those that a running release raises, or that an experiment divides.
     private static func checkControl(of flag: Flag, over wanted: Flag) throws(Status) {
-        guard flag.release != nil || flag.phase != nil else { return }
+        guard flag.isControlled else { return }
         let (old, new) = (FlagGroups(flag), FlagGroups(wanted))
         let added = new.others.filter { group in
             !old.others.contains { $0.condition.isSame(as: group.condition) }

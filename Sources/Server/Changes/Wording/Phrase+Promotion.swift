@@ -56,11 +56,21 @@ extension Phrase {
         en: "flag {0} keeps {2} in {1}, because a release or an experiment is running",
         es: "el flag {0} conserva {2} en {1}, porque hay un lanzamiento o un experimento en curso"
     )
+    static let exceptionsStay = Phrase(
+        en:
+            "flag {0} stays off in {1} for {2}: turn it on for them there, or include targets and rules",
+        es:
+            "el flag {0} sigue apagado en {1} para {2}: enciéndelo para ellos allí, o incluye «targets» y «rules»"
+    )
+    static let unlessListed = Phrase(
+        en: "{0}, unless a target names them or their company",
+        es: "{0}, salvo que una lista los nombre a ellos o a su empresa"
+    )
     static let groupsStay = Phrase(
         en:
             "flag {0} keeps its own groups and their shares in {1}: include the rollout to replace them",
         es:
-            "el flag {0} conserva sus propios grupos y porcentajes en {1}: incluye el rollout para reemplazarlos"
+            "el flag {0} conserva sus propios grupos y porcentajes en {1}: incluye el porcentaje («rollout») para reemplazarlos"
     )
     static let percentagesStay = Phrase(
         en:

@@ -70,6 +70,12 @@ extension Phrase {
         es:
             "el flag {0} aún no tiene tráfico: sus guardrails retienen el primer paso hasta que tu aplicación reporte evaluaciones"
     )
+    static let releaseToEverybody = Phrase(
+        en:
+            "{0}; to release it to all other users, first run 'bandera flag on {1} 0% --everybody -e {2}'",
+        es:
+            "{0}; para lanzarlo a los demás usuarios, ejecuta primero 'bandera flag on {1} 0% --everybody -e {2}'"
+    )
     static let releasePlanPassed = Phrase(
         en: "flag {0} is already at {1} %, so the release plan {2} has no step left",
         es: "el flag {0} ya está al {1} %, así que al plan de lanzamiento {2} no le quedan pasos"

@@ -120,6 +120,10 @@ extension Phrase {
         en: "more than {0} % of these users get flag {1}, because it is on for {2}",
         es: "más del {0} % de estos usuarios recibe el flag {1}, porque está encendido para {2}"
     )
+    static let isOneUser = Phrase(
+        en: "{0} is the ID of one user; separate several users with commas",
+        es: "{0} es el ID de un solo usuario; separa varios usuarios con comas"
+    )
     static let othersKeepFlag = Phrase(
         en: "flag {0} is already at 100 %; to take it from all other users, add --only",
         es: "el flag {0} ya está al 100 %; para quitárselo a los demás usuarios, agrega --only"

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Flags
 
 extension ApplyPlan {
@@ -33,14 +34,17 @@ extension ApplyPlan {
         if wanted.salt.isEmpty { wanted.salt = present.salt }
         if wanted.bucketBy.isEmpty { wanted.bucketBy = present.bucketBy }
         wanted.keepUnsaid(of: present, said: item.said)
-        if item.ignored.contains(.rollout), known.targeting.rules.contains(where: \.followsRollout)
-        {
+        // A rollout that stays keeps its groups, unless the file states the condition of the only one.
+        let statesGroup =
+            wanted.targeting.rules.contains(where: \.isRolloutCondition)
+            || !wanted.audience.isEverybody
+        if item.ignored.contains(.rollout), known.targeting.storesGroups || !statesGroup {
             wanted.takeGroups(of: known)
         }
         for field in item.ignored.inOrder { wanted.take(field, from: present) }
         wanted.keepControlled(of: known)
         wanted = try self.completed(wanted, replacing: present)
-        wanted.settleRollout(of: known)
+        wanted.settleGroups(of: known)
         var before = present.document
         var commands: [Command] = []
         if known.isArchived {

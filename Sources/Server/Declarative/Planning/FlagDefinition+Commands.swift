@@ -49,27 +49,45 @@ extension FlagDefinition {
         var stated = flag
         stated.definition = self
         let hasGroups = [stated, flag].contains {
-            $0.targeting.rules.contains(where: \.followsRollout)
+            $0.targeting.storesGroups
                 || $0.rolloutAudience != $0.audience
         }
-        guard hasGroups else { return }
+        guard hasGroups || flag.hasGroupRules && !stated.hasGroupRules else { return }
         // A file can lack the rollout, without which its groups cannot be read.
         let known = Set(FlagGroups(flag).ownRules.map(\.id))
         let own = self.targeting.rules.filter {
             known.contains($0.id)
-                || !$0.followsRollout && !$0.isRolloutCondition && !$0.isRolloutFallback
+                || !$0.isGenerated && !$0.isRolloutFallback
         }
         self.targeting.rules = flag.rules(withOwn: own)
     }
 
-    /// Gives its rollout to the main group, if a rule stores that with another share.
-    mutating func settleRollout(of flag: Flag) {
-        guard self.targeting.rules.contains(where: \.followsRollout) else { return }
+    /// Stores its groups anew after an edit of an exported file: of the rollout, of a share, or by rules at the end.
+    mutating func settleGroups(of flag: Flag) {
+        guard self.targeting.storesGroups,
+            self.rollout != flag.rollout || self.targeting.rules != flag.targeting.rules
+        else { return }
         var stated = flag
         stated.definition = self
-        guard FlagGroups(stated).main.share != self.rollout else { return }
-        stated.moveRollout(to: self.rollout)
-        self = stated.definition
+        let added = Array(
+            self.targeting.rules.reversed().prefix { !$0.isGenerated && !$0.isRolloutFallback }
+                .reversed()
+        )
+        stated.targeting.rules.removeLast(added.count)
+        // Its overlaps were written for this rollout, for the share of the last one, or for one below all groups.
+        let overlap = self.targeting.rules.last {
+            $0.id.hasSuffix(Rule.overlapSuffix) && !$0.isDormant
+        }
+        for share in [self.rollout, overlap.map { stated.share(of: $0.serve) } ?? .none, .none] {
+            stated.rollout = share
+            var groups = FlagGroups(stated)
+            guard groups.isExact else { continue }
+            guard groups.main.share != self.rollout || !added.isEmpty else { return }
+            groups.moveRollout(to: self.rollout, isAlone: true)
+            groups.ownRules += added
+            self = groups.stored().definition
+            return
+        }
     }
 
     /// Takes the fields that a running release or experiment controls from the flag that has it.

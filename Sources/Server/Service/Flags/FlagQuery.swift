@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
 internal import FlagStore
 package import Flags
@@ -51,7 +52,7 @@ package struct FlagQuery: Sendable {
 
     /// Whether a flag passes all filters but that of the state.
     package func admits(_ flag: Flag) -> Bool {
-        let audience = flag.audience
+        let audience = self.plan.isEmpty && self.region.isEmpty ? Audience() : flag.overallAudience
         let labels = flag.labels
         return Self.includes(audience.plans, self.plan)
             && Self.includes(audience.regions, self.region)

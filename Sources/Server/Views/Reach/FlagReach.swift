@@ -1,4 +1,5 @@
 internal import Advice
+internal import BanderaReleases
 package import FlagStore
 package import Flags
 
@@ -57,13 +58,26 @@ package enum FlagReach: Equatable {
         }) {
             self = .dependsOnUser
         } else if result.variation == nil {
-            let isSplit = !flag.targeting.rules.isEmpty || !flag.targeting.weights.isEmpty
-            self = isSplit ? .dependsOnUser : .share(flag.rollout, isRestricted: isRestricted)
+            self =
+                Self.share(of: flag, for: known).map { .share($0, isRestricted: isRestricted) }
+                ?? .dependsOnUser
         } else if !flag.givesFeature(variation: result.variation) {
             self = .nobody
         } else {
             self = isRestricted ? .share(.all, isRestricted: true) : .everybody
         }
+    }
+
+    /// The largest share of the groups that list a context; `nil` if other percentages or conditions take part.
+    private static func share(of flag: Flag, for known: EvaluationContext) -> RolloutPercentage? {
+        let groups = FlagGroups(flag)
+        let all = [groups.main] + groups.others
+        guard flag.targeting.weights.isEmpty, !flag.definition.hasPercentageInRules, groups.isExact,
+            all.flatMap(\.condition).allSatisfy({ $0.listedField != nil })
+        else { return nil }
+        return all.filter {
+            $0.condition.allSatisfy { $0.values.contains(known[$0.attribute] ?? .null) }
+        }.map(\.share).max()
     }
 
     /// The highest locked override that applies, or else the nearest.

@@ -15,6 +15,8 @@ struct UserSample {
 
     private let environment: EnvironmentID
     let users: [SampleUser]
+    /// Whether rules divide users too, so that only the real buckets keep each user on one side.
+    private let usesBuckets: Bool
 
     /// - Parameter companies: one user of each company; by default, they are read from the store.
     init(
@@ -25,6 +27,9 @@ struct UserSample {
         companies: [SampleUser]? = nil
     ) {
         self.environment = environment
+        self.usesBuckets = flags.contains {
+            $0.targeting.storesGroups || $0.definition.hasPercentageInRules
+        }
         let flags = Self.withPrerequisites(flags) { store.flag(environment, $0) }
         // The empty text stands for all values that no flag names.
         let named = { (attribute: String, list: KeyPath<Audience, [String]>) in
@@ -115,7 +120,11 @@ struct UserSample {
                 dividingBy: 1
             )
             results.append(
-                user.evaluate(extremes[place < share ? 1 : 0], now: store.now, in: view)
+                user.evaluate(
+                    self.usesBuckets ? stored : extremes[place < share ? 1 : 0],
+                    now: store.now,
+                    in: view
+                )
             )
             if results.count.isMultiple(of: 16), .now > deadline { break }
         }

@@ -218,7 +218,7 @@ enum FlagFields {
     /// `nil` when the option was not given; empty when it was given as ''.
     static func names(_ texts: [String]) -> [String]? {
         guard !texts.isEmpty else { return nil }
-        return texts.flatMap { $0.split(separator: ",") }.map(\.trimmingSpaces)
+        return texts.flatMap { $0.split { $0 == "," || $0.isNewline } }.map(\.trimmingSpaces)
             .filter { !$0.isEmpty }
     }
 

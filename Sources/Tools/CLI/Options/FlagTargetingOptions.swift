@@ -67,7 +67,7 @@ struct FlagTargetingOptions: ParsableArguments {
     @Option(
         name: .customLong("rule"),
         help: ArgumentHelp(
-            "A targeting rule, such as 'plan in PREMIUM -> on', in place of all present rules; '' "
+            "A targeting rule, such as 'plan in PREMIUM -> on', in place of all rules but the rollout's groups; '' "
                 + "removes all. May be repeated; the first rule that matches applies. See "
                 + "--add-rule, and 'bandera explain rules'.",
             valueName: "rule"

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaReleases
 internal import FlagStore
 internal import Flags
@@ -115,7 +116,11 @@ extension Turn {
         flag.targeting.rules = flag.rules(withOwn: [])
         guard self.after.values(of: CompiledFlag(flag), id) != self.after[id] else { return }
         self.expect(
-            answer.mentions(rule.id),
+            answer.mentions(
+                rule.isNamed
+                    ? rule.id
+                    : "serves \(rule.serve.formula), regardless of the rollout, to: \(Array(rule.clauses.prefix(1)).text)"
+            ),
             .liveRules,
             "rule \(rule.id) of \(id) went live; the effects were \(answer.body["effects"].json)"
         )

@@ -6,7 +6,7 @@ internal import Markup
 struct FieldWords: PanelView {
     let context: PanelContext
 
-    /// The labels of recoveries and of pruning, whose documents are not part of the contract.
+    /// The labels of groups, recoveries and pruning, whose documents are not part of the contract.
     private static let otherLabels: [String: (String, String)] = [
         "previous_id": ("Previous cluster", "Clúster anterior"),
         "kept": ("Last revision kept", "Última revisión conservada"),
@@ -14,7 +14,7 @@ struct FieldWords: PanelView {
         "rows": ("Rows", "Filas"), "last_id": ("Last row", "Última fila"), "hash": ("Hash", "Hash"),
         "origin": ("Host", "Host"), "recipients": ("Recipients", "Destinatarios"),
         "events": ("Events", "Eventos"), "environments": ("Environments", "Entornos"),
-        "language": ("Language", "Idioma"),
+        "language": ("Language", "Idioma"), "groups": ("Groups", "Grupos"),
         "before_ms": ("Before", "Antes de"),
     ]
 

@@ -34,7 +34,7 @@ struct ChangeSetView: PanelView {
         guard commands.count == self.set.count, self.set.flags.count == 1,
             let flag = self.store.flag(self.environment, FlagKey(self.set.flags[0]))
         else { return nil }
-        if self.set.source == SwitchFlagRequest.source {
+        if self.set.source == ChangeSet.switchSource {
             return self.headline(switching: flag, by: commands)
         }
         var (patch, plan): (FlagPatch, ReleasePlan?) = (FlagPatch(), nil)

@@ -98,7 +98,16 @@ struct FlagLadder: PanelView {
             "Nobody gets it now. The percentage applies once the flag is on.",
             "Ahora nadie lo recibe. El porcentaje se aplica cuando el flag está encendido."
         )
+        let groups = FlagGroups(self.flag)
+        let main =
+            groups.main.condition.isEmpty
+            ? self.say("everybody", "todos") : self.flagWords.clauses(groups.main.condition)
+        let scope = self.say(
+            "This is the share of one group (\(main)). Another group follows once it has the same share.",
+            "Es el porcentaje de un grupo (\(main)). Otro grupo lo sigue cuando tiene el mismo porcentaje."
+        )
         return """
+            \(if: !groups.others.isEmpty, "<p class=\"any\">\(scope)</p>")\
             <form method="post" action="\(self.link(to: FlagEditAction.self))" data-edit data-preview="touch">
             \(HTML.hidden([("key", self.flag.key.rawValue)]))\(PanelForm.base(self.flag.definition))
             \(FlagFields(context: self.context, flag: self.flag).slider)<div id="touch" role="status"></div>

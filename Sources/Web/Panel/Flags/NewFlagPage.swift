@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import Changes
 internal import Flags
@@ -115,7 +116,7 @@ struct FlagCreateAction: PanelAction {
             isEverywhere && $0 != self.environment
         }
         var own = flag
-        if form["start"] == "on" { (own.enabled, own.status, own.rollout) = (true, .active, .all) }
+        if form["start"] == "on" { own.turnOn() }
         var change = PanelChange(
             title: self.say("Create \(key)", "Crear \(key)"),
             verb: isEverywhere

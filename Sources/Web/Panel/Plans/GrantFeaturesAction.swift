@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Changes
 internal import Flags
 internal import Markup
 internal import Views
@@ -31,9 +32,15 @@ struct GrantFeaturesAction: PanelAction {
             form["level"] == OverrideLevel.company.rawValue ? .company : .plan
         var writes: [WriteRequest] = []
         var subjects: Set<String> = []
+        var granted: Set<FlagKey> = []
         for cell in cells {
             let flag = try self.existing(self.store.flag(self.environment, FlagKey(cell[0])))
             guard let command = self.command(grant, flag, level, subject: cell[1]) else { continue }
+            if case .setOverride(_, _, let override) = command, granted.insert(flag.key).inserted {
+                writes += flag.overrides(keepingExceptionsFrom: override).map {
+                    WriteRequest(command: .setOverride(self.environment, flag.key, $0))
+                }
+            }
             writes.append(WriteRequest(command: command))
             subjects.insert(cell[1])
         }

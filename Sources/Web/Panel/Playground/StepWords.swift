@@ -40,7 +40,17 @@ struct StepWords: PanelView {
         case "audience": words = (.audience, self.audience)
         case "rule" where step.storesGroup:
             guard let text = step.groupPhrase?.text(in: context.format.language) else { return nil }
-            words = (.rollout, ("\(text.prefix(1).uppercased())\(text.dropFirst()).", ""))
+            let advice = self.say(
+                "Turn the flag on or off for this user, or for a group that includes them.",
+                "Enciende o apaga el flag para este usuario, o para un grupo que lo incluya."
+            )
+            words = (
+                .rollout,
+                (
+                    "\(text.prefix(1).uppercased())\(text.dropFirst()).",
+                    step.isDecisive ? advice : ""
+                )
+            )
         case "rule": words = (.rules, self.rule(rule))
         case "rollout": words = (.rollout, self.missingUnit ?? self.rollout)
         case "weights": words = (nil, self.missingUnit ?? self.split)

@@ -124,14 +124,8 @@ struct FlagCreateCommand: AsyncParsableCommand {
         }
         guard self.isOn else { return definition }
         guard patch.status == nil else { throw .usage(Texts.cannotCombine("--on", "--status")) }
-        (definition.enabled, definition.status) = (true, .active)
-        let flag = Flags.Flag(
-            creating: definition,
-            time: SystemClock.now,
-            actor: "",
-            revision: .zero
-        )
-        if patch.rollout == nil, !flag.isForAnybody { definition.rollout = .all }
+        definition.turnOn()
+        definition.rollout = patch.rollout ?? definition.rollout
         return definition
     }
 }

@@ -2,6 +2,7 @@ internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import Flags
 internal import TimeZones
 
@@ -33,7 +34,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
             try self.patch(in: zone)
         }
         let lists = try self.lists.changes()
-        guard lists.isEmpty, self.values.isEmpty else {
+        guard lists.isEmpty, self.values.isEmpty, patch.rules == nil else {
             try await self.change(key, patch, lists)
             return
         }
@@ -76,8 +77,18 @@ struct FlagUpdateCommand: AsyncParsableCommand {
             for attempt in 1... {
                 let flag = try await session.client.getFlag(key, in: environment).flag
                 var patch = patch
+                let given = patch.rules
+                // A rollout that stays keeps its groups, unless the rules state them.
+                if let rules = patch.rules, patch.rollout == nil,
+                    !rules.contains(where: \.isGenerated)
+                {
+                    patch.rules = flag.hasGroupRules ? flag.rules(withOwn: rules) : rules
+                }
+                let isStated = lists.isEmpty && self.values.isEmpty && !flag.hasGroupRules
                 try lists.add(to: &patch, for: flag)
+                let keepsGroups = patch.rules != given && flag.hasGroupRules
                 try self.values.add(to: &patch, for: flag)
+                if keepsGroups { patch.carryGroups(of: flag) }
                 var mutation = Mutation(
                     "update",
                     "flag",
@@ -85,7 +96,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
                     in: environment,
                     .updateFlag(environment, key, patch)
                 )
-                mutation.basis = flag.revision
+                if !isStated { mutation.basis = flag.revision }
                 mutation.isTriedAgain =
                     self.change.basis.revision == nil && attempt < ProgramLimits.attemptsMax
                 do {
@@ -96,5 +107,16 @@ struct FlagUpdateCommand: AsyncParsableCommand {
                 }
             }
         }
+    }
+}
+
+extension FlagPatch {
+    /// Makes the groups in its rules follow its other fields, which the cluster does only for a patch without rules.
+    fileprivate mutating func carryGroups(of flag: Flags.Flag) {
+        guard !self.fields.isDisjoint(with: Rule.groupFields) else { return }
+        var edited = flag
+        self.fill(&edited.definition)
+        edited.carryGroups(from: flag)
+        self.rules = edited.targeting.rules
     }
 }

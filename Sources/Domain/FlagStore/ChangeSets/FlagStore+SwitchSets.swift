@@ -1,0 +1,55 @@
+package import Flags
+
+/// A scheduled switch states whole lists, with the results of the schedules before it, so it runs only after exactly those.
+extension FlagStore {
+    /// The conflict of such a set with the effects of an earlier schedule that its plan did not have.
+    package func conflict(
+        of stored: StoredChangeSet,
+        withUnplanned effects: [Effect]
+    ) -> ChangeConflict? {
+        guard self.movesGroups, stored.set.source == ChangeSet.switchSource else { return nil }
+        let claims = Claims(of: stored.parts)
+        return effects.lazy.compactMap(Alteration.init).compactMap { change in
+            claims.conflict(with: change, isReviewed: false).flatMap {
+                stored.changesLists(of: change.row?.after) ? $0 : nil
+            }
+        }.first
+    }
+
+    /// Whether such a set would make changes of an earlier one.
+    func repeats(_ earlier: StoredChangeSet, with claims: Claims, in later: StoredChangeSet) -> Bool
+    {
+        guard self.movesGroups, later.set.source == ChangeSet.switchSource,
+            (earlier.set.plannedAt, earlier.set.id) < (later.set.createdAt, later.set.id),
+            let object = Claims(of: later.parts).sharedObject(
+                with: claims,
+                among: FlagPatch.lists.union([.rollout])
+            )
+        else { return false }
+        let place = EnvironmentID(
+            organization: later.set.organization,
+            environment: object.environment
+        )
+        return later.changesLists(of: self.flag(place, FlagKey(object.subject))?.flag)
+    }
+}
+
+extension StoredChangeSet {
+    /// Whether the patches of its only flag do more than set a share or a state.
+    fileprivate func changesLists(of flag: Flag?) -> Bool {
+        guard let present = flag?.definition else { return false }
+        var stated = present
+        for case .updateFlag(_, _, let patch) in self.parts.map(\.command) {
+            patch.fill(&stated)
+        }
+        return !stated.changes(since: present).isDisjoint(with: FlagPatch.lists)
+    }
+}
+
+extension ChangeSet {
+    /// The source of the sets that turn a flag on or off.
+    package static let switchSource = "switch"
+
+    /// The time of its first submission, before anybody moved it or took it over.
+    var plannedAt: Timestamp { self.firstCreatedAt ?? self.createdAt }
+}
