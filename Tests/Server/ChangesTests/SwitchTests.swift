@@ -215,6 +215,17 @@ struct SwitchTests {
         #expect(try values()[0] != "off" && values()[1] == "off")
     }
 
+    @Test func thePlansOfASplitAreLoweredTogether() throws {
+        try self.run(
+            "create theme --values off,blue,green --weight green=100",
+            "on theme --plan A",
+            "on theme --plan B"
+        )
+        #expect(try self.refusal("on theme 5% --plan A").contains("split"))
+        try self.run("on theme 0.001% --plan A,B")
+        #expect(try self.admin.run("evaluate theme --user u --plan A")["value"] == "off")
+    }
+
     @Test func aConditionTakesTheNamesOfCompanies() throws {
         try self.run("on dark --if company=Globex")
         #expect(try self.gets("--company globex"))

@@ -31,6 +31,7 @@ extension FlagGroups {
                 && $0.rule.clauses.isSame(as: group.condition)
         }
         if self.main.condition.isSame(as: group.condition) {
+            self.forgetJoinedGroups()
             self.main.share = group.share
         } else if group.condition.isEmpty || hasWeights && !isControlled && group.covers(self.main)
         {
@@ -120,6 +121,15 @@ extension FlagGroups {
             self.rules.allSatisfy({ self.isException($0.rule) })
         else { return }
         (self.flag.audience, self.main.condition) = (audience, [])
+    }
+
+    /// People see the lists that weights have joined as one group, so its share is that of all its parts.
+    private mutating func forgetJoinedGroups() {
+        let parts = self.dormant.filter(self.lists)
+        guard let first = parts.first,
+            parts.reduce(first, { $0.joined(with: $1) ?? $0 }).covers(self.groups[0])
+        else { return }
+        self.dormant.removeAll(where: parts.contains)
     }
 
     /// The rollout is for everybody, if that is a group; else for the smallest share that adds users, or a group named at 0 %.
