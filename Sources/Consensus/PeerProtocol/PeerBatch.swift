@@ -27,8 +27,17 @@ package struct Forward: Hashable, Sendable {
     package var reserved: Int
     /// Whether applying it takes long, so that the leader announces it first.
     package var isHeavy: Bool
+    /// The only term in which a leader may append it; `nil` for any.
+    package var term: Term?
 
-    package init(proposal: ProposalID, payload: [UInt8], reserved: Int = 0, isHeavy: Bool = false) {
+    package init(
+        proposal: ProposalID,
+        payload: [UInt8],
+        reserved: Int = 0,
+        isHeavy: Bool = false,
+        term: Term? = nil
+    ) {
+        self.term = term
         self.reserved = reserved
         self.isHeavy = isHeavy
         self.proposal = proposal
@@ -46,13 +55,17 @@ package struct ForwardRefusal: Hashable, Sendable {
     package var overloaded: Bool
     /// How far the command's time is ahead of the leader's clock, when that is why; else 0.
     package var aheadMilliseconds: UInt64
+    /// The term of the forward.
+    package var term: Term?
 
     package init(
         proposal: ProposalID,
         leader: NodeID?,
         overloaded: Bool,
-        aheadMilliseconds: UInt64 = 0
+        aheadMilliseconds: UInt64 = 0,
+        term: Term? = nil
     ) {
+        self.term = term
         self.proposal = proposal
         self.leader = leader
         self.overloaded = overloaded

@@ -32,6 +32,7 @@ extension Forward {
         message.payload = arena.bytes(self.payload)
         message.reserved = UInt32(self.reserved)
         message.heavy = self.isHeavy ? 1 : 0
+        message.term = self.term?.rawValue ?? 0
     }
 
     /// Reads the C form.
@@ -40,7 +41,8 @@ extension Forward {
             proposal: try ProposalID(message.proposal),
             payload: try checkedPayload(message.payload.array(), "a forward"),
             reserved: min(Int(message.reserved), PeerProtocolLimits.reservedMax),
-            isHeavy: message.heavy != 0
+            isHeavy: message.heavy != 0,
+            term: message.term == 0 ? nil : Term(message.term)
         )
     }
 }
@@ -52,6 +54,7 @@ extension ForwardRefusal {
         message.leader = self.leader?.rawValue ?? 0
         message.overloaded = self.overloaded ? 1 : 0
         message.ahead_ms = self.aheadMilliseconds
+        message.term = self.term?.rawValue ?? 0
     }
 
     /// Reads the C form.
@@ -60,7 +63,8 @@ extension ForwardRefusal {
             proposal: try ProposalID(message.proposal),
             leader: message.leader == 0 ? nil : NodeID(message.leader),
             overloaded: message.overloaded != 0,
-            aheadMilliseconds: message.ahead_ms
+            aheadMilliseconds: message.ahead_ms,
+            term: message.term == 0 ? nil : Term(message.term)
         )
     }
 }

@@ -25,6 +25,7 @@ extension Replica {
                 "entry \(entry.index) follows revision \(self.store.applied)"
             )
             self.compactor.applied(entry)
+            if entry.term > self.appliedTerm { self.beginApplying(entry.term) }
             guard !entry.isReservation else {
                 self.reserved += 1
                 continue

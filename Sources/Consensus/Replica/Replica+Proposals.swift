@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 package import BanderaWire
+internal import FlagStore
 package import Flags
 internal import PeerProtocol
 package import Raft
@@ -152,8 +153,17 @@ extension Replica {
             proposal: self.proposalID(call),
             payload: self.stamped(proposal, now),
             reserved: proposal.reserved,
-            isHeavy: proposal.isHeavy
+            isHeavy: proposal.isHeavy,
+            term: self.term(of: proposal)
         )
+    }
+
+    /// Binds a write without a session to the present term, so that the log shows whether it was made.
+    ///
+    /// Leaders before format level 5 ignore the term.
+    private func term(of proposal: PendingProposal) -> Term? {
+        proposal.isRepeatable || self.store.cluster.format < FormatLevel.fifth
+            ? nil : self.leadership.term
     }
 
     private func nextLot(of calls: [CallID]) -> ArraySlice<CallID> {
@@ -171,15 +181,24 @@ extension Replica {
     }
 
     private mutating func handedOver(_ call: CallID) {
-        self.pending[call]?.isHandedOver = true
-        self.pending[call]?.copies += 1
+        guard var proposal = self.pending[call] else { return }
+        proposal.isHandedOver = true
+        proposal.copies += 1
+        proposal.term = self.term(of: proposal)
+        self.pending[call] = proposal
     }
 
     /// Another node gave this one its clients' writes, believing it to lead.
     mutating func proposeForwarded(_ forwards: [Forward], now: Tick) {
+        var forwards = forwards
+        let isStale = { [term = self.raft.term] (write: Forward) in (write.term ?? term) != term }
+        if forwards.contains(where: isStale) {
+            let leader = self.raft.leader
+            self.refuse(forwards.filter(isStale), leader: leader, overloaded: false, now: now)
+            forwards.removeAll(where: isStale)
+        }
         guard !forwards.isEmpty else { return }
-        let forwards =
-            self.raft.role == .leader ? forwards.map { self.stamped($0, now) } : forwards
+        if self.raft.role == .leader { forwards = forwards.map { self.stamped($0, now) } }
         guard self.isLedgerBehind else {
             self.propose(forwards, now: now)
             return
@@ -207,8 +226,14 @@ extension Replica {
 
     /// Tells the nodes of writes that they were not appended.
     mutating func refuse(_ writes: [Forward], leader: NodeID?, overloaded: Bool, now: Tick) {
-        for proposal in writes.lazy.map(\.proposal) {
-            let refusal = ForwardRefusal(proposal: proposal, leader: leader, overloaded: overloaded)
+        for write in writes {
+            let proposal = write.proposal
+            let refusal = ForwardRefusal(
+                proposal: proposal,
+                leader: leader,
+                overloaded: overloaded,
+                term: write.term
+            )
             if proposal.origin == self.configuration.local.id {
                 self.refused(refusal, by: proposal.origin, now: now)
             } else {
@@ -221,8 +246,9 @@ extension Replica {
     mutating func refused(_ refusal: ForwardRefusal, by peer: NodeID, now: Tick) {
         let call = CallID(refusal.proposal.number)
         // One that waits already was refused before: queued twice, it would be forwarded twice, and
-        // copies would multiply for as long as nobody leads.
-        guard refusal.proposal == self.proposalID(call), self.pending[call]?.isHandedOver == true
+        // copies would multiply for as long as nobody leads. A late refusal is of an earlier copy.
+        guard refusal.proposal == self.proposalID(call), let proposal = self.pending[call],
+            proposal.isHandedOver, proposal.term == refusal.term
         else { return }
         self.pending[call]?.copies -= 1
         if refusal.aheadMilliseconds > 0 {
@@ -248,22 +274,31 @@ extension Replica {
         // A leader that was only silent for a while still has what it was given.
         guard current.leader != nil, current != self.recipient else { return }
         self.recipient = current
-        self.takeBackHandedOver(onlyRepeatable: false)
+        // The first entry of this term decides those that are bound to an earlier one.
+        self.takeBackHandedOver { ($0.term ?? current.term) == current.term }
     }
 
-    /// Writes given to a leader that is gone: those in a session are given to the next one, where a
-    /// second copy is recognised.
+    /// Hands over again the writes of earlier terms: the log has ended those terms without them.
+    mutating func beginApplying(_ term: Term) {
+        self.appliedTerm = term
+        for (call, proposal) in self.pending where proposal.term ?? term < term {
+            self.pending[call]?.copies = 0
+        }
+        self.takeBackHandedOver { $0.copies == 0 }
+    }
+
+    /// Gives writes to the next leader if no log has them, or if a session recognises a second copy.
     ///
     /// The outcome of the others is reported as unknown, never as failed.
-    mutating func takeBackHandedOver(onlyRepeatable: Bool) {
-        let calls = self.pending.filter { $0.value.isHandedOver }.keys.sorted()
+    mutating func takeBackHandedOver(where isTaken: (PendingProposal) -> Bool) {
+        let calls = self.pending.filter { $0.value.isHandedOver && isTaken($0.value) }.keys.sorted()
         var again: [CallID] = []
         for call in calls {
             guard let proposal = self.pending[call] else { continue }
-            if proposal.isRepeatable {
+            if proposal.isRepeatable || proposal.copies == 0 {
                 self.pending[call]?.isHandedOver = false
                 again.append(call)
-            } else if !onlyRepeatable {
+            } else {
                 self.fail(call, Status.outcomeUnknown)
             }
         }

@@ -163,7 +163,7 @@ extension Replica {
     /// In a session it is handed over once more: the session, which is part of the state, answers
     /// the second copy with the first one's result. Of the others nobody can tell.
     private mutating func settleHidden() {
-        self.takeBackHandedOver(onlyRepeatable: false)
+        self.takeBackHandedOver { _ in true }
     }
 }
 

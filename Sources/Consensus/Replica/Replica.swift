@@ -42,6 +42,8 @@ package struct Replica {
     var leadership = Leadership(term: .zero, leader: nil)
     /// The leader that was given `pending`, as long as its connections have stayed open.
     var recipient: Leadership?
+    /// The term of the last entry that was taken from `backlog`.
+    var appliedTerm = Term.zero
     /// Reads that wait for an index.
     var reads: PendingReads
     /// Changes of the cluster that somebody at this node asked for.
@@ -200,6 +202,8 @@ struct PendingProposal: Sendable {
     var isHandedOver = false
     /// How many leaders were given it and did not refuse it: with any, it may be in a log.
     var copies = 0
+    /// The only term in which its last copy can be appended; `nil` for any.
+    var term: Term?
 }
 
 // MARK: - Time and links
@@ -263,7 +267,7 @@ extension Replica {
         self.peerClosed(peer, now: now)
         self.failRouted(to: peer)
         self.sender.disconnected(peer)
-        if self.leadership.leader == peer { self.takeBackHandedOver(onlyRepeatable: true) }
+        if self.leadership.leader == peer { self.takeBackHandedOver(where: \.isRepeatable) }
     }
 
     /// A batch arrived on the link of an authenticated peer.

@@ -147,7 +147,12 @@ extension SimulatedWorld {
 
     /// A command had one effect, the same everywhere, and each write had one at all.
     func check(_ record: AppliedRecord, of node: SimulatedNode) {
-        if let mistake = self.ledgerOfWrites.applied(record, by: node.id, &self.duties) {
+        if let mistake = self.ledgerOfWrites.applied(
+            record,
+            by: node.id,
+            hasCopies: self.parameters.network.duplicatePermille > 0,
+            &self.duties
+        ) {
             self.invariants.fail(mistake)
         }
     }

@@ -41,9 +41,12 @@ struct WriteBook {
     }
 
     /// Compares what a command did on one node with what it did on others; returns what is wrong.
+    ///
+    /// - Parameter hasCopies: whether the network duplicates messages.
     mutating func applied(
         _ record: AppliedRecord,
         by node: NodeID,
+        hasCopies: Bool,
         _ duties: inout DutyBook
     ) -> String? {
         if let known = self.outcomes[record.revision] {
@@ -60,7 +63,9 @@ struct WriteBook {
         guard value > 0 else { return nil }
         if let first = self.revisions[value] {
             // Without a session nobody recognises the copies that the network makes.
-            guard SimulatedClient.usesSession(Int(value >> 32) - 1) else { return nil }
+            guard !hasCopies || SimulatedClient.usesSession(Int(value >> 32) - 1) else {
+                return nil
+            }
             return "the write of \(value) took effect at \(first) and again at \(record.revision)"
         }
         self.revisions[value] = record.revision

@@ -98,11 +98,21 @@ extension Chance {
         var batch = PeerBatch()
         batch.raft = self.messages()
         batch.forwards = [
-            Forward(proposal: self.proposal(), payload: self.bytes(0...50), isHeavy: true)
+            Forward(
+                proposal: self.proposal(),
+                payload: self.bytes(0...50),
+                isHeavy: true,
+                term: Term(3)
+            )
         ]
         batch.prepared = LogIndex(7)
         batch.refusals = [
-            ForwardRefusal(proposal: self.proposal(), leader: self.node(), overloaded: true),
+            ForwardRefusal(
+                proposal: self.proposal(),
+                leader: self.node(),
+                overloaded: true,
+                term: Term(3)
+            ),
             ForwardRefusal(
                 proposal: self.proposal(),
                 leader: nil,

@@ -44,9 +44,67 @@ struct SessionTests {
         #expect(self.outcome(cluster.result(again)) == .done(first))
     }
 
-    @Test("A write sent to a lost leader has an unknown outcome, and an unsent write fails")
-    func onlyWhatALeaderWasGivenIsUnknown() {
+    /// The nodes that learn of a write before its leader dies.
+    enum Reach: CaseIterable {
+        case nobody, leader, majority
+    }
+
+    @Test("A write without a session is made once across leaders", arguments: Reach.allCases)
+    func theLogDecidesAWriteWithoutASession(reach: Reach) {
         let cluster = TestCluster(voters: 3)
+        let leader = cluster.elect()
+        let origin = leader % 3 + 1
+        cluster.gate = { from, to, _ in
+            switch reach {
+            case .nobody: from != NodeID(leader) && to != NodeID(leader)
+            case .leader: from != NodeID(leader)
+            case .majority: from != NodeID(leader) || to != NodeID(origin)
+            }
+        }
+        let call = cluster.write(origin, WriteRequest(command: .openSession))
+        cluster.run(50)
+        cluster.kill(NodeID(leader))
+        cluster.gate = { _, _, _ in true }
+        cluster.run(3_000)
+        guard case .done? = self.outcome(cluster.result(call)) else {
+            Issue.record("\(String(describing: cluster.result(call)))")
+            return
+        }
+        #expect(cluster.replica(origin).store.sessionCount == 1)
+    }
+
+    @Test("A leader appends no write that was sent for another term")
+    func aLateForwardIsRefused() {
+        let cluster = TestCluster(voters: 3)
+        cluster.lead(1)
+        var late: PeerBatch?
+        cluster.gate = { _, _, batch in
+            if !batch.forwards.isEmpty { late = batch }
+            return batch.forwards.isEmpty
+        }
+        let call = cluster.write(2, WriteRequest(command: .openSession))
+        cluster.run(50)
+        cluster.gate = { _, _, _ in true }
+        cluster.lead(3)
+        cluster.lead(1)
+        var batch = PeerBatch()
+        batch.forwards = late?.forwards ?? []
+        cluster.input(1) {
+            $0.receive(
+                batch,
+                from: NodeID(2),
+                now: cluster.now,
+                wallTime: cluster.wallTime(of: NodeID(1))
+            )
+        }
+        cluster.run(500)
+        #expect(batch.forwards.count == 1 && self.outcome(cluster.result(call)) != nil)
+        #expect(cluster.replica(2).store.sessionCount == 1)
+    }
+
+    @Test("Before level 5, a write sent to a lost leader is unknown, and an unsent write fails")
+    func onlyWhatALeaderWasGivenIsUnknown() {
+        let cluster = TestCluster(voters: 3, formats: [NodeID(1): FormatLevel.fourth])
         let leader = cluster.elect()
         let origin = leader % 3 + 1
         let command = Command.putOrganization(Organization(id: "acme", name: "Acme"))

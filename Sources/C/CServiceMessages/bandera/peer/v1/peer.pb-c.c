@@ -4475,7 +4475,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__proposal_id__descriptor =
   (ProtobufCMessageInit) bandera__peer__v1__proposal_id__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__forward__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__forward__field_descriptors[5] =
 {
   {
     "proposal",
@@ -4525,17 +4525,30 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__forward__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "term",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Forward, term),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__forward__field_indices_by_name[] = {
   3,   /* field[3] = heavy */
   1,   /* field[1] = payload */
   0,   /* field[0] = proposal */
   2,   /* field[2] = reserved */
+  4,   /* field[4] = term */
 };
 static const ProtobufCIntRange bandera__peer__v1__forward__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__forward__descriptor =
 {
@@ -4545,14 +4558,14 @@ const ProtobufCMessageDescriptor bandera__peer__v1__forward__descriptor =
   "Bandera__Peer__V1__Forward",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Forward),
-  4,
+  5,
   bandera__peer__v1__forward__field_descriptors,
   bandera__peer__v1__forward__field_indices_by_name,
   1,  bandera__peer__v1__forward__number_ranges,
   (ProtobufCMessageInit) bandera__peer__v1__forward__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__forward_refusal__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__forward_refusal__field_descriptors[5] =
 {
   {
     "proposal",
@@ -4602,17 +4615,30 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__forward_refusal__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "term",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__ForwardRefusal, term),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__forward_refusal__field_indices_by_name[] = {
   3,   /* field[3] = ahead_ms */
   1,   /* field[1] = leader */
   2,   /* field[2] = overloaded */
   0,   /* field[0] = proposal */
+  4,   /* field[4] = term */
 };
 static const ProtobufCIntRange bandera__peer__v1__forward_refusal__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__forward_refusal__descriptor =
 {
@@ -4622,7 +4648,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__forward_refusal__descriptor 
   "Bandera__Peer__V1__ForwardRefusal",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__ForwardRefusal),
-  4,
+  5,
   bandera__peer__v1__forward_refusal__field_descriptors,
   bandera__peer__v1__forward_refusal__field_indices_by_name,
   1,  bandera__peer__v1__forward_refusal__number_ranges,

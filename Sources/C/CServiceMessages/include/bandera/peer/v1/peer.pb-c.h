@@ -962,10 +962,14 @@ struct  Bandera__Peer__V1__Forward
    * Applying it takes long, so the leader announces it first.
    */
   protobuf_c_boolean heavy;
+  /*
+   * The only term in which a leader may append it; from format level 5 on. 0 = any.
+   */
+  uint64_t term;
 };
 #define BANDERA__PEER__V1__FORWARD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__forward__descriptor) \
-    , NULL, {0,NULL}, 0, 0 }
+    , NULL, {0,NULL}, 0, 0, 0 }
 
 
 struct  Bandera__Peer__V1__ForwardRefusal
@@ -984,10 +988,14 @@ struct  Bandera__Peer__V1__ForwardRefusal
    * The command's time is so far ahead of the leader's clock that it is not taken. 0 = it is not.
    */
   uint64_t ahead_ms;
+  /*
+   * The term of the refused Forward.
+   */
+  uint64_t term;
 };
 #define BANDERA__PEER__V1__FORWARD_REFUSAL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__forward_refusal__descriptor) \
-    , NULL, 0, 0, 0 }
+    , NULL, 0, 0, 0, 0 }
 
 
 struct  Bandera__Peer__V1__RoutedRequest
