@@ -18,8 +18,22 @@ extension Rule {
     package var isNamed: Bool {
         let start = self.clauses.stem + "-"
         let hash = self.id.dropFirst(start.count)
-        let isHashed = self.id.hasPrefix(start) && hash.count > 4 && UInt32(hash, radix: 16) != nil
-        return !isHashed && Self.name(of: self.id) == self.id
+        guard self.id.hasPrefix(start), UInt32(hash, radix: 16) != nil else {
+            return Self.name(of: self.id) == self.id
+        }
+        // An edit of the condition keeps the ID. Dates and words can be hexadecimal too, but not both at once.
+        let isMixed =
+            hash.count > 6 && hash.contains(where: \.isNumber) && hash.contains(where: \.isLetter)
+        return !isMixed && self.id != Rule(if: self.clauses, serve: self.serve).id
+    }
+
+    /// Replaces its condition; a rule without a name stays one.
+    package mutating func setClauses(_ clauses: [Clause]) {
+        let wasNamed = self.isNamed
+        self.clauses = clauses
+        if !wasNamed, !self.isGenerated, self.isNamed {
+            self.id = Rule(if: clauses, serve: self.serve).id
+        }
     }
 
     /// `rule staff`, or `a rule` if it has no name.
@@ -57,11 +71,13 @@ extension Clause {
                 }
             }
         guard isUsual else { return self.document.json }
-        let numbers = self.values.indices.filter { self.values[$0].kind == .number }
+        let typed = self.typed
         let isStrict =
-            self.comparison == .isIn && !self.isLenient && !numbers.allSatisfy(self.hasTwin)
+            self.comparison == .isIn && !self.isLenient
+            && typed.contains { $0.value.kind == .number && $0.text == nil }
         let words =
-            isStrict || self.isLenient ? self.values.map(self.word) : self.typed.map(self.word(at:))
+            isStrict || self.isLenient
+            ? self.values.map(self.word) : typed.map { $0.text ?? self.word($0.value) }
         return self.words(around: words.joined(separator: ", "), isStrict: isStrict)
     }
 
@@ -69,17 +85,9 @@ extension Clause {
     package var formula: String {
         self.words(
             around: self.typed.shortList {
-                PositionRange(self.values[$0])?.formula ?? self.word(at: $0)
+                PositionRange($0.value)?.formula ?? $0.text ?? self.word($0.value)
             }
         )
-    }
-
-    /// The positions of its values, with one for a number and its twin.
-    private var typed: [Int] { self.values.indices.filter { !self.hasTwin(at: $0) } }
-
-    private func word(at index: Int) -> String {
-        if self.hasTwin(at: index - 1), case .string(let text) = self.values[index] { return text }
-        return self.word(self.values[index])
     }
 
     private func word(_ value: Value) -> String {

@@ -88,7 +88,8 @@ private struct RuleReader {
         let isStrict =
             try self.readOptions(into: &clause) || clause.comparison != .isIn || clause.isLenient
         let withTwins = words.flatMap {
-            $0.value.kind == .number ? [$0.value, .string($0.text)] : [$0.value]
+            $0.value.kind == .number
+                ? [$0.value] + RuleSyntax.twins(of: $0.text, in: clause) : [$0.value]
         }
         clause.values =
             isStrict || withTwins.count > FlagsLimits.valuesPerClauseMax

@@ -49,7 +49,15 @@ enum RuleSyntax {
         }
     }
 
-    private static func namesVersion(_ attribute: String) -> Bool {
+    /// The texts that applications send for a number: itself, and for a version also with its missing parts.
+    static func twins(of word: String, in clause: Clause) -> [Value] {
+        let isVersion =
+            Self.namesVersion(clause.attribute) && word.allSatisfy { $0 == "." || $0.isNumber }
+        let missing = isVersion ? max(0, 2 - word.count { $0 == "." }) : 0
+        return (0...missing).map { .string(word + String(repeating: ".0", count: $0)) }
+    }
+
+    static func namesVersion(_ attribute: String) -> Bool {
         let name = attribute.lowercased()
         return name.hasSuffix("version")
             && !["conversion", "inversion"].contains(where: name.hasSuffix)
@@ -58,7 +66,7 @@ enum RuleSyntax {
 
     /// Whether it has a version such as `17` or `v2.10`, which a symbol compares leniently.
     static func hasShortVersion(_ clause: Clause) -> Bool {
-        clause.comparison.rawValue.hasPrefix("semver_")
+        clause.comparison.comparesVersions
             && clause.texts.contains { text in text.count { $0 == "." } < 2 || text.hasPrefix("v") }
     }
 
@@ -80,6 +88,9 @@ enum RuleSyntax {
         guard clause.comparison == .isIn else { return nil }
         let lower = word.lowercased()
         if word.contains("*") { return .meantPattern }
+        if lower.hasSuffix(".x"), Self.namesVersion(clause.attribute) {
+            return .meantVersions(String(word.dropLast()))
+        }
         if Self.absences.contains(lower) { return .meantExists }
         return lower != word && Self.value(lower, in: clause).kind == .bool
             ? .meantBoolean(lower) : nil
@@ -96,23 +107,52 @@ enum RuleSyntax {
     }
 }
 
-/// Applications send `2.9` as a number or as a text, so a number in a typed list is followed by its *twin*: its text.
+extension ClauseOperator {
+    /// Whether its values are versions.
+    package var comparesVersions: Bool { self.rawValue.hasPrefix("semver_") }
+}
+
+/// Applications send `2.9` as a number or as a text, so a number in a typed list is followed by its *twins*.
 extension Clause {
-    /// Whether the value at a position is a number with its twin.
-    func hasTwin(at index: Int) -> Bool {
-        guard self.comparison == .isIn, index >= 0, index + 1 < self.values.count,
-            self.values[index].kind == .number,
-            case .string(let text) = self.values[index + 1], !text.contains(where: \.isWhitespace)
-        else { return false }
-        return RuleSyntax.value(text, in: self) == self.values[index]
+    /// Its values without their twins, each with the text that was typed if it has them.
+    var typed: [(value: Value, text: String?)] {
+        var (typed, rest): ([(Value, String?)], _) = ([], self.values[...])
+        while let value = rest.popFirst() {
+            guard self.comparison == .isIn, value.kind == .number,
+                case .string(let text) = rest.first, !text.contains(where: \.isWhitespace),
+                RuleSyntax.value(text, in: self) == value,
+                case let twins = RuleSyntax.twins(of: text, in: self), rest.starts(with: twins)
+            else {
+                typed.append((value, nil))
+                continue
+            }
+            typed.append((value, text))
+            rest.removeFirst(twins.count)
+        }
+        return typed
     }
 
-    /// The clause with each number and its twin as one value.
+    /// The clause with each number and its twins as one value.
     package var withoutTwins: Clause {
         var clause = self
-        clause.values = self.values.indices.filter { !self.hasTwin(at: $0 - 1) }.map {
-            self.values[$0]
+        clause.values = self.typed.map(\.value)
+        return clause
+    }
+
+    /// The same for people, to whom the version 2.10 is not the number 2.1.
+    package var asTyped: Clause {
+        var clause = self
+        clause.values = self.typed.map { value, text in
+            text.map { value.keepingVersion($0, of: self.attribute) } ?? value
         }
         return clause
+    }
+}
+
+extension Value {
+    /// The text of a version if its number is another one, such as `2.10`; otherwise the value itself.
+    package func keepingVersion(_ text: String, of attribute: String) -> Value {
+        self.kind == .number && self.json != text && RuleSyntax.namesVersion(attribute)
+            ? .string(text) : self
     }
 }

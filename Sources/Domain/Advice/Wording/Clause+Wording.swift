@@ -15,7 +15,7 @@ extension Clause {
             )
         }
         let comparison = (isSegment ? .isIn : self.comparison).words(isNegated: self.isNegated).es
-        let values = named.withoutTwins.values.shortList { value in
+        let values = named.asTyped.values.shortList { value in
             if case .string(let text) = value {
                 text
             } else {

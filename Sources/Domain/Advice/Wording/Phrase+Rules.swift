@@ -66,6 +66,10 @@ extension Phrase {
         en: "write {0} for the Boolean; as a text, this word needs quotes",
         es: "escribe {0} para el booleano; como texto, esta palabra necesita comillas"
     )
+    static let meantVersions = Phrase(
+        en: "x is no wildcard: write starts_with \"{0}\"",
+        es: "x no es un comodín: escribe starts_with \"{0}\""
+    )
     static let meantPattern = Phrase(
         en: "* is no wildcard: use starts_with, ends_with or contains; as a text, it needs quotes",
         es:

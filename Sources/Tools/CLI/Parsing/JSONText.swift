@@ -1,3 +1,4 @@
+internal import Advice
 internal import Flags
 
 /// JSON as people type it on a command line.
@@ -28,7 +29,10 @@ enum JSONText {
         if let name = parts.first, !name.isEmpty, parts.count > 1 {
             do throws(FlagsError) {
                 let json = Array(parts[1].utf8)
-                let value = try isContext ? JSONReader.context(json) : JSONReader.typed(json)
+                let value =
+                    try isContext
+                    ? JSONReader.context(json).keepingVersion(String(parts[1]), of: String(name))
+                    : JSONReader.typed(json)
                 return Value.Field(name: String(name), value: value)
             } catch  where error.code == .invalidValue {
                 throw .usage("invalid value '\(text)' for \(option): \(error.message)")

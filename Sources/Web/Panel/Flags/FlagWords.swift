@@ -195,7 +195,7 @@ struct FlagWords: PanelView {
     }
 
     func clause(_ stored: Clause) -> String {
-        let clause = stored.withoutTwins
+        let clause = stored.asTyped
         let subject =
             clause.comparison == .segment
             ? self.say("the user", "el usuario") : self.attribute(clause.attribute)

@@ -1,3 +1,4 @@
+internal import Advice
 internal import Changes
 internal import Flags
 internal import Markup
@@ -53,11 +54,9 @@ struct TrialUser: PanelView {
                 self.say("Write “\(line)” as name=value.", "Escribe «\(line)» como nombre=valor.")
             )
         }
-        let text = line[mark...].dropFirst().trimmed
-        return Value.Field(
-            name: line[..<mark].trimmed,
-            value: (try? JSONReader.context(Array(text.utf8))) ?? .string(text)
-        )
+        let (name, text) = (line[..<mark].trimmed, line[mark...].dropFirst().trimmed)
+        let value = (try? JSONReader.context(Array(text.utf8))) ?? .string(text)
+        return Value.Field(name: name, value: value.keepingVersion(text, of: name))
     }
 
     var name: String {
