@@ -22,12 +22,7 @@ extension FlagPatch {
 extension FlagDefinition {
     /// Turns a new flag on as the switch would: for its users, or for everybody if it has none.
     package mutating func turnOn() {
-        var flag = Flag(
-            creating: self,
-            time: Timestamp(milliseconds: 0),
-            actor: "",
-            revision: .zero
-        )
+        var flag = Flag(unstored: self)
         if flag.rollout == .none, !flag.isForAnybody { flag.moveRollout(to: .all) }
         (self.enabled, self.status) = (true, .active)
         (self.rollout, self.targeting) = (flag.rollout, flag.targeting)

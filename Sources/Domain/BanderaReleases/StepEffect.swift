@@ -5,6 +5,8 @@ package struct StepEffect: Hashable, Sendable {
     private var steps: [ReleaseStep] = []
     /// A plan that names regions or audiences is for those users, so it leaves other groups than the rollout's alone.
     private var namesUsers = false
+    /// The only audience of a plan that goes by region, if it opens all regions; from there on, the other groups follow too.
+    private var opening: Audience?
 
     /// Changes nothing.
     package static let none = StepEffect()
@@ -15,6 +17,12 @@ package struct StepEffect: Hashable, Sendable {
     package init(_ step: ReleaseStep, of plan: ReleasePlan) {
         self.steps = [step]
         self.namesUsers = plan.steps.contains { $0.audience != nil || !$0.regions.isEmpty }
+        let audiences = plan.steps.compactMap(\.audience)
+        if audiences.count == 1, audiences[0].regions.isEmpty,
+            plan.steps.contains(where: { !$0.regions.isEmpty })
+        {
+            self.opening = audiences[0]
+        }
     }
 
     /// Does it to `flag`.
@@ -38,10 +46,11 @@ package struct StepEffect: Hashable, Sendable {
                         to: step.rollout ?? groups.main.share,
                         isAlone: self.namesUsers
                     )
-                    groups.rolloutAudience = step.audience(
-                        after: groups.rolloutAudience,
-                        comparesBytes
-                    )
+                    var before = groups.rolloutAudience
+                    let after = step.audience(after: before, comparesBytes)
+                    groups.rolloutAudience = after
+                    before.regions = []
+                    if after == before, after == self.opening { groups.raiseOthers() }
                     groups.putAboveRules(groups.main.condition, passesLimits: false)
                     groups.absorbOthers(joinsLists: false)
                 }
@@ -57,6 +66,7 @@ package struct StepEffect: Hashable, Sendable {
     package mutating func append(_ later: StepEffect) {
         self.steps += later.steps
         self.namesUsers = self.namesUsers || later.namesUsers
+        self.opening = self.opening ?? later.opening
     }
 }
 

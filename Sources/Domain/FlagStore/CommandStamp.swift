@@ -67,6 +67,9 @@ package struct CommandStamp: Hashable, Sendable {
     /// The number of revisions right before this one that the log has reserved for the parts of a change set.
     var reserved = 0
 
+    /// Whether the command is part of a set that was computed from its result, such as a file or an undo.
+    var isExact = false
+
     /// Whether the change counts as approved.
     var isApproved = false
 

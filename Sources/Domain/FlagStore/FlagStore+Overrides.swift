@@ -13,6 +13,7 @@ extension FlagStore {
         let time = self.time
         let tenants = self.tenants
         let equality = self.equality
+        let keepsExceptions = self.rules.overridesKeepExceptions && !stamp.isExact
         let action: HistoryAction = set.isEmpty ? .overrideRemove : .overrideSet
         let row = try self.change(key, in: environment, stamp, reason: stamp.reason) {
             (previous) throws(Refusal) in
@@ -34,6 +35,7 @@ extension FlagStore {
             flag.targeting.overrides.removeAll { places.contains($0.place) }
             flag.targeting.overrides = (flag.targeting.overrides + set).sorted { $0.precedes($1) }
             guard !equality.holds(flag, previous) else { return nil }
+            if keepsExceptions { flag.keepExceptions(despite: set) }
             try Refusal.checking { () throws(FlagsError) in
                 _ = try FlagDefinition(flag).validatedInAnyStatus()
             }

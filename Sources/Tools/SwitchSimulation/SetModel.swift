@@ -4,7 +4,8 @@ internal import Flags
 /// The meaning of a flag that only the switch has edited, as plain sets of users.
 struct SetModel {
     private var shares: [Set<Int>: RolloutPercentage] = [:]
-    private var exceptions: Set<Set<Int>> = []
+    /// For each exception, whether it is that of a plan.
+    private var exceptions: [Set<Int>: Bool] = [:]
     /// Whether each user's ID, or company, was turned on or off.
     private var listed: [String: [Int: Bool]] = [:]
     /// Groups that a wider one has covered; the switch may forget them.
@@ -27,9 +28,12 @@ struct SetModel {
         }
         guard isOn else {
             self.covered.insert(members)
-            return self.exceptions.formUnion(parts.isEmpty ? [members] : parts)
+            for part in parts.isEmpty ? [members] : parts {
+                self.exceptions[part] = !command.ids(of: "plan").isEmpty
+            }
+            return
         }
-        self.exceptions.subtract(parts + [members])
+        for part in parts + [members] { self.exceptions[part] = nil }
         self.covered.formUnion(self.shares.filter { $0.isSubset(of: members) && $1 <= share }.keys)
         self.covered.remove(members)
         self.shares[members] = share
@@ -44,13 +48,14 @@ struct SetModel {
             possible.formUnion(inside)
             if !self.covered.contains(members) { certain.formUnion(inside) }
         }
-        let excepted = Set(self.exceptions.joined())
+        let excepted = Set(self.exceptions.keys.joined())
+        let exceptedInCompanies = Set(self.exceptions.filter { !$0.value }.keys.joined())
         return Set(crowd.users.indices).filter { user in
             let hasIt = has.contains(user)
             if let isOn = self.listed["user"]?[user] { return hasIt != isOn }
             if let isOn = self.listed["company"]?[user] {
-                // A listed company may stay against an exception.
-                return hasIt != isOn && !(isOn && excepted.contains(user))
+                // A company goes only before the exception of its plan.
+                return hasIt != (isOn && !exceptedInCompanies.contains(user))
             }
             guard !excepted.contains(user) else { return hasIt }
             return hasIt ? !possible.contains(user) : certain.contains(user)

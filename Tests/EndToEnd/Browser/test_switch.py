@@ -44,7 +44,7 @@ def test_a_pilot_is_widened_and_one_company_is_stopped(tenant, reader, width):
     first = holders()
     assert 0 < len(first) < 15 and not holders(plan="FREE")
 
-    rows.get_by_role("button", name="Cambiar…").click()
+    rows.get_by_role("button", name="Cambiar porcentaje…").click()
     ana.review.get_by_label("Porcentaje").fill("50")
     save("(ahora: 10 %)", "wider")
     assert first < holders() and not holders(region="PE")
@@ -56,7 +56,7 @@ def test_a_pilot_is_widened_and_one_company_is_stopped(tenant, reader, width):
 
     ana.press("Apagar para…")
     enter(ana, "Empresas", "Banco Andino")
-    save("estará apagado para empresa Banco Andino", "exception", reason="P1 1234")
+    save("estará apagado para la empresa Banco Andino", "exception", reason="P1 1234")
     assert not holders(company="bank") and len(holders()) == 60
     expect(rows).to_contain_text(["P1 1234", "Encendido para todos"])
     ana.check(f"switch-rows-{width}")

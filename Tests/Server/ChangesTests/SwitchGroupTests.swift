@@ -49,9 +49,11 @@ struct SwitchGroupTests {
         #expect(steps.contains("rollout of 5 %") || steps.contains("rollout is at 5 %"), "\(steps)")
     }
 
-    @Test func onBringsAllGroupsBackAfterARollback() throws {
+    @Test(arguments: ["", "--company bank", "--region AR"])
+    func onBringsAllGroupsBackAfterARollback(exception: String) throws {
         try self.admin.run("flag rollout dark 100")
         try self.admin.run("flag emergency-rollback dark --reason x")
+        if !exception.isEmpty { try self.admin.run("flag off dark \(exception)") }
         try self.admin.run("flag on dark --after-rollback")
         #expect(try self.served() == [true, true, false])
     }
@@ -65,7 +67,7 @@ struct SwitchGroupTests {
         #expect(try self.served() == [false, false, true])
         #expect(try self.admin.refusal("flag on dark 100% --everybody").contains("release"))
         try self.admin.run("release skip dark")
-        #expect(try self.served() == [true, false, true])
+        #expect(try self.served() == [true, true, true])
     }
 
     @Test func anExperimentMovesNoGroupThatItCannotMeasure() throws {
@@ -157,6 +159,79 @@ struct SwitchGroupTests {
         #expect(try gets())
     }
 
+    @Test(arguments: [
+        ("on dark --company bank", "--role GUEST", ""),
+        ("override set dark on --for plan=B", "--company bank", "--include overrides"),
+    ])
+    func aRepeatedPromotionLeavesAnExceptionOff(staging: String, who: String, option: String) throws
+    {
+        try self.admin.send("PUT", Acme.staging, [:])
+        try self.admin.run("flag create dark -e staging")
+        try self.admin.run("flag \(staging) -e staging")
+        let promote = "flag promote dark --from staging --to production \(option)"
+        let gets = { (user: String) in
+            try self.admin.run("evaluate dark --user u --plan B \(user)")["value"] == true
+        }
+        try self.admin.run(promote)
+        try self.admin.run("flag off dark \(who)")
+        try self.admin.run(promote)
+        #expect(
+            try !gets("--company bank --role GUEST") && gets(option.isEmpty ? "--company bank" : "")
+        )
+        #expect(try self.admin.run(promote)["state"] == "unchanged")
+    }
+
+    @Test(arguments: [false, true])
+    func aCopyKeepsAnExceptionBesideAnOverride(comesFirst: Bool) throws {
+        let commands = ["off dark --company bank", "override set dark on --for plan=B"]
+        for command in comesFirst ? commands : commands.reversed() {
+            try self.admin.run("flag \(command)")
+        }
+        try self.admin.run("flag clone dark copy")
+        try self.admin.run("flag on copy")
+        try self.admin.run("flag on copy --everybody")
+        #expect(try self.admin.run("evaluate copy --user u --company bank")["value"] == false)
+    }
+
+    @Test func aShareInAFileNeverGoesToAnotherGroup() throws {
+        let file = try self.admin.output("export --flag dark")
+        try self.admin.command("apply -f - --source git", input: file)
+        try self.admin.run("flag on dark 0.003% --if country=MX")
+        let edited = file.replacing("rollout_percentage: 0.001", with: "rollout_percentage: 100")
+        for _ in 1...2 {
+            let outcome = try self.admin.command("apply -f - --source git", input: edited)
+            #expect(
+                try outcome.error.contains("another group")
+                    && self.served() == [false, false, false]
+            )
+        }
+    }
+
+    @Test func anApprovedReleaseNamesTheCommandThatStopsIt() throws {
+        try self.admin.run("flag off dark")
+        let id = try self.admin.addMember("ana").run("release start dark --turn-on --propose")["id"]
+        #expect(
+            try self.admin.output("proposal approve \(id) -o table").contains("release abort dark")
+        )
+    }
+
+    @Test func anAudienceSaysThatItWidensNoGroup() throws {
+        #expect(
+            try self.admin.command("flag update dark --target-plans A,B").error.contains(
+                "widens none"
+            )
+        )
+    }
+
+    @Test func aRolloutSaysWhoGetsTheFlag() throws {
+        let answer = try self.admin.output("flag rollout dark 50 -o table")
+        #expect(
+            answer.contains(
+                "who gets it: 50 % of users where country in MX; 50 % of users where plan in A"
+            )
+        )
+    }
+
     @Test func aReleaseOfARegionsGroupLeavesThePilotsAlone() throws {
         try self.admin.run("flag on dark --if country=MX --only")
         try self.admin.run("flag on dark 0% --region CO")
@@ -226,6 +301,37 @@ struct SwitchGroupTests {
         #expect(try self.admin.command("schedule cancel \(id)").error.contains("stops"))
         self.admin.cluster.skip(.seconds(3 * 3_600))
         #expect(try !self.served()[2])
+    }
+
+    @Test func aScheduleIsNotPlannedOverABlockedOne() throws {
+        try self.admin.addMember("ana").run("flag off dark --plan A --at 1h")
+        try self.admin.run("member put ana --role viewer")
+        #expect(try self.admin.refusal("flag on dark --everybody --at 2h").contains("take it over"))
+        try self.admin.run("flag off dark --at 2h")
+    }
+
+    @Test(arguments: [["--plan A", "--region MX"], ["--region MX", "--plan A"]])
+    func wholeGroupsFollowTheRolloutInAnyOrder(groups: [String]) throws {
+        try self.admin.run("flag on dark --if country=DE --only")
+        for group in groups { try self.admin.run("flag on dark \(group)") }
+        for (share, isOn) in [(0, false), (100, true)] {
+            try self.admin.run("flag rollout dark \(share)")
+            let inRegion =
+                try self.admin.run("evaluate dark --user u --user-region MX")["value"] == true
+            #expect(try inRegion == isOn && self.served() == [false, isOn, true])
+        }
+    }
+
+    @Test func aPromotionReplacesARuleWhoseNameLooksLikeAHash() throws {
+        try self.admin.run("flag on dark --everybody")
+        try self.admin.command(
+            "flag update dark",
+            ["--add-rule", "plan-20270101: plan = A -> off"]
+        )
+        try self.admin.send("PUT", Acme.staging, [:])
+        try self.admin.run("flag create dark --on -e staging")
+        try self.admin.run("flag promote dark --from staging --to production")
+        #expect(try self.served()[1])
     }
 
     @Test func theSharesOfOneGroupCanBeScheduledInAnyOrder() throws {

@@ -177,11 +177,98 @@ struct SwitchTests {
     @Test(arguments: [
         ("app_version=2.9", #"app_version="2.9""#), ("app_version=2.9", "app_version=2.9"),
         ("os_version<17", "os_version=16.4.1"), ("os_version<16.10", #"os_version="16.9""#),
+        ("app_version=2.10", "app_version=2.10.0"), ("app_version>=2.9", "app_version=2.10"),
         ("email~is~set", "email=a@acme.com"),
+        ("os_version<17.0.0~(lenient)", #"os_version="16.4""#),
     ])
     func aConditionMatchesWhatApplicationsSend(condition: String, attribute: String) throws {
         try self.run("on dark", "off dark --if \(condition)")
         #expect(try !self.gets("--attribute \(attribute)") && self.gets(""))
+    }
+
+    @Test(arguments: [false, true])
+    func aCompanyGoesOnlyBeforeTheExceptionOfItsPlan(comesFirst: Bool) throws {
+        let (on, off) = (
+            ["on dark --company bank"], ["off dark --role GUEST", "off dark --plan A"]
+        )
+        for command in ["on dark 0.001% --plan B"] + (comesFirst ? on + off : off + on) {
+            try self.run(command)
+        }
+        #expect(
+            try self.gets("--company bank --plan A") && !self.gets("--company bank --role GUEST")
+        )
+    }
+
+    @Test func aSecondShareLeavesTheVariationsOfASplit() throws {
+        try self.run("create ab --values old,a,b --weight a=50 --weight b=50", "on ab 30% --plan A")
+        #expect(try self.refusal("on ab 10% --everybody").contains("only one group"))
+        try self.run("on ab 30% --everybody", "on ab --role ADMIN")
+        #expect(
+            try self.admin.output("flag get ab -o table").contains(
+                "a for users where role in ADMIN"
+            )
+        )
+    }
+
+    @Test func pilotsNeverBecomeExceptions() throws {
+        try self.run("create ab --values old,a,b", "on ab --company bank")
+        #expect(try self.admin.outcome("flag update ab --default a").error.contains("both"))
+        let warning = try self.admin.command("flag update ab --on-variation b").error
+        #expect(warning.contains("still serves a to company bank"))
+    }
+
+    @Test func anAnswerNamesWhatWasAsked() throws {
+        try self.run("on dark 5% --plan A", "off dark --plan B", "off dark --role GUEST")
+        let answers = try [
+            "flag off dark --role GUEST", "flag on dark 9% --everybody",
+            "flag on dark --segment beta", "undo",
+            "flag on dark --plan B --role ADMIN",
+        ].map {
+            if $0.hasSuffix("beta") { try self.admin.run("segment add beta ana") }
+            let outcome = try self.admin.command("\($0) -o table")
+            return outcome.error + outcome.output
+        }
+        #expect(answers[0].hasPrefix("dark is off for users where role in GUEST in production"))
+        #expect(
+            answers[1].contains(
+                "is on for 9 % of users in production (was: 5 % of users where plan in A"
+            )
+        )
+        #expect(answers[3].contains("dark is no longer turned on for users in segment beta"))
+        #expect(answers[4].contains("to nobody while it is off for users where plan in B"))
+    }
+
+    @Test func aWholeVersionSaysWhatItMisses() throws {
+        let warns = try ["v < 17.0.0", "v < 17", "v < 17.0.0 (lenient)"].map {
+            try self.admin.command("flag on dark --dry-run", ["--if", $0]).error.contains(
+                "three parts"
+            )
+        }
+        #expect(warns == [true, false, false])
+    }
+
+    @Test(arguments: ["", "--at 1h"], ["plan=A", "organization"])
+    func aWiderOverrideLeavesExceptionsOff(when: String, place: String) throws {
+        let command = "override set dark on --for \(place) \(when)"
+        try self.run("on dark 0.001%")
+        if !when.isEmpty { try self.run(command) }
+        try self.run("on dark --user ana", "off dark --company bank", "off dark --user eva")
+        if when.isEmpty { try self.run(command) }
+        self.admin.cluster.skip(.seconds(2 * 3_600))
+        let served = try ["u", "u --company bank", "eva", "ana --company bank"].map {
+            try self.admin.run("evaluate dark --plan A --user \($0)")["value"] == true
+        }
+        #expect(served == [true, false, false, true])
+    }
+
+    @Test func aFileKeepsItsOverrideBeforeItsTargets() throws {
+        try self.run("on dark", "off dark --user u")
+        let file = """
+            flags: [{key: dark, enabled: true, status: active, targets: [{variation: "off", values: [u]}],
+              overrides: [{level: plan, subject: A, variation: "on"}]}]
+            """
+        try self.admin.command("apply -f -", input: file)
+        #expect(try self.admin.command("apply -f -", input: file).json["state"] == "unchanged")
     }
 
     @Test(arguments: [
@@ -221,7 +308,7 @@ struct SwitchTests {
             "on theme --plan A",
             "on theme --plan B"
         )
-        #expect(try self.refusal("on theme 5% --plan A").contains("split"))
+        #expect(try self.refusal("on theme 5% --plan A").contains("only one group"))
         try self.run("on theme 0.001% --plan A,B")
         #expect(try self.admin.run("evaluate theme --user u --plan A")["value"] == "off")
     }

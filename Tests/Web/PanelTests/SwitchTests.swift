@@ -79,8 +79,9 @@ struct SwitchTests {
     @Test func aPlanThatAlwaysGetsAFlagLeavesAStoppedCompanyOff() throws {
         try self.admin.run("flag on dark")
         try self.admin.run("flag off dark --company globex")
+        try self.admin.run("flag off dark --role GUEST")
         let trial = try self.admin.command("flag override set dark on --for plan=A --dry-run")
-        #expect((trial.output + trial.error).contains("although it is off for company globex"))
+        #expect(trial.error.contains("although it is off for users where role in GUEST;"))
         _ = try self.panel.act("grant-features", ["cell": "dark A", "grant": "always"])
         #expect(try self.gets("--plan A") && !self.gets("--plan A --company globex"))
     }
@@ -95,6 +96,30 @@ struct SwitchTests {
         #expect(history.contains("GUEST: 5") && !history.contains("is not GUEST"))
         let reason = try self.admin.output("flag explain dark --user u --role ADMIN -o table")
         #expect(reason.contains("that group is at 60 %"))
+    }
+
+    @Test func theLogsSayWhoWasTurnedOff() throws {
+        try self.admin.run("flag on dark 5% --plan A")
+        try self.admin.run("flag on dark 9% --role GUEST")
+        try self.admin.run("flag off dark --company bank")
+        for path in ["flags/dark/history", "audit"] {
+            let page = try self.panel.visit("\(Visitor.home)/\(path)").text
+            #expect(
+                page.contains(/turned off (<[^>]*>)?dark(<[^>]*>)? for company bank/),
+                "\(path)"
+            )
+        }
+        for path in ["flags/dark/environments", "audit"] {
+            let page = try self.panel.visit("\(Visitor.home)/\(path)").text
+            #expect(page.contains("GUEST: ") && !page.contains("is not A"), "\(path)")
+        }
+    }
+
+    @Test func aCoveredGroupHasItsRow() throws {
+        try self.admin.run("flag on dark 50% --plan A,B")
+        try self.admin.run("flag on dark 50% --plan A")
+        let page = try self.panel.visit("\(Visitor.home)/flags/dark").text
+        #expect(page.matches(of: "Change percentage…").count == 2)
     }
 
     @Test func aListShowsItsSize() throws {

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import FlagStore
 package import Flags
 
@@ -214,11 +215,6 @@ final class FlagOutcomes {
             of: [self.space.diagram.when(included, inside), flag.leaf(flag.offVariation)]
         )
     }
-}
-
-extension OverrideLevel {
-    /// The field of a context that its subjects are values of.
-    package var attribute: String { self == .user ? Flag.targetingKeyName : self.rawValue }
 }
 
 extension Flag {

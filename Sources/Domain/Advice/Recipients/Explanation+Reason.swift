@@ -25,7 +25,10 @@ extension Explanation {
             missed.isEmpty
             || last["percentage"] != .number(0)
                 && !(last.name == "rule" && last.checkedClauses.isEmpty)
-        let causes = (hasRollout ? [cause] : []) + missed.suffix(Self.missedRulesMax).map(\.phrase)
+        var told: Set<Phrase> = []
+        let causes =
+            ((hasRollout ? [cause] : []) + missed.suffix(Self.missedRulesMax).map(\.phrase))
+            .filter { told.insert($0).inserted }
         let named = causes.dropFirst().reduce(causes[0]) { .nextReason($0, $1) }
         let rest = missed.count - Self.missedRulesMax
         return rest > 0 ? .nextReason(named, Phrase.otherRulesMissed(rest)) : named
@@ -59,7 +62,7 @@ extension Explanation.Step {
             return level.map { .overrideAt($0.phrase) }
         case "target":
             return .isListed(
-                Phrase.namedGroup(Phrase.noun(self["attribute"].word), self["value"].word)
+                Phrase.namedGroup(Phrase.noun(self["attribute"].word, count: 1), self["value"].word)
             )
         case "audience": return self.audience
         case "rule": return CheckedRule(self)?.phrase
@@ -93,7 +96,10 @@ extension Explanation.Step {
         }
         guard let name = whole ?? missed.first else { return nil }
         let (own, list) = (self[name].word, self["\(name) in"])
-        let wanted = Phrase.namedGroup(Phrase.noun(name), list.word)
+        let wanted = Phrase.namedGroup(
+            Phrase.noun(name, count: list.arrayItems?.count ?? 1),
+            list.word
+        )
         guard !own.isEmpty else { return .contextLacks(Phrase.flagIsFor(wanted), name) }
         let cause = Phrase.forOthers(Phrase.flagIsFor(wanted), own)
         let isMisspelled =
@@ -107,8 +113,7 @@ extension Explanation.Step {
             let share = self.inputs.lazy.compactMap(\.value.finiteNumber).first
         else { return nil }
         let state = Phrase.groupIsAt(Value.number(share).json)
-        return bucket < (share * 1_000).rounded()
-            ? state : .outsideRollout(state, Value.number((bucket + 1) / 1_000).json)
+        return bucket < (share * 1_000).rounded() ? state : Self.outside(state, at: bucket)
     }
 
     private var rollout: Phrase {
@@ -117,7 +122,12 @@ extension Explanation.Step {
             return .rolloutIsAt(percent)
         }
         guard !self.isWithinRollout else { return .withinRollout(percent) }
-        return .outsideRollout(Phrase.rolloutIsAt(percent), Value.number((bucket + 1) / 1_000).json)
+        return Self.outside(.rolloutIsAt(percent), at: bucket)
+    }
+
+    /// A share, and the percentage from which it would include a bucket.
+    private static func outside(_ share: Phrase, at bucket: Double) -> Phrase {
+        .outsideRollout(share, Value.number((bucket + 1) / 1_000).json)
     }
 }
 

@@ -22,6 +22,9 @@ extension Flag {
         )
         let served = (rollout * UInt64(inside.thousandths) + total - 1) / total
         shares[0].group.share = RolloutPercentage(thousandths: UInt32(served)) ?? .all
+        for index in shares.indices.dropFirst() where self.isDivided {
+            shares[index].variation = self.onVariation
+        }
         // A rule comes after the groups to which it yields.
         var all = self.entries(with: [])
         let rules = groups.rules.compactMap { RecipientRow(.rule($0.rule), of: self) }
@@ -39,7 +42,11 @@ extension Flag {
                 all += (row.group.condition.isEmpty || row.isException ? raised : []) + [row]
             }
         }
-        all += shares.filter { !$0.isException }.sorted { $0.group.share > $1.group.share }
+        // Weights divide only the users whom no other group with the same share has.
+        all += (self.isDivided ? shares.dropFirst() + [shares[0]] : shares).filter {
+            !$0.isException
+        }
+        .sorted { $0.group.share > $1.group.share }
         var rows: [RecipientRow] = []
         for row in all where rows.last?.group.condition.isEmpty != true {
             let isHidden =
@@ -53,9 +60,22 @@ extension Flag {
         return rows
     }
 
-    /// The same for a list, in which each exception of a short list has its own row.
+    /// Whether weights divide its rollout among variations, and stand for no imported percentage.
+    package var isDivided: Bool {
+        !self.targeting.weights.isEmpty && self.definition.importedOffWeight == nil
+    }
+
+    /// The same for a list: each exception of a short list has its own row, and so has a group that a wider one covers.
     package var listedRecipients: [RecipientRow] {
-        self.recipientRows.flatMap {
+        let rows = self.recipientRows
+        let covered = FlagGroups(self).groups.dropFirst().filter { group in
+            group.share > .none
+                && !rows.contains {
+                    $0.group == group
+                        || $0.isException && group.condition.implies($0.group.condition)
+                }
+        }
+        return (rows + covered.map { RecipientRow($0, .group) }).flatMap {
             $0.isException
                 && $0.group.condition.first?.values.count ?? 0 <= Self.singleExceptionsMax
                 ? $0.singles : [$0]

@@ -16,8 +16,8 @@ package struct RecipientRow: Hashable, Sendable {
     /// Its share is 0 for an exception.
     package var group: UserGroup
     package let origin: Origin
-    /// Its variation, unless that is the flag's on or off variation.
-    package private(set) var variation: String?
+    /// Its variation, unless that is the off variation, or the one that all who get the flag have by default.
+    package internal(set) var variation: String?
 
     package var isException: Bool { self.group.share == .none }
 
@@ -42,6 +42,12 @@ package struct RecipientRow: Hashable, Sendable {
 
     package init(_ group: UserGroup, _ origin: Origin) {
         (self.group, self.origin) = (group, origin)
+    }
+
+    /// The row of an exception.
+    package init(excepting condition: [Clause]) {
+        let isList = condition.listedField.flatMap(OverrideLevel.init(naming:)) != nil
+        self.init(UserGroup(condition, at: .none), isList ? .list : .rule)
     }
 
     /// The row of an override, a target or a rule.
@@ -72,7 +78,9 @@ package struct RecipientRow: Hashable, Sendable {
         case .audience, .rollout: return nil
         }
         self.group = UserGroup(condition, at: flag.share(of: serve))
-        if case .variation(let name) = serve, flag.isOn(name), name != flag.onVariation {
+        if case .variation(let name) = serve, flag.isOn(name),
+            name != flag.onVariation || flag.isDivided
+        {
             self.variation = name
         }
     }
@@ -93,7 +101,7 @@ package struct RecipientRow: Hashable, Sendable {
         if self.isList {
             let shown = names(first.attribute, Array(first.texts.prefix(Self.namesMax)))
             let list = Phrase.namedGroup(
-                Phrase.noun(first.attribute),
+                Phrase.noun(first.attribute, count: first.values.count),
                 shown.joined(separator: ", ")
             )
             return first.values.count > shown.count

@@ -7,9 +7,16 @@ extension FlagStore {
     func percentageWarnings(about command: Command) -> [Phrase] {
         switch command {
         case .updateFlag(let environment, let key, let patch):
-            guard patch.rollout != nil || patch.rules != nil,
+            let limits = [patch.plans, patch.roles, patch.companies, patch.regions].contains {
+                $0?.isEmpty == false
+            }
+            guard limits || patch.rollout != nil || patch.rules != nil,
                 let flag = self.flag(environment, key)?.flag
             else { return [] }
+            if limits, patch.rules == nil, flag.hasGroupRules {
+                return [.audienceLimitsGroups(key)]
+            }
+            guard patch.rollout != nil || patch.rules != nil else { return [] }
             guard patch.rules == nil else { return flag.audienceWarnings(about: patch) }
             return patch.weights == nil
                 ? self.upgradeWarnings(about: flag) + flag.definition.percentageWarnings : []

@@ -20,6 +20,18 @@ extension HistoryRow {
         if !overruled.isEmpty {
             warnings.append(.overrulesExceptions(before.key, overruled.phrase { $1 }))
         }
+        let sides = [
+            (before.onVariation, self.after.onVariation),
+            (before.offVariation, self.after.offVariation),
+        ]
+        if case .updateFlag = command, self.after.experiment == before.experiment {
+            for (old, new) in sides where old != new {
+                let rows = self.after.recipientRows.filter { $0.variation == old }
+                if !rows.isEmpty {
+                    warnings.append(.keepsVariation(before.key, old, rows.phrase { $1 }))
+                }
+            }
+        }
         return warnings
     }
 
@@ -56,6 +68,11 @@ extension Phrase {
             "the override gives flag {0} to the whole plan, although it is off for {1}; to keep that, turn the flag on for the plan instead",
         es:
             "el override da el flag {0} a todo el plan, aunque está apagado para {1}; para conservar eso, mejor enciende el flag para el plan"
+    )
+    fileprivate static let keepsVariation = Phrase(
+        en: "flag {0} still serves {1} to {2}; --value and --default move such users too",
+        es:
+            "el flag {0} sigue sirviendo {1} para {2}; --value y --default también mueven a esos usuarios"
     )
     fileprivate static let releaseEndsToo = Phrase(
         en: "this also ends release {0} of flag {1}",

@@ -26,6 +26,12 @@ extension Phrase {
         es:
             "{0} solo se aplica dentro de la audiencia del flag {1}: {2}; para agregar a otros usuarios, enciende el flag para ellos"
     )
+    static let audienceLimitsGroups = Phrase(
+        en:
+            "the audience limits all groups and rules of flag {0}, and widens none; to add users, turn the flag on for them",
+        es:
+            "la audiencia limita todos los grupos y reglas del flag {0}, y no amplía ninguno; para agregar usuarios, enciende el flag para ellos"
+    )
     static let releaseRaisesRules = Phrase(
         en:
             "flag {0} has a percentage in a rule, which the release raises too; to hold those users back, turn the flag off for them",

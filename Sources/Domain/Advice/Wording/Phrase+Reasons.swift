@@ -25,7 +25,7 @@ extension Phrase {
         en: "an override decides, at the level {0}",
         es: "decide un override, en el nivel {0}"
     )
-    static let isListed = Phrase(en: "the flag lists {0}", es: "el flag nombra a {0}")
+    static let isListed = Phrase(en: "the flag lists {0}", es: "una lista del flag incluye {0}")
     static let flagIsFor = Phrase(en: "the flag is for {0}", es: "el flag es para {0}")
     static let forOthers = Phrase(en: "{0}, not {1}", es: "{0}, no {1}")
     static let caseMatters = Phrase(
@@ -44,8 +44,8 @@ extension Phrase {
     static let ruleNeeds = Phrase(en: "{0} needs {1}", es: "{0} requiere {1}")
     static let rolloutNeeds = Phrase(en: "the rollout needs {0}", es: "el rollout requiere {0}")
     static let isInGroup = Phrase(
-        en: "the rollout has a share for this user's group: {0}",
-        es: "el rollout tiene un porcentaje para el grupo de este usuario: {0}"
+        en: "the share of this user's group decides: {0}",
+        es: "decide el porcentaje del grupo de este usuario: {0}"
     )
     static let outsideGroups = Phrase(
         en: "the rollout is for other users",

@@ -26,6 +26,11 @@ extension Phrase {
         "user": Phrase(en: "user", es: "usuario"), "company": Phrase(en: "company", es: "empresa"),
         "role": Phrase(en: "role", es: "rol"), "region": Phrase(en: "region", es: "región"),
     ]
+    private static let spanishForms: [String: (one: String, several: String)] = [
+        "user": ("el usuario", "los usuarios"), "company": ("la empresa", "las empresas"),
+        "plan": ("el plan", "los planes"), "role": ("el rol", "los roles"),
+        "region": ("la región", "las regiones"),
+    ]
     static let andAlso = Phrase(en: "{0}, and {1}", es: "{0}, y {1}")
     static let andMoreNames = Phrase(en: "{0} and {1} more", es: "{0} y {1} más")
     package static let exceptUsers = Phrase(en: "{0}; except {1}", es: "{0}; excepto {1}")
@@ -56,5 +61,12 @@ extension Phrase {
     static func noun(_ attribute: String) -> Phrase {
         Self.contextNouns[attribute == Flag.targetingKeyName ? RuleSyntax.user : attribute]
             ?? .verbatim(attribute)
+    }
+
+    /// The same before some of its values, where Spanish needs an article.
+    static func noun(_ attribute: String, count: Int) -> Phrase {
+        let noun = Self.noun(attribute)
+        let forms = Self.spanishForms[noun.english]
+        return forms.map { Phrase(en: noun.english, es: count == 1 ? $0.one : $0.several) } ?? noun
     }
 }

@@ -21,6 +21,13 @@ extension FlagGroups {
         self.wakeGroups()
     }
 
+    /// Gives the other groups at least the share of the main one.
+    mutating func raiseOthers() {
+        for index in self.others.indices {
+            self.others[index].share = max(self.others[index].share, self.main.share)
+        }
+    }
+
     /// Whether a group is a part of a list of the main group, such as one of its plans.
     package func lists(_ group: UserGroup) -> Bool {
         let main = self.groups[0]
@@ -143,6 +150,17 @@ extension Flag {
             groups.flag = edited
             groups.moveRollout(to: edited.rollout)
         }
+    }
+
+    /// An edited definition, in which the groups follow the rollout.
+    package func carryingGroups(into definition: FlagDefinition) -> FlagDefinition {
+        guard !definition.changes(since: self.definition).isDisjoint(with: Rule.groupFields) else {
+            return definition
+        }
+        var edited = self
+        edited.definition = definition
+        edited.carryGroups(from: self)
+        return edited.definition
     }
 
     /// Lets as many users of its groups as possible reach the rollout, where SDKs report them.

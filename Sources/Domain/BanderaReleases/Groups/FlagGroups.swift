@@ -94,7 +94,7 @@ package struct FlagGroups: Sendable {
                 continue
             }
             var own = OwnRule(rule)
-            if rule.followsRollout { own.rule.id += "-edited" }
+            if rule.followsRollout { own.rule.id += Rule.editedSuffix }
             own.yieldsTo = overlaps.map { overlap in
                 let added = overlap.clauses.dropFirst(rule.clauses.count)
                 return Array(added.last?.comparison == .position ? added.dropLast() : added)
@@ -108,9 +108,8 @@ package struct FlagGroups: Sendable {
     package static func condition(limitedBy limits: [Rule]) -> [Clause]? {
         guard limits.allSatisfy({ $0.clauses.count == 1 }) else { return nil }
         let clauses = limits.map { $0.clauses[0].negated }
-        let needed = clauses.compactMap(\.presence)
-        guard needed.allSatisfy(clauses.contains) else { return nil }
-        return clauses.filter { !needed.contains($0) }
+        return clauses.compactMap(\.presence).allSatisfy(clauses.contains)
+            ? clauses.simplified : nil
     }
 
     /// All groups, with the flag's audience in their conditions.
@@ -137,6 +136,8 @@ package struct FlagGroups: Sendable {
 }
 
 extension Rule {
+    /// The end of the ID of a generated rule that has become one of the flag's own.
+    static let editedSuffix = "-edited"
     /// A condition that nobody meets.
     static let never = [true, false].map {
         Clause(attribute: Flag.targetingKeyName, .exists, isNegated: $0)
@@ -144,6 +145,13 @@ extension Rule {
 
     /// Whether it stores a share or a condition of the rollout's groups.
     package var isGenerated: Bool { self.followsRollout || self.isRolloutCondition }
+
+    /// Whether it stored a group until somebody changed the order of the rules.
+    package var isRearranged: Bool {
+        [Self.groupSuffix, Self.overlapSuffix].contains {
+            self.id.hasSuffix($0 + Self.editedSuffix)
+        }
+    }
 
     /// Whether it only remembers a dormant group.
     package var isDormant: Bool { self.clauses.starts(with: Self.never) && self.followsRollout }
@@ -163,7 +171,25 @@ extension Clause {
     }
 }
 
+extension [Clause] {
+    /// The condition without `exists` for attributes that it compares, as stored limits are read back.
+    package var simplified: [Clause] {
+        let needed = Set(self.compactMap(\.presence))
+        return self.filter { !needed.contains($0) }
+    }
+}
+
 extension Flag {
+    /// A flag that was never stored, to evaluate a definition or to read its groups.
+    package init(unstored definition: FlagDefinition) {
+        self.init(
+            creating: definition,
+            time: Timestamp(milliseconds: 0),
+            actor: "",
+            revision: .zero
+        )
+    }
+
     /// Whether rules store its groups, or the condition of its rollout.
     package var hasGroupRules: Bool { self.targeting.rules.contains(where: \.isGenerated) }
 

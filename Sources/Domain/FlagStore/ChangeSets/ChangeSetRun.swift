@@ -21,12 +21,18 @@ package struct ChangeSetRun: Sendable {
     private var overrideCopies = 0
 
     /// Prepares `count` parts, of which the first has the revision of `stamp`.
-    package init(_ count: Int, of organization: String, on store: FlagStore, _ stamp: CommandStamp)
-    {
+    package init(
+        _ count: Int,
+        of organization: String,
+        source: String,
+        on store: FlagStore,
+        _ stamp: CommandStamp
+    ) {
         self.before = store
         self.store = store
         self.store.time = max(store.time, stamp.time)
         self.stamp = stamp
+        self.stamp.isExact = !source.isEmpty
         self.organization = organization
         self.first = stamp.revision
         self.count = count

@@ -183,7 +183,8 @@ extension FlagStore {
         _ stamp: CommandStamp,
         checksBases: Bool
     ) throws(Refusal) -> (ChangeSetRun, [Effect]) {
-        var run = ChangeSetRun(stored.set.count, of: stored.set.organization, on: self, stamp)
+        let set = stored.set
+        var run = ChangeSetRun(set.count, of: set.organization, source: set.source, on: self, stamp)
         var effects: [Effect] = []
         effects.reserveCapacity(stored.set.count)
         for part in stored.parts {

@@ -70,7 +70,13 @@ package struct Outlook: Sendable {
         else {
             return nil
         }
-        var run = ChangeSetRun(parts.count, of: set.organization, on: self.store, author)
+        var run = ChangeSetRun(
+            parts.count,
+            of: set.organization,
+            source: set.source,
+            on: self.store,
+            author
+        )
         var all: [Effect] = []
         for part in parts {
             guard let effects = try? run.apply(self.rebased(part, source: set.source)) else {

@@ -101,6 +101,8 @@ struct FormatRules {
 
     /// A new rollout and the steps of a release move the `FlagGroups` of a flag.
     var movesGroups: Bool { self.level >= FormatLevel.fifth }
+    /// An override of a plan, or a wider one, leaves the companies and users off that targets have turned off.
+    var overridesKeepExceptions: Bool { self.level >= FormatLevel.fifth }
 }
 
 extension FlagStore {

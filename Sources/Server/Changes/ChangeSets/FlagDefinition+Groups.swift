@@ -76,7 +76,14 @@ extension FlagDefinition {
                 && !known.contains($0.clauses.key)
         }
         for rule in rules.reversed() { groups.except(rule.clauses) }
-        self = (rules.isEmpty ? flag : groups.stored()).definition
+        if !rules.isEmpty {
+            flag = groups.stored()
+            flag.putCompaniesBehindExceptions(since: target)
+        }
+        if replaced.contains(.overrides), !kept.isEmpty {
+            flag.keepExceptions(despite: flag.targeting.overrides)
+        }
+        self = flag.definition
         return (kept + rules.map(Decider.rule)).compactMap { RecipientRow($0, of: target) }
     }
 }

@@ -150,7 +150,8 @@ private struct Promotion {
             let isRanked =
                 exceptions.contains { $0.origin == .rule }
                 && wanted.targeting.targets.contains { $0.variation != wanted.offVariation }
-            let who = exceptions.phrase { $1 }
+            let directory = self.context.directory(of: self.target.organization)
+            let who = exceptions.phrase { directory.names(of: $1, NameKind(attribute: $0)) }
             self.draft.warnings.append(
                 .exceptionsStay(present.key, self.target, isRanked ? Phrase.unlessListed(who) : who)
             )

@@ -35,6 +35,12 @@ extension ChangePlan {
             of: organization,
             in: context
         )
+        // A switch states whole lists, which would replace the results of a schedule that became possible again.
+        if draft.source == ChangeSet.switchSource, let skipped = outlook?.warnings.first,
+            draft.writes.contains(where: \.command.statesLists)
+        {
+            throw Status(Refusal(code: .illegalTransition, message: .settleScheduleFirst(skipped)))
+        }
         self.init(of: organization, from: outlook ?? Outlook(context.shared))
         self.isAtomic = true
         self.source = draft.source
@@ -49,7 +55,13 @@ extension ChangePlan {
         self.warnOfEarlierSets(in: context)
 
         let stamp = context.store.proposing(with: asking)
-        var run = ChangeSetRun(draft.writes.count, of: organization, on: self.before, stamp)
+        var run = ChangeSetRun(
+            draft.writes.count,
+            of: organization,
+            source: draft.source,
+            on: self.before,
+            stamp
+        )
         var changed: Set<ChangedObject> = []
         var patterns = draft.repeatsOneObject ? .unlimited : PatternBudget(changes: writes.count)
         for (write, count) in writes {
@@ -208,5 +220,12 @@ extension PlanningContext {
         try self.demand(.readHistory, in: environment)
         guard past <= store.applied else { throw .notYet(past, store.applied) }
         return try ledger.pastFlag(key, in: environment, asOf: past)
+    }
+}
+
+extension Command {
+    fileprivate var statesLists: Bool {
+        guard case .updateFlag(_, _, let patch) = self else { return false }
+        return !patch.fields.isDisjoint(with: FlagPatch.lists)
     }
 }

@@ -121,7 +121,13 @@ extension ChangePlan {
         as stamp: CommandStamp,
         in context: PlanningContext
     ) -> ChangeSetRun {
-        var run = ChangeSetRun(set.count, of: set.organization, on: self.before, stamp)
+        var run = ChangeSetRun(
+            set.count,
+            of: set.organization,
+            source: set.source,
+            on: self.before,
+            stamp
+        )
         for (index, part) in parts.enumerated() {
             let write = WriteRequest(command: part.command)
             let rights =

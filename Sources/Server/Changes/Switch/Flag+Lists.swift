@@ -1,54 +1,68 @@
 internal import Advice
 internal import BanderaReleases
-package import Flags
+internal import Flags
 
 /// The edits of the switch to overrides and targets, which come before all rules. Locks are never edited.
 extension Flag {
-    /// Turns it on or off for users or companies: as targets, or as overrides if a wider override would win.
+    /// Turns it on or off for users or companies: as targets, and also as overrides if a wider override would win.
     ///
-    /// - Parameter keepsUsers: whether listed users become overrides too, so that they still go before their company.
+    /// - Parameter keepsUsers: whether listed users get overrides too, so that they still go before their company.
     mutating func name(_ ids: [String], at level: OverrideLevel, isOn: Bool, keepsUsers: Bool) {
         let (flag, variation) = (self, isOn ? self.onVariation : self.offVariation)
         self.unlist(ids, of: level.attribute) { flag.isOn($0) != isOn }
+        self.list(self.withoutOverride(ids, at: level), of: level.attribute, as: variation)
         let isOutranked = self.targeting.overrides.contains {
             $0.level < level && !$0.isLocked && flag.isOn($0.variation) != isOn
         }
         guard isOutranked,
             self.targeting.overrides.count + ids.count <= FlagsLimits.overridesPerFlagMax
-        else {
-            return self.list(
-                self.withoutOverride(ids, at: level),
-                of: level.attribute,
-                as: variation
-            )
-        }
+        else { return }
         self.override(ids, at: level, with: variation)
         for target in flag.targeting.targets
-        where keepsUsers && level == .company && target.isOfUsers
+        where keepsUsers && level == .company && target.level == .user
             && flag.isOn(target.variation) != isOn
         {
             self.override(target.values, at: .user, with: target.variation)
         }
     }
 
-    /// The overrides that keep its listed companies and users off despite a wider override.
-    package func overrides(keepingExceptionsFrom wider: Override) -> [Override] {
-        var flag = self
-        flag.targeting.overrides.append(wider)
-        let known = Set(flag.targeting.overrides)
-        for level in [OverrideLevel.company, .user]
-        where level > wider.level && self.isOn(wider.variation) {
-            let ids = self.targeting.targets.filter {
-                $0.field == level.attribute && !self.isOn($0.variation)
-            }.flatMap(\.values)
-            let open = self.withoutOverride(ids, at: level)
-            if !open.isEmpty { flag.name(open, at: level, isOn: false, keepsUsers: true) }
+    /// The companies that its targets turn on.
+    var listedCompanies: [String] {
+        self.targeting.targets.filter { $0.level == .company && $0.variation == self.onVariation }
+            .flatMap(\.values)
+    }
+
+    /// Moves the companies that were listed since an earlier state behind the exceptions; a company goes only before its plan.
+    mutating func putCompaniesBehindExceptions(since before: Flag) {
+        let known = Set(before.listedCompanies)
+        let ids = self.withoutOverride(
+            self.listedCompanies.filter { !known.contains($0) },
+            at: .company
+        )
+        guard !ids.isEmpty, !self.exceptionRules(within: ids).isEmpty,
+            !self.isControlled || self.audience.isEverybody
+        else { return }
+        self.unlist(ids, of: "company") { _ in true }
+        var groups = FlagGroups(self)
+        groups.addBehindExceptions(companies: ids)
+        self = groups.stored()
+    }
+
+    /// The first rules, if they are exceptions for other groups than plans that can have users of some companies.
+    func exceptionRules(within companies: [String]) -> [Rule] {
+        let groups = FlagGroups(self)
+        let condition = [Clause(attribute: "company", .isIn, companies.map(Value.string))]
+        return groups.ownRules.prefix(while: groups.isException).filter {
+            !$0.yieldsToCompanies && !$0.clauses.excludes(condition)
         }
-        return flag.targeting.overrides.filter { !known.contains($0) }
     }
 
     /// Removes IDs from the overrides and targets of some variations.
-    mutating func unlist(_ ids: [String], of attribute: String, where isRemoved: (String) -> Bool) {
+    mutating func unlist(
+        _ ids: [String],
+        of attribute: String,
+        where isRemoved: (String) -> Bool
+    ) {
         let named = Set(ids)
         self.targeting.overrides.removeAll {
             !$0.isLocked && $0.level >= .plan && $0.level.attribute == attribute
@@ -74,27 +88,24 @@ extension Flag {
                 values: $0.map(\.subject)
             )
         }
-        var rules: [Rule] = []
+        var (rules, moved): ([Rule], [String: Set<String>]) = ([], [:])
         for (index, list) in (overrides + self.targeting.targets).enumerated()
         where self.isOn(list.variation)
             && Audience.fields.contains(where: { $0.attribute == list.attribute })
         {
-            let isWhole =
-                list.attribute != "company"
-                || movesCompanies && named.isEmpty && index >= overrides.count
-            let ids = isWhole ? list.values : list.values.filter(named.contains)
-            let clauses = stride(from: 0, to: ids.count, by: FlagsLimits.valuesPerClauseMax).map {
-                [
-                    Clause(
-                        attribute: list.attribute,
-                        .isIn,
-                        ids[$0...].prefix(FlagsLimits.valuesPerClauseMax).map(Value.string)
-                    )
-                ]
+            // A target can repeat an override.
+            var ids = list.values.filter { moved[list.attribute]?.contains($0) != true }
+            if list.level == .company {
+                ids =
+                    movesCompanies && named.isEmpty
+                    ? self.withoutOverride(index < overrides.count ? [] : ids, at: .company)
+                    : ids.filter(named.contains)
             }
-            guard !clauses.allSatisfy(condition.excludes) else { continue }
+            let own = Rule.listing(ids, of: list.attribute, serve: .variation(list.variation))
+            guard !own.allSatisfy({ condition.excludes($0.clauses) }) else { continue }
             self.unlist(ids, of: list.attribute) { $0 == list.variation }
-            rules += clauses.map { Rule(if: $0, serve: .variation(list.variation)) }
+            moved[list.attribute, default: []].formUnion(ids)
+            rules += own
         }
         guard !rules.isEmpty else { return }
         var groups = FlagGroups(self)
@@ -103,26 +114,11 @@ extension Flag {
         self = groups.stored()
     }
 
-    private func withoutOverride(_ ids: [String], at level: OverrideLevel) -> [String] {
-        var taken = Set(self.targeting.overrides.filter { $0.level == level }.map(\.subject))
-        return ids.filter { taken.insert($0).inserted }
-    }
-
-    private mutating func override(_ ids: [String], at level: OverrideLevel, with variation: String)
-    {
-        let new = self.withoutOverride(ids, at: level)
-        self.unlist(new, of: level.attribute) { _ in true }
-        self.targeting.overrides += new.map {
-            Override(level: level, subject: $0, variation: variation)
-        }
-        self.targeting.overrides.sort { $0.precedes($1) }
-    }
-
     /// Puts IDs into the target of a variation: users before all other targets, and companies after the users.
     mutating func list(_ ids: [String], of attribute: String, as variation: String) {
         self.unlist(ids, of: attribute) { $0 != variation }
         let (targets, isUser) = (self.targeting.targets, attribute == Flag.targetingKeyName)
-        let start = isUser ? 0 : targets.lastIndex(where: \.isOfUsers).map { $0 + 1 } ?? 0
+        let start = isUser ? 0 : targets.lastIndex { $0.level == .user }.map { $0 + 1 } ?? 0
         let peers = targets[start...].prefix { $0.field == attribute }
         if let index = peers.firstIndex(where: { $0.variation == variation }) {
             let known = Set(targets[index].values)
@@ -138,9 +134,18 @@ extension Flag {
     }
 }
 
-extension Target {
-    var field: String {
-        self.attribute.isEmpty ? Flag.targetingKeyName : self.attribute
+extension Rule {
+    /// The rules for a list of IDs, each within the limit of a clause.
+    static func listing(_ ids: [String], of attribute: String, serve: Serve) -> [Rule] {
+        stride(from: 0, to: ids.count, by: FlagsLimits.valuesPerClauseMax).map {
+            let part = ids[$0...].prefix(FlagsLimits.valuesPerClauseMax)
+            return Rule(
+                if: [Clause(attribute: attribute, .isIn, part.map(Value.string))],
+                serve: serve
+            )
+        }
     }
-    fileprivate var isOfUsers: Bool { self.field == Flag.targetingKeyName }
+
+    /// Whether a company that is turned on goes before it, if it is an exception.
+    var yieldsToCompanies: Bool { ["plan", "company"].contains(self.clauses.listedField) }
 }

@@ -85,6 +85,38 @@ extension FlagGroups {
         )
     }
 
+    /// Gives companies a rule between the first exceptions: behind those of other groups, and before those of plans.
+    mutating func addBehindExceptions(companies ids: [String]) {
+        self.openAudience()
+        let first = self.rules.prefix { self.isException($0.rule) }
+        let rest = first.filter(\.rule.yieldsToCompanies) + self.rules[first.endIndex...]
+        let known = Set(
+            rest.prefix {
+                $0.rule.clauses.listedField == "company" && $0.rule.serve == self.serve(.all)
+            }
+            .flatMap { $0.rule.clauses[0].texts }
+        )
+        let added = Rule.listing(
+            ids.filter { !known.contains($0) },
+            of: "company",
+            serve: self.serve(.all)
+        )
+        let others = rest.filter { !added.contains($0.rule) }
+        self.rules = first.filter { !$0.rule.yieldsToCompanies } + added.map(OwnRule.init) + others
+    }
+
+    /// Takes the shares of an earlier state for the same groups, if they are at 0 %; `false` if its rollout had other users.
+    mutating func restoreShares(of past: FlagGroups) -> Bool {
+        let (own, earlier) = (self.groups, past.groups)
+        guard own[0].condition.isSame(as: earlier[0].condition) else { return false }
+        let shares = Dictionary(earlier.map { ($0.condition.key, $0.share) }, uniquingKeysWith: max)
+        self.main.share = past.main.share
+        for (index, group) in own.dropFirst().enumerated() where group.share == .none {
+            self.others[index].share = shares[group.condition.key] ?? .none
+        }
+        return true
+    }
+
     /// Ends all groups, and keeps the exceptions and the condition of the rollout.
     mutating func removeGroups(andRules removesRules: Bool) {
         (self.main.share, self.others, self.dormant) = (.none, [], [])
@@ -105,8 +137,9 @@ extension FlagGroups {
             if self.flag.share(of: own.rule.serve) > .none {
                 // The ID of a rule without a name follows from its first clause.
                 let clauses = own.rule.clauses
-                self.rules[index].rule.clauses =
+                self.rules[index].rule.setClauses(
                     (clauses + audience.filter { !clauses.implies([$0]) }).simplified
+                )
             }
         }
         self.others = self.others.map { UserGroup(limited($0.condition), at: $0.share) }
@@ -142,7 +175,7 @@ extension FlagGroups {
         let open = all.filter { group in !wider.contains { $0.covers(group) && !group.covers($0) } }
         let candidates = open.filter {
             $0.share < .all
-                || added.share > .none && ($0 == old || $0.condition.audienceAndRest.rest.isEmpty)
+                || added.share > .none && ($0 == old || $0.condition.isAudience)
         }
         let idle =
             added.share == .none
@@ -153,11 +186,13 @@ extension FlagGroups {
         (self.main, self.others) = (main, rest.filter { $0 != added } + rest.filter { $0 == added })
     }
 
-    /// A group at 100 % becomes a rule, which a lower rollout leaves alone, unless it extends the rollout's lists.
+    /// A group at 100 % becomes a rule, which a lower rollout leaves alone, unless it could as well be the rollout's group.
     private mutating func writeWholeGroups() {
         let (main, isMeasured) = (self.main, self.flag.phase != nil)
+        let hasPeers = main.share == .all && main.condition.isAudience && !self.flag.isControlled
         let isRule = { (group: UserGroup) in
-            group.share == .all && (isMeasured || main.joined(with: group) == nil)
+            let isPeer = hasPeers && group.condition.isAudience && !main.covers(group)
+            return group.share == .all && !isPeer && (isMeasured || main.joined(with: group) == nil)
         }
         self.rules += self.others.filter(isRule).map {
             OwnRule(Rule(if: $0.condition, serve: self.serve(.all)))
@@ -180,8 +215,10 @@ extension FlagGroups {
             let isReplaced: Bool
             if isListed == true {
                 let named = Set(asked.condition[0].values)
-                self.rules[index].rule.clauses[0].values.removeAll(where: named.contains)
-                isReplaced = self.rules[index].rule.clauses[0].values.isEmpty
+                var list = rule.clauses[0]
+                list.values.removeAll(where: named.contains)
+                self.rules[index].rule.setClauses([list])
+                isReplaced = list.values.isEmpty
             } else if group.share == .none {
                 isReplaced =
                     rule.isRolloutCondition
@@ -223,20 +260,6 @@ extension FlagGroups {
 }
 
 extension [Clause] {
-    /// The condition without `exists` for attributes that it compares, as stored limits are read back.
-    var simplified: [Clause] {
-        let compared = Set(
-            self.filter { ![.exists, .segment].contains($0.comparison) }.map(\.attribute)
-        )
-        return self.filter {
-            $0.comparison != .exists || $0.isNegated || !compared.contains($0.attribute)
-        }
-    }
-}
-
-extension Rule {
-    /// Whether it stored a group until somebody changed the order of the rules.
-    fileprivate var isRearranged: Bool {
-        [Self.groupSuffix, Self.overlapSuffix].contains { self.id.hasSuffix($0 + "-edited") }
-    }
+    /// Whether it only lists plans, roles, companies and regions.
+    fileprivate var isAudience: Bool { self.audienceAndRest.rest.isEmpty }
 }

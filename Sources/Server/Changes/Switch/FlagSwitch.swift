@@ -57,10 +57,9 @@ struct FlagSwitch {
         let (condition, share) = (self.group.condition, self.group.share)
         if !self.isRollout, let field = condition.listedField {
             let ids = condition[0].texts
-            if share == .all,
-                let level = [OverrideLevel.user, .company].first(where: { $0.attribute == field })
-            {
+            if share == .all, let level = OverrideLevel(naming: field) {
                 flag.name(ids, at: level, isOn: self.isOn, keepsUsers: reordersLists)
+                flag.putCompaniesBehindExceptions(since: present)
                 return flag
             }
             flag.unlist(ids, of: field) { share < .all || present.isOn($0) != self.isOn }
@@ -95,6 +94,9 @@ struct FlagSwitch {
             if !self.isRollout, let decider = outcome.displaced.first {
                 throw Obstacle(decider: decider, servesOthers: true)
             }
+            if outcome.hasNewValues, self.leavesWeights(of: before) {
+                throw Obstacle(decider: .rollout)
+            }
             if self.isOn ? outcome.hasLosses && self.group.share == .all : outcome.hasGains {
                 throw Obstacle(decider: opposing.first ?? .rollout)
             }
@@ -114,6 +116,16 @@ struct FlagSwitch {
             result.staying.append(row)
         }
         return result
+    }
+
+    /// Whether it gives a share to a second group of a flag with weights, which divide only the rollout's own.
+    private func leavesWeights(of flag: Flag) -> Bool {
+        guard self.isOn, !self.isRollout, self.group.share < .all, flag.isDivided else {
+            return false
+        }
+        let main = FlagGroups(flag).groups[0]
+        return main.share > .none && !self.group.covers(main)
+            && !self.group.condition.isSame(as: main.condition)
     }
 
     /// The part of an opposing row that concerns the group; `nil` unless the laws let it stay.
@@ -150,6 +162,30 @@ extension FlagSwitch {
 extension Flag {
     /// Whether a release or an experiment decides its rollout.
     var isControlled: Bool { self.release != nil || self.phase != nil }
+
+    /// The flag with the shares that it had before its rollout went to 0 %; `nil` if more than its exceptions changed since.
+    func restoringShares(of past: Flag) -> Flag? {
+        var (stopped, flag) = (past, self)
+        stopped.moveRollout(to: .none)
+        if past.audience == self.audience,
+            [past.targeting, stopped.targeting].contains(self.targeting)
+        {
+            (flag.rollout, flag.targeting) = (past.rollout, past.targeting)
+            return flag
+        }
+        let given = [self, stopped].map {
+            Set(
+                $0.recipientRows.flatMap(\.singles).filter { !$0.isException }.map(
+                    \.group.condition.key
+                )
+            )
+        }
+        var groups = FlagGroups(self)
+        guard past.rollout > .none, given[0].isSubset(of: given[1]),
+            groups.restoreShares(of: FlagGroups(past))
+        else { return nil }
+        return groups.stored()
+    }
 
     /// The flag without its percentages; with `everything`, also without the lists and rules that give it to anybody.
     func withoutGroups(everything: Bool, keepsLimit: Bool = true) -> Flag {

@@ -67,7 +67,8 @@ extension SwitchFlagRequest: ChangeSetRequest {
         draft.turnsOff = !self.isOn
         draft.summary = wording.summary(
             of: wanted,
-            by: results,
+            by: switches,
+            results,
             isExclusive: self.isExclusive,
             isLater: self.terms.isLater
         )
@@ -77,6 +78,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
             draft.warnings.append(.isOneUser(TextRules.quoted(id)))
         }
+        // SDKs before 0.3 cannot evaluate a lenient clause, so a released condition must stay strict.
+        draft.warnings += switches.flatMap(\.group.condition).filter {
+            $0.comparison.comparesVersions && !$0.isLenient
+        }.map { .needsWholeVersions($0.formula) }
         return draft
     }
 
@@ -256,15 +261,12 @@ extension SwitchFlagRequest: ChangeSetRequest {
         var start = flag
         let page = try history()
         let past = page?.rows.lazy.map(\.after).first { $0.isServing && $0.isForAnybody }
-        var stopped = past
-        stopped?.moveRollout(to: .none)
-        if let past, past.audience == flag.audience,
-            [past.targeting, stopped?.targeting].contains(flag.targeting)
-        {
-            (start.rollout, start.targeting) = (past.rollout, past.targeting)
+        if let restored = past.flatMap(flag.restoringShares) {
+            start = restored
         } else if !flag.isForAnybody {
             guard past == nil, page?.hasMore == false, page?.isPruned == false else {
-                throw Self.refusal(.onForWhom(self.key, self.key, place))
+                let option = self.isAfterRollback ? " --after-rollback" : ""
+                throw Self.refusal(.onForWhom(self.key, "\(self.key)\(option)", place))
             }
             start.moveRollout(to: .all)
         }

@@ -25,44 +25,32 @@ struct SwitchWording {
     /// The sentence about what changes; `isLater` if it is only planned, proposed or scheduled.
     func summary(
         of wanted: Flag,
-        by results: [FlagSwitch.Result],
+        by switches: [FlagSwitch],
+        _ results: [FlagSwitch.Result],
         isExclusive: Bool,
         isLater: Bool
     ) -> Phrase {
-        let (old, new) = (self.recipients(self.flag), self.recipients(wanted))
         let outcomes = results.compactMap(\.outcome)
+        let hasLosses = outcomes.contains(where: \.hasLosses)
         var staying = results.flatMap(\.staying)
         var sentence: Phrase
-        if !isExclusive, self.flag.isServing, new.reason == nil, wanted.isServing,
-            let changes = wanted.recipientRows(since: self.flag),
-            !old.isNobody || changes[0].row.isException
-        {
-            let (who, first) = (self.list(changes.map(\.row)), changes[0])
-            let isAdded =
-                first.was?.thousandths ?? 0 == 0 && first.row.group != UserGroup([], at: .all)
-            let (now, later): (Phrase, Phrase) =
-                first.row.isException
-                ? (.isOffFor, .willBeOffFor)
-                : isAdded ? (.isAlsoOnFor, .willAlsoBeOnFor) : (.isOnFor, .willBeOnFor)
-            sentence = (isLater ? later : now)(wanted.key, who, self.place.environment)
-            if !first.row.isException {
-                if let was = first.was, was > .none {
-                    sentence = self.comparing(sentence, with: .verbatim("\(was) %"), isLater)
-                } else if outcomes.contains(where: \.hasLosses) {
-                    sentence = self.comparing(sentence, with: old.who, isLater)
-                }
-                sentence = new.qualifying(sentence)
-            }
-        } else {
-            sentence = self.summary(
-                of: wanted,
-                isLater: isLater,
-                isCompared: outcomes.contains(where: \.hasLosses)
+        if !isExclusive, let own = self.change(to: wanted, hasLosses: hasLosses, isLater: isLater) {
+            sentence = own
+        } else if switches.first?.isOn == false {
+            // The result was checked, and its rows can have had the exception before.
+            let rows = switches.map { RecipientRow(excepting: $0.group.condition) }
+            sentence = (isLater ? Phrase.willBeOffFor : .isOffFor)(
+                wanted.key,
+                self.list(rows),
+                self.place.environment
             )
-            let told = new.phrase.english.split(separator: "; ")
+        } else {
+            sentence = self.summary(of: wanted, isLater: isLater, isCompared: hasLosses)
+            let told = self.recipients(wanted).phrase.english.split(separator: "; ")
             staying.removeAll { row in
                 [Phrase.exceptUsers, .alwaysUsers].contains {
-                    told.contains($0("", self.list([row])).english.dropFirst(2))
+                    let own = $0("", self.list([row])).english.dropFirst(2)
+                    return told.contains { $0 == own || $0.hasPrefix(own + ", and ") }
                 }
             }
         }
@@ -80,7 +68,24 @@ struct SwitchWording {
     func summary(ifUsersChangeIn wanted: Flag, isLater: Bool) -> Phrase? {
         guard !wanted.isArchived, self.recipients(self.flag).who != self.recipients(wanted).who
         else { return nil }
-        return self.summary(of: wanted, isLater: isLater, isCompared: true)
+        let whole = self.summary(of: wanted, isLater: isLater, isCompared: true)
+        guard whole.english.contains(";"), self.flag.isServing, wanted.isServing else {
+            return whole
+        }
+        guard let removed = self.flag.recipientRows(since: wanted),
+            removed.allSatisfy({ $0.was == nil }),
+            Set(wanted.recipientRows.flatMap(\.singles)).isSubset(
+                of: self.flag.recipientRows.flatMap(\.singles)
+            )
+        else { return self.change(to: wanted, hasLosses: true, isLater: isLater) ?? whole }
+        let (now, later): (Phrase, Phrase) =
+            removed[0].row.isException
+            ? (.hasNoException, .willHaveNoException) : (.hasNoGroup, .willHaveNoGroup)
+        return (isLater ? later : now)(
+            wanted.key,
+            self.list(removed.map(\.row)),
+            self.place.environment
+        )
     }
 
     /// The warnings about a flag that was on, if `on` does less than its author may think.
@@ -99,6 +104,19 @@ struct SwitchWording {
             results.allSatisfy({ $0.outcome?.hasGains == false && $0.staying.isEmpty })
         {
             return [.othersKeepFlag(key)]
+        }
+        let staying = results.flatMap(\.staying)
+        if let row = staying.first(where: { asked.condition.implies($0.group.condition) }) {
+            return [.exceptionDecides(key, self.list([row]))]
+        }
+        if asked.share == .all, asked.condition.listedField == "company" {
+            // Overrides, and the targets of a running release, cannot move behind rules.
+            let listed = Set(wanted.listedCompanies)
+            let ids = asked.condition[0].texts.filter(listed.contains)
+            let passed = wanted.exceptionRules(within: ids).map {
+                RecipientRow(excepting: $0.clauses)
+            }
+            if !ids.isEmpty, !passed.isEmpty { return [.passesExceptions(key, self.list(passed))] }
         }
         let wider = wanted.recipientRows.first {
             $0.group.share > asked.share && $0.group.covers(asked)
@@ -124,6 +142,10 @@ struct SwitchWording {
 
     /// The refusal that names an obstacle.
     func refusal(_ obstacle: FlagSwitch.Obstacle) -> Phrase {
+        if case .rollout = obstacle.decider, self.flag.isDivided {
+            let main = RecipientRow(FlagGroups(self.flag).groups[0], .rollout)
+            return .weightsDivideOneGroup(self.flag.key, self.list([main]))
+        }
         let line =
             RecipientRow(obstacle.decider, of: self.flag)?.line(names: self.names) ?? .verbatim("")
         let part: Phrase =
@@ -136,6 +158,38 @@ struct SwitchWording {
         return (obstacle.servesOthers ? Phrase.wouldMoveOthers : .standsAgainst)(
             self.flag.key,
             part
+        )
+    }
+
+    /// The sentence about the groups or exceptions that a flag gains; `nil` if those do not tell the whole change.
+    private func change(to wanted: Flag, hasLosses: Bool, isLater: Bool) -> Phrase? {
+        let (old, new) = (self.recipients(self.flag), self.recipients(wanted))
+        guard self.flag.isServing, new.reason == nil, wanted.isServing,
+            let changes = wanted.recipientRows(since: self.flag), let first = changes.first,
+            !old.isNobody || first.row.isException
+        else { return nil }
+        let (key, who, place) = (wanted.key, self.list(changes.map(\.row)), self.place.environment)
+        guard !first.row.isException else {
+            return (isLater ? Phrase.willBeOffFor : .isOffFor)(key, who, place)
+        }
+        let sentence = (isLater ? Phrase.willBeOnFor : .isOnFor)(key, who, place)
+        if let was = first.was, was > .none {
+            return new.qualifying(self.comparing(sentence, with: .verbatim("\(was) %"), isLater))
+        }
+        // A wider share replaces the groups that it covers, which a later, lower one does not bring back.
+        let kept = Set(wanted.recipientRows.map(\.group.condition.key))
+        let absorbs =
+            first.row.group.share < .all
+            && self.flag.recipientRows.contains {
+                !$0.isException && first.row.group.covers($0.group)
+                    && !kept.contains($0.group.condition.key)
+            }
+        if hasLosses || absorbs {
+            return new.qualifying(self.comparing(sentence, with: old.who, isLater))
+        }
+        return new.qualifying(
+            first.row.group == UserGroup([], at: .all)
+                ? sentence : (isLater ? Phrase.willAlsoBeOnFor : .isAlsoOnFor)(key, who, place)
         )
     }
 

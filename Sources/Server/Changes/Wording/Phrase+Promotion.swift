@@ -58,9 +58,9 @@ extension Phrase {
     )
     static let exceptionsStay = Phrase(
         en:
-            "flag {0} stays off in {1} for {2}: turn it on for them there, or include targets and rules",
+            "flag {0} stays off in {1} for {2}; to end that, turn it on for them there",
         es:
-            "el flag {0} sigue apagado en {1} para {2}: enciéndelo para ellos allí, o incluye «targets» y «rules»"
+            "el flag {0} sigue apagado en {1} para {2}; para terminar la excepción, enciéndelo para ellos allí"
     )
     static let unlessListed = Phrase(
         en: "{0}, unless a target names them or their company",

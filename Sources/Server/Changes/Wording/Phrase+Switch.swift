@@ -124,6 +124,48 @@ extension Phrase {
         en: "{0} is the ID of one user; separate several users with commas",
         es: "{0} es el ID de un solo usuario; separa varios usuarios con comas"
     )
+    static let hasNoGroup = Phrase(
+        en: "{0} is no longer turned on for {1} in {2}",
+        es: "{0} ya no está encendido para {1} en {2}"
+    )
+    static let willHaveNoGroup = Phrase(
+        en: "{0} will no longer be turned on for {1} in {2}",
+        es: "{0} ya no estará encendido para {1} en {2}"
+    )
+    static let hasNoException = Phrase(
+        en: "{0} is no longer turned off for {1} in {2}",
+        es: "{0} ya no está apagado para {1} en {2}"
+    )
+    static let willHaveNoException = Phrase(
+        en: "{0} will no longer be turned off for {1} in {2}",
+        es: "{0} ya no estará apagado para {1} en {2}"
+    )
+    static let weightsDivideOneGroup = Phrase(
+        en:
+            "flag {0} was not changed: its weights divide only one group with one share, now {1}; name that group, or a wider one with at least its share, or add --only",
+        es:
+            "el flag {0} no cambió: sus pesos reparten un solo grupo con un solo porcentaje, ahora {1}; indica ese grupo, o uno más amplio con al menos su porcentaje, o agrega --only"
+    )
+    static let exceptionDecides = Phrase(
+        en:
+            "this gives flag {0} to nobody while it is off for {1}; to end that exception, turn the flag on for exactly those users",
+        es:
+            "esto no le da el flag {0} a nadie mientras esté apagado para {1}; para terminar esa excepción, enciende el flag exactamente para esos usuarios"
+    )
+    static let passesExceptions = Phrase(
+        en: "all users of these companies get flag {0}, although it is off for {1}",
+        es: "todos los usuarios de estas empresas reciben el flag {0}, aunque está apagado para {1}"
+    )
+    static let settleScheduleFirst = Phrase(
+        en: "{0}; cancel that change set, or take it over first",
+        es: "{0}; cancela ese conjunto de cambios o asúmelo primero"
+    )
+    static let needsWholeVersions = Phrase(
+        en:
+            "{0} matches only versions with three parts, so not 16.4; to match those too, add (lenient), which needs SDK 0.3",
+        es:
+            "{0} solo coincide con versiones de tres partes, y no con 16.4; para incluirlas, agrega (lenient), que requiere el SDK 0.3"
+    )
     static let othersKeepFlag = Phrase(
         en: "flag {0} is already at 100 %; to take it from all other users, add --only",
         es: "el flag {0} ya está al 100 %; para quitárselo a los demás usuarios, agrega --only"

@@ -189,6 +189,15 @@ package struct SourceMerge: Sendable {
                 } else if !isWhole {
                     // A new value is a decision after a rollback; one that is scheduled only anticipates the schedule.
                     if cause?.isSchedule != true { cause = nil }
+                    // Without the file's rules, its share would go to another group; it stays owed.
+                    if cause == nil, field == .rollout, !self.request.overwrites, let change,
+                        base.matches(Flag.Field.rules.rawValue, in: file),
+                        change.before["rules"] != change.after["rules"],
+                        change.before.hasOtherRolloutGroup(than: change.after)
+                    {
+                        (cause, record.hashes[key]) = (.unchanged, base.hashes[key])
+                        self.warnings.append(.rolloutHasOtherGroup(object.phrase(naming: [name])))
+                    }
                     if cause == nil, present != settled { contested.append(name) }
                 }
             } else if file[name] == nil, isWhole || field == .overrides {

@@ -1,5 +1,5 @@
 internal import Advice
-package import BanderaReleases
+internal import BanderaReleases
 package import Flags
 
 extension Difference {
@@ -8,44 +8,63 @@ extension Difference {
         guard self.entries.contains(where: { $0.path.isEmpty || $0.path.hasPrefix("rules") }) else {
             return self.entries
         }
-        let whole = Value.comparingGroups(self.before, self.after) {
-            "\($0.condition.text) → \($0.share) %"
-        }
-        return Difference(
-            kind: self.kind,
-            subject: self.subject,
-            before: whole?.before ?? self.before.withGroups,
-            after: whole?.after ?? self.after.withGroups
-        ).entries
+        let (before, after) = Value.comparingGroups(self.before, self.after, GroupWording())
+        return Difference(kind: self.kind, subject: self.subject, before: before, after: after)
+            .entries
+    }
+}
+
+/// The words for a group in a list; by default those of the command line.
+package struct GroupWording {
+    package var condition: ([Clause]) -> String = \.text
+    package var share: (RolloutPercentage) -> String = { "\($0) %" }
+    package var separator = " → "
+
+    package init() {}
+
+    fileprivate func line(_ condition: [Clause], _ result: String) -> String {
+        self.condition(condition) + self.separator + result
     }
 }
 
 extension Value {
-    /// Two whole documents of a flag, with `groups` in place of the rollout, the audience and the rules that store them.
+    /// Two documents of a flag, or of its changed fields, with `groups` in place of the rules that store them.
     ///
-    /// - Returns: `nil` unless such rules differ, and the groups tell how.
+    /// In whole documents, the groups also replace the rollout and the audience, if they tell how the rules differ.
     package static func comparingGroups(
         _ before: Value,
         _ after: Value,
-        wording: (UserGroup) -> String
-    ) -> (before: Value, after: Value)? {
-        guard before["rules"] != after["rules"], let old = before.groupedFlag,
-            let new = after.groupedFlag,
-            old.hasGroupRules || new.hasGroupRules,
-            FlagGroups(old).rules.flatMap(\.yieldsTo) == FlagGroups(new).rules.flatMap(\.yieldsTo)
-        else { return nil }
-        let (was, now) = (
-            before.listingGroups(of: old, wording), after.listingGroups(of: new, wording)
-        )
-        return ["groups", "rules"].contains { was[$0] != now[$0] } ? (was, now) : nil
+        _ wording: GroupWording
+    ) -> (before: Value, after: Value) {
+        guard before["rules"] != after["rules"] else { return (before, after) }
+        if let old = before.groups, let new = after.groups,
+            old.flag.hasGroupRules || new.flag.hasGroupRules,
+            old.rules.flatMap(\.yieldsTo) == new.rules.flatMap(\.yieldsTo)
+        {
+            let (was, now) = (before.listing(old, wording), after.listing(new, wording))
+            if ["groups", "rules"].contains(where: { was[$0] != now[$0] }) { return (was, now) }
+        }
+        return (before.listingRules(wording), after.listingRules(wording))
+    }
+
+    /// The whole document of a flag, with `groups` in place of the rollout, the audience and the rules that store them.
+    package func listingGroups(_ wording: GroupWording) -> Value {
+        self.groups.map { self.listing($0, wording) } ?? self
+    }
+
+    /// Whether the rollouts of two whole documents of a flag are shares of different groups that rules store.
+    func hasOtherRolloutGroup(than other: Value) -> Bool {
+        guard let own = self.groups, let theirs = other.groups else { return false }
+        return (own.flag.hasGroupRules || theirs.flag.hasGroupRules)
+            && !own.groups[0].condition.isSame(as: theirs.groups[0].condition)
     }
 
     private static let groupedFields = [
         Flag.Field.rollout, .plans, .roles, .companies, .regions, .rules,
     ].map(\.rawValue)
 
-    /// The part of a flag that its groups depend on; `nil` unless it is the whole document of one.
-    private var groupedFlag: Flag? {
+    /// The groups of a flag; `nil` unless it is the whole document of one.
+    private var groups: FlagGroups? {
         let names =
             Self.groupedFields
             + [Flag.Field.variations, .onVariation, .offVariation, .hashing].map(\.rawValue)
@@ -59,16 +78,11 @@ extension Value {
         else { return nil }
         var definition = FlagDefinition(key: FlagKey(""), salt: salt, bucketBy: unit)
         patch.fill(&definition)
-        return Flag(
-            creating: definition,
-            time: Timestamp(milliseconds: 0),
-            actor: "",
-            revision: .zero
-        )
+        return FlagGroups(Flag(unstored: definition))
     }
 
-    private func listingGroups(of flag: Flag, _ wording: (UserGroup) -> String) -> Value {
-        let read = FlagGroups(flag)
+    private func listing(_ read: FlagGroups, _ wording: GroupWording) -> Value {
+        let flag = read.flag
         var (own, groups) = (
             [Rule](), read.groups.filter { $0 != UserGroup([], at: .none) } + read.dormant
         )
@@ -83,7 +97,8 @@ extension Value {
         }
         var fields = self.fields.filter { !Self.groupedFields.contains($0.key) }
         (fields["rules"], fields["groups"]) = (
-            .array(own.map(\.document)), .texts(groups.map(wording).sorted())
+            .array(own.map(\.document)),
+            .texts(groups.map { wording.line($0.condition, wording.share($0.share)) }.sorted())
         )
         return .object(of: fields)
     }
@@ -95,7 +110,7 @@ extension Value {
     }
 
     /// The document of some fields of a flag, with `groups` in place of their rules.
-    fileprivate var withGroups: Value {
+    private func listingRules(_ wording: GroupWording) -> Value {
         var (own, groups): ([Value], [String]) = ([], [])
         var limits: [Rule] = []
         for item in self["rules"].arrayItems ?? [] {
@@ -108,14 +123,14 @@ extension Value {
             if rule.isRolloutCondition {
                 if !rule.clauses.isEmpty { limits.append(rule) }
             } else if !rule.isDormant {
-                groups.append("\(rule.clauses.text) → \(rule.serve.formula)")
+                groups.append(wording.line(rule.clauses, rule.serve.formula))
             }
         }
         guard own.count != self["rules"].arrayItems?.count ?? 0 else { return self }
         if !limits.isEmpty {
             groups +=
-                FlagGroups.condition(limitedBy: limits).map { ["\($0.text) → rollout"] }
-                ?? limits.map { "\($0.clauses.text) → \($0.serve.formula)" }
+                FlagGroups.condition(limitedBy: limits).map { [wording.line($0, "rollout")] }
+                ?? limits.map { wording.line($0.clauses, $0.serve.formula) }
         }
         var fields = self.fields
         (fields["rules"], fields["groups"]) = (own.isEmpty ? nil : .array(own), .texts(groups))

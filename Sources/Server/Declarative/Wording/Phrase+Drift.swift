@@ -33,6 +33,12 @@ extension Phrase {
         es:
             "la edición de {0} no se aplica, porque el archivo la incluye en 'ignore'; cambia el flag directamente"
     )
+    static let rolloutHasOtherGroup = Phrase(
+        en:
+            "{0} is not written: the rollout is now the share of another group than in the file; export the flag again, and repeat your edit",
+        es:
+            "{0} no se escribe: el rollout es ahora el porcentaje de un grupo distinto al del archivo; exporta el flag de nuevo y repite tu cambio"
+    )
     static let changedOnBothSides = Phrase(
         en:
             "both the files and the cluster have changed {0}: the value in the files replaces the other",

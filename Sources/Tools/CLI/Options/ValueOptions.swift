@@ -47,7 +47,7 @@ struct ValueOptions: ParsableArguments {
             let isKept = all.dropLast().contains { $0.name == flag.onVariation }
             (patch.variations, patch.offVariation) = (all, patch.offVariation ?? all.last?.name)
             patch.onVariation = patch.onVariation ?? (isKept ? flag.onVariation : first.name)
-            return Self.carryUsers(of: flag, into: &patch)
+            return try Self.carryUsers(of: flag, into: &patch)
         }
         var all = flag.variations
         // As --values names them.
@@ -69,15 +69,28 @@ struct ValueOptions: ParsableArguments {
             }
         }
         patch.variations = all
-        if isNamedByValue { Self.carryUsers(of: flag, into: &patch) }
+        if isNamedByValue { try Self.carryUsers(of: flag, into: &patch) }
     }
 
     /// Gives the targets and rules of the old on and off variations the new ones.
-    private static func carryUsers(of flag: Flags.Flag, into patch: inout FlagPatch) {
+    private static func carryUsers(
+        of flag: Flags.Flag,
+        into patch: inout FlagPatch
+    ) throws(CommandFailure) {
         var groups = FlagGroups(flag)
         groups.flag.variations = patch.variations ?? flag.variations
         groups.flag.onVariation = patch.onVariation ?? flag.onVariation
         groups.flag.offVariation = patch.offVariation ?? flag.offVariation
+        // With one variation for both, nothing would tell the named users from the exceptions.
+        guard
+            groups.flag.onVariation != groups.flag.offVariation
+                || flag.targeting.targets.isEmpty && flag.targeting.rules.isEmpty
+        else {
+            throw .usage(
+                "the value and the default would both be \(groups.flag.onVariation)",
+                next: "change both at once, with --value and --default"
+            )
+        }
         var renamed = [flag.onVariation: groups.flag.onVariation]
         renamed[flag.offVariation] = groups.flag.offVariation
         for (index, own) in groups.rules.enumerated() {

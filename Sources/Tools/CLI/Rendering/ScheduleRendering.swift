@@ -54,10 +54,18 @@ struct ScheduleRendering {
         (result.state, result.revision, result.at) = (set.state.rawValue, set.revision, set.at)
         // The answer to the approval has them.
         if set.state == .applied { result.effects = [] }
+        var rendering = self
+        let created = plan.changes.filter { $0.action == "create" }.map(\.kind)
+        if let key = set.flags.first, set.flags.count == 1 {
+            rendering.stop =
+                created.contains("release")
+                ? "release abort \(key)"
+                : created.contains("experiment") ? "experiment stop \(key)" : nil
+        }
         let sentence =
             set.state == .proposed
             ? "change set \(set.id)\(self.place(of: plan)) needs more approvals"
-            : self.sentence(result)
+            : rendering.sentence(result)
         return (self.lines(of: result) + [sentence]).joined(separator: "\n")
     }
 

@@ -25,6 +25,7 @@ enum WriteRendering {
         _ answer: WriteAnswer,
         of command: Command,
         made: [Difference]?,
+        recipients: String? = nil,
         isWide: Bool
     ) -> Document {
         guard let made else { return self.document(answer) }
@@ -38,7 +39,8 @@ enum WriteRendering {
             let shown: [Difference] = if case .startRelease = command { [] } else { made }
             lines += shown.map {
                 $0.kind == answer.kind
-                    ? DifferenceRendering.values($0) : DifferenceRendering.line($0)
+                    ? recipients.map { "who gets it: \($0)" } ?? DifferenceRendering.values($0)
+                    : DifferenceRendering.line($0)
             }
             .filter { !$0.isEmpty }.map(Table.fitted)
             let places = answer.environment.map { [$0.description] } ?? []

@@ -96,7 +96,6 @@ struct FlagSurroundings {
             before: .zero
         )
         self.history = (try? await session.client.call(request).rows) ?? []
-        self.zone = await session.displayZone(of: place.organization)
     }
 
     /// A line for each group and exception of a flag, or the sentence if there is at most one group.
@@ -111,7 +110,7 @@ struct FlagSurroundings {
             let origin = change.map {
                 let reason = RecordedReason($0.reason).text
                 return
-                    " (\($0.actor), \(self.zone.text($0.time))\(reason.isEmpty ? "" : ": \(reason)"))"
+                    " (\($0.actor), \(FlagRendering.age(of: $0.time))\(reason.isEmpty ? "" : ": \(reason)"))"
             }
             let line = row.line(names: self.names)
             return (row.isException ? line : all.qualifying(line)).english + (origin ?? "")

@@ -78,6 +78,7 @@ struct Mutation: Sendable {
                     answer,
                     of: self.command,
                     made: made,
+                    recipients: await self.recipients(after: made ?? [], in: session),
                     isWide: session.settings.isWide
                 )
             )
@@ -105,6 +106,17 @@ struct Mutation: Sendable {
         answer.action = self.action
         answer.places = self.places
         return answer
+    }
+
+    /// Who gets the flag now, if a rollout or an override has changed more than one of its stored fields.
+    private func recipients(after made: [Difference], in session: ClusterSession) async -> String? {
+        guard ["rollout", "override"].contains(self.action), let environment,
+            made.contains(where: { $0.kind == "flag" && $0.entries.count > 1 }),
+            let flag = try? await session.client.getFlag(FlagKey(self.name), in: environment).flag
+        else { return nil }
+        return try? await FlagSurroundings(of: [flag], in: environment, session).recipients(
+            of: flag
+        )
     }
 
     /// The differences that the change has made; empty if they cannot be read.

@@ -51,7 +51,15 @@ struct AuditSentence: PanelView {
 
     /// The sentence of the part that says more than its plain set does, or else this one.
     var lead: AuditSentence {
-        guard let set = self.changeSet, set.source.isEmpty else { return self }
+        guard let set = self.changeSet else { return self }
+        if set.source == ChangeSet.switchSource, set.state == .applied,
+            let last = self.parts.filter({ $0.isPartOfSet && $0.kind == "flag" }).max(by: {
+                $0.revision < $1.revision
+            })
+        {
+            return AuditSentence(context: self.context, row: last)
+        }
+        guard set.source.isEmpty else { return self }
         let main = self.parts.first { part in
             let action = HistoryAction(rawValue: part.action)
             // Turning a flag on accompanies its release, and environments a new organization.
@@ -161,6 +169,34 @@ struct AuditSentence: PanelView {
         return nil
     }
 
+    /// The row's flag with only the recorded targets and overrides; `nil` if other fields have changed too.
+    private var lists: (before: Flag, after: Flag)? {
+        let changed = Set(self.before.fields.keys).union(self.after.fields.keys).subtracting(
+            DifferenceView.unsaid
+        )
+        .filter { self.before[$0] != self.after[$0] }
+        guard changed.isSubset(of: ["targets", "overrides"]),
+            var flag = self.row.flag(in: self.store)
+        else {
+            return nil
+        }
+        (flag.rollout, flag.audience, flag.targeting.rules) = (.none, Audience(), [])
+        func state(_ document: Value) -> Flag? {
+            var state = flag
+            guard
+                let targets = try? (document["targets"].arrayItems ?? []).map(
+                    Target.init(document:)
+                ),
+                let overrides = try? (document["overrides"].arrayItems ?? []).map(
+                    Override.init(document:)
+                )
+            else { return nil }
+            (state.targeting.targets, state.targeting.overrides) = (targets, overrides)
+            return state
+        }
+        return state(self.before).flatMap { before in state(self.after).map { (before, $0) } }
+    }
+
     private func sentence(_ object: HTML) -> HTML {
         var words = (verb: self.say(self.verb.english, self.verb.spanish), fields: "")
         if self.row.kind == "flag" {
@@ -169,7 +205,8 @@ struct AuditSentence: PanelView {
                     context: self.context,
                     action: self.row.action,
                     before: self.before,
-                    after: self.after
+                    after: self.after,
+                    flags: self.lists
                 ).words
         }
         return "<b>\(self.person(self.row.actor))</b> \(words.verb) \(object)\(words.fields)"

@@ -1,3 +1,4 @@
+internal import Advice
 internal import Flags
 
 /// The words for a change of a flag, whose recorded action names only one of the fields that it changed.
@@ -6,6 +7,13 @@ struct FlagChangeWords: PanelView {
     let action: String
     let before: Value
     let after: Value
+    /// Both states as flags, as far as they are known.
+    let flags: (before: Flag, after: Flag)?
+
+    private static let recipientFields = Set(
+        [Flag.Field.rollout, .plans, .roles, .companies, .regions, .rules, .targets, .overrides]
+            .map(\.rawValue)
+    )
 
     /// The words before the flag's key, and those after it.
     var words: (verb: String, fields: String) {
@@ -14,6 +22,9 @@ struct FlagChangeWords: PanelView {
             .filter { old[$0] != new[$0] }
         let recorded = AuditWords.verb(self.action, kind: "flag")
         let verb = self.say(recorded.english, recorded.spanish)
+        if changed.isSubset(of: Self.recipientFields), let switched = self.switched {
+            return switched
+        }
         switch HistoryAction(rawValue: self.action) {
         case .update where changed.isEmpty && old["phase"] != new["phase"]:
             return (self.say("changed the guardrails of", "cambió los guardrails de"), "")
@@ -25,6 +36,22 @@ struct FlagChangeWords: PanelView {
         case .overrideSet, .overrideRemove: return (self.overrides ?? verb, "")
         default: return (verb, "")
         }
+    }
+
+    /// The words for the groups or the exceptions that the flag gains, if they are its whole change.
+    private var switched: (verb: String, fields: String)? {
+        guard let (before, after) = self.flags,
+            [.update, .rolloutUpdate, .overrideSet].contains(HistoryAction(rawValue: self.action)),
+            before.targeting != after.targeting,
+            let rows = after.recipientRows(since: before)?.map(\.row),
+            rows.allSatisfy({ $0.variation == nil && $0.origin != .lock })
+        else { return nil }
+        let who = rows.phrase(names: self.flagWords.names).text(in: self.format.language)
+        return (
+            rows[0].isException
+                ? self.say("turned off", "apagó") : self.say("turned on", "encendió"),
+            self.say(" for \(who)", " para \(who)")
+        )
     }
 
     /// The verb for a change of several overrides; `nil` for one.

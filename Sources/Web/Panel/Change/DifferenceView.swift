@@ -1,5 +1,4 @@
 internal import BanderaClientProtocol
-internal import BanderaReleases
 internal import Changes
 internal import Declarative
 internal import Flags
@@ -50,10 +49,8 @@ struct DifferenceView: PanelView {
     /// The fields in which two documents differ; null stands for an object that does not exist.
     func rows(_ before: Value, _ after: Value) -> [Row] {
         let words = FieldWords(context: self.context)
-        let grouped = Value.comparingGroups(before, after) {
-            "\($0.condition.isEmpty ? self.say("everybody", "todos") : self.flagWords.clauses($0.condition)): \(self.flagWords.percent($0.share))"
-        }
-        let (old, new) = ((grouped?.before ?? before).fields, (grouped?.after ?? after).fields)
+        let grouped = Value.comparingGroups(before, after, words.groups)
+        let (old, new) = (grouped.before.fields, grouped.after.fields)
         let rows: [Row] = Set(old.keys).union(new.keys).subtracting(Self.unsaid).sorted().flatMap {
             name -> [Row] in
             let (was, now) = (old[name] ?? .null, new[name] ?? .null)

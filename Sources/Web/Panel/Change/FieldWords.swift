@@ -1,4 +1,5 @@
 internal import Changes
+internal import Declarative
 internal import Flags
 internal import Markup
 
@@ -20,6 +21,17 @@ struct FieldWords: PanelView {
 
     func label(_ name: String) -> String {
         (Self.declaredLabels[name] ?? Self.otherLabels[name]).map { self.say($0.0, $0.1) } ?? name
+    }
+
+    /// The words for the groups of a flag.
+    var groups: GroupWording {
+        var wording = GroupWording()
+        wording.condition = {
+            $0.isEmpty ? self.say("everybody", "todos") : self.flagWords.clauses($0)
+        }
+        wording.share = { self.flagWords.percent($0) }
+        wording.separator = ": "
+        return wording
     }
 
     /// What a field loses and gains; of a list only those elements, unless their order changes.

@@ -71,7 +71,7 @@ struct ChangeSetView: PanelView {
         var after = flag
         for command in commands.flatMap(\.singleChanges) {
             switch command {
-            case .updateFlag(_, _, let patch): after.definition.take(patch)
+            case .updateFlag(_, _, let patch): patch.fill(&after.definition)
             case .removeOverride(_, _, let level, let subject):
                 after.targeting.overrides.removeAll { $0.level == level && $0.subject == subject }
             case .setOverride(_, _, let new):

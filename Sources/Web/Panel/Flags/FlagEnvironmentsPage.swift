@@ -1,4 +1,6 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import Declarative
 internal import Flags
 internal import Markup
 internal import Views
@@ -18,7 +20,7 @@ struct FlagEnvironmentsPage: PanelPage {
     private let columns: [Column]
 
     /// The fields that come first, in this order.
-    private static let leading = ["status", "enabled", "archived", "rollout_percentage"]
+    private static let leading = ["status", "enabled", "archived", "groups", "rollout_percentage"]
 
     init(_ context: PanelContext) throws {
         let (key, here) = (FlagKey(context.address.rest[0]), context.environment)
@@ -27,8 +29,15 @@ struct FlagEnvironmentsPage: PanelPage {
         let others = context.store.environments(of: here.organization).map(\.id).filter {
             $0 != here
         }
-        self.columns = ([here] + others).map {
-            Column(id: $0, fields: context.store.flag($0, key)?.document.fields)
+        let flags = ([here] + others).map { ($0, context.store.flag($0, key)) }
+        let hasGroups = flags.contains { $1?.hasGroupRules == true }
+        let wording = FieldWords(context: context).groups
+        self.columns = flags.map { id, flag in
+            Column(
+                id: id,
+                fields: flag.map { hasGroups ? $0.document.listingGroups(wording) : $0.document }?
+                    .fields
+            )
         }
         if self.columns.allSatisfy({ $0.fields == nil }) {
             _ = try context.flag(named: key.rawValue)

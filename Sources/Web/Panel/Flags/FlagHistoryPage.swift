@@ -57,7 +57,8 @@ struct FlagHistoryPage: PanelPage {
             context: self.context,
             action: row.action.rawValue,
             before: row.before?.document ?? .null,
-            after: row.after.document
+            after: row.after.document,
+            flags: row.before.map { ($0, row.after) }
         ).words
         let difference = row.before.map {
             DifferenceView(context: self.context).lines($0.document, row.after.document)

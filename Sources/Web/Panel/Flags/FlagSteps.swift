@@ -14,7 +14,7 @@ struct FlagSteps: PanelView {
     let flag: FlagDefinition
 
     private var groups: FlagGroups {
-        FlagGroups(Flag(creating: self.flag, time: self.context.now, actor: "", revision: .zero))
+        FlagGroups(Flag(unstored: self.flag))
     }
 
     func name(_ step: Step) -> String {

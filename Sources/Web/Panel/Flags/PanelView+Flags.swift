@@ -45,7 +45,7 @@ extension PanelView {
             return patch.isEmpty ? [] : [WriteRequest(command: command, basedOn: flag.revision)]
         }
         var definition = flag.definition
-        definition.take(patch)
+        patch.fill(&definition)
         return try self.writes(making: flag, flag.carryingGroups(into: definition))
     }
 
@@ -159,25 +159,7 @@ extension FlagSelection {
     }
 }
 
-extension FlagDefinition {
-    /// Sets the fields of a patch, without validating the result.
-    mutating func take(_ patch: FlagPatch) {
-        for field in patch.fields.inOrder { self.take(field, from: patch.values) }
-    }
-}
-
 extension Flag {
-    /// An edited definition, in which the groups follow the rollout.
-    func carryingGroups(into definition: FlagDefinition) -> FlagDefinition {
-        guard !definition.changes(since: self.definition).isDisjoint(with: Rule.groupFields) else {
-            return definition
-        }
-        var edited = self
-        edited.definition = definition
-        edited.carryGroups(from: self)
-        return edited.definition
-    }
-
     /// The kind of all its values.
     var kind: Value.Kind { self.variations.first?.value.kind ?? .bool }
 

@@ -132,6 +132,8 @@ struct RecipientFields: PanelView {
             "rollout",
             "inputmode=\"decimal\" placeholder=\"100\""
         )
+        // Other fields would name a second group, and leave this one as it is.
+        guard !self.form.has("group") else { return "<div class=\"row\">\(share)</div>" }
         let hint = self.say(
             "A group meets all the fields that you fill in. Named users count by themselves.",
             "Un grupo cumple todos los campos que llenes. Los usuarios nombrados cuentan por sí solos."

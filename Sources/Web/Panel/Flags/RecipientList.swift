@@ -68,7 +68,7 @@ struct RecipientList: PanelView {
         [("switch", "\(side) \(self.flag.key)"), ("who", "some")]
     }
 
-    /// Opens the switch with a group and its share.
+    /// Opens the switch for the share of a group.
     private func changeButton(_ row: RecipientRow) -> HTML {
         guard [.group, .rollout].contains(row.origin), self.hasChangeSets, self.flag.release == nil,
             self.flag.targeting.weights.isEmpty
@@ -82,9 +82,10 @@ struct RecipientList: PanelView {
             self.fields("on") + named.map { ($0, $1.map(ValueText.line).joined(separator: "\n")) }
         fields += [
             ("condition", rest.isEmpty ? "" : rest.text), ("rollout", row.group.share.description),
+            ("group", "fixed"),
         ]
         return self.button(
-            self.tell("Change…", "Cambiar…"),
+            self.tell("Change percentage…", "Cambiar porcentaje…"),
             FlagSwitchAction.self,
             fields,
             class: "link"

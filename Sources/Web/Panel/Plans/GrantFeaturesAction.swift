@@ -1,6 +1,7 @@
+internal import Advice
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
-internal import Changes
 internal import Flags
 internal import Markup
 internal import Views
@@ -32,24 +33,20 @@ struct GrantFeaturesAction: PanelAction {
             form["level"] == OverrideLevel.company.rawValue ? .company : .plan
         var writes: [WriteRequest] = []
         var subjects: Set<String> = []
-        var granted: Set<FlagKey> = []
+        var granted: [FlagKey: Flag] = [:]
         for cell in cells {
             let flag = try self.existing(self.store.flag(self.environment, FlagKey(cell[0])))
             guard let command = self.command(grant, flag, level, subject: cell[1]) else { continue }
-            if case .setOverride(_, _, let override) = command, granted.insert(flag.key).inserted {
-                writes += flag.overrides(keepingExceptionsFrom: override).map {
-                    WriteRequest(command: .setOverride(self.environment, flag.key, $0))
-                }
-            }
             writes.append(WriteRequest(command: command))
             subjects.insert(cell[1])
+            if grant == .always, level == .plan { granted[flag.key] = flag }
         }
         return PanelChange(
             title: self.say("Change overrides", "Cambiar overrides"),
             verb: self.here("Save", "Guardar"),
             writes: writes,
             effect: level == .plan && self.context.may(.readTenancy)
-                ? self.effect(on: subjects) : "",
+                ? self.effect(on: subjects) + self.exceptions(of: granted.values) : "",
             isDestructive: grant == .never,
             isUnordered: true
         )
@@ -74,6 +71,23 @@ struct GrantFeaturesAction: PanelAction {
             isLocked: current?.isLocked ?? false
         )
         return override == current ? nil : .setOverride(self.environment, flag.key, override)
+    }
+
+    /// The companies and users that stay off, for the first flags.
+    private func exceptions(of flags: some Sequence<Flag>) -> String {
+        flags.sorted { $0.key < $1.key }.prefix(PanelLimits.bulkKeysShownMax).map { flag in
+            let rows = flag.recipientRows.filter {
+                $0.isException && $0.origin == .list && $0.group.condition.listedField != "plan"
+                    && !$0.group.condition.isEmpty
+            }
+            let who = rows.phrase(names: self.flagWords.names).text(in: self.format.language)
+            return rows.isEmpty
+                ? ""
+                : self.say(
+                    " \(flag.key) stays off for \(who).",
+                    " \(flag.key) sigue apagado para \(who)."
+                )
+        }.joined()
     }
 
     private func effect(on plans: Set<String>) -> String {

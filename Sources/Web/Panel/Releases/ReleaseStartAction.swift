@@ -53,7 +53,7 @@ struct ReleaseStartAction: PanelAction {
         }
         try self.checkNotRolledBack(flag)
         var definition = flag.definition
-        definition.take(patch)
+        patch.fill(&definition)
         guard self.hasChangeSets || self.store.environment(self.environment)?.approvals ?? 0 == 0
         else {
             throw InputError(

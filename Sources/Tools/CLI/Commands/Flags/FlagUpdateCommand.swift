@@ -88,7 +88,12 @@ struct FlagUpdateCommand: AsyncParsableCommand {
                 try lists.add(to: &patch, for: flag)
                 let keepsGroups = patch.rules != given && flag.hasGroupRules
                 try self.values.add(to: &patch, for: flag)
-                if keepsGroups { patch.carryGroups(of: flag) }
+                // The cluster moves groups only for a patch without rules.
+                if keepsGroups {
+                    var edited = flag.definition
+                    patch.fill(&edited)
+                    patch.rules = flag.carryingGroups(into: edited).targeting.rules
+                }
                 var mutation = Mutation(
                     "update",
                     "flag",
@@ -107,16 +112,5 @@ struct FlagUpdateCommand: AsyncParsableCommand {
                 }
             }
         }
-    }
-}
-
-extension FlagPatch {
-    /// Makes the groups in its rules follow its other fields, which the cluster does only for a patch without rules.
-    fileprivate mutating func carryGroups(of flag: Flags.Flag) {
-        guard !self.fields.isDisjoint(with: Rule.groupFields) else { return }
-        var edited = flag
-        self.fill(&edited.definition)
-        edited.carryGroups(from: flag)
-        self.rules = edited.targeting.rules
     }
 }
