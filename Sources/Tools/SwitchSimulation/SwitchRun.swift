@@ -36,13 +36,13 @@ package struct SwitchRun {
             {
                 self.violation = try self.release(flag, among: crowd)
             } else {
-                self.violation = self.turn(flag, among: crowd)
+                self.violation = try self.turn(flag, among: crowd)
             }
         }
         self.noteFlag()
     }
 
-    private mutating func turn(_ before: Flag, among crowd: Crowd) -> String? {
+    private mutating func turn(_ before: Flag, among crowd: Crowd) throws -> String? {
         let command = SwitchCommand(
             self.choices.request(isOn: self.choices.chance(68)),
             among: crowd
@@ -75,8 +75,31 @@ package struct SwitchRun {
         else {
             return "law 5: the repetition was refused, or changed the flag"
         }
+        guard command.request.isOn else {
+            // A source that has the exception too decides its place among the rules.
+            let isNew = !before.targeting.rules.contains {
+                before.share(of: $0.serve) == .none && crowd.members($0.clauses) == members
+            }
+            return self.choices.chance(30) && isNew
+                ? try self.checkPromotion(of: before, over: after, among: crowd) : nil
+        }
         return self.choices.chance(30)
             ? self.checkOrder(of: command, from: start, among: crowd) : nil
+    }
+
+    /// A promotion of the flag from before an exception changes nobody.
+    private func checkPromotion(
+        of before: Flag,
+        over after: Flag,
+        among crowd: Crowd
+    ) throws -> String? {
+        var world = self.world
+        try world.promote(before)
+        guard let promoted = world.flag else { return nil }
+        return SwitchLaws(from: after, to: promoted, among: crowd).naming(
+            crowd.holders(of: after).symmetricDifference(crowd.holders(of: promoted)),
+            "a promotion of the flag from before the exception moved"
+        )
     }
 
     /// Law 5, for the last command and another one.
@@ -87,7 +110,7 @@ package struct SwitchRun {
     ) -> String? {
         let second = SwitchCommand(self.choices.request(isOn: true), among: crowd)
         var (one, other) = (self.world, start)
-        guard first.request.isOn, first.members != second.members,
+        guard first.members != second.members,
             !first.request.isExclusive, !second.request.isExclusive,
             (try? [one.run(second.request), other.run(second.request), other.run(first.request)])
                 != nil,

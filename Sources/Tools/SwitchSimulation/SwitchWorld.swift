@@ -12,6 +12,7 @@ internal import struct Raft.NodeID
 /// A state machine with one flag, and the part of a node that answers the switch.
 package struct SwitchWorld {
     static let place = EnvironmentID(organization: "acme", environment: "production")
+    private static let staging = EnvironmentID(organization: "acme", environment: "staging")
     static let key = FlagKey("pay")
     static let plans = ["FREE", "PRO", "GOLD"]
     static let regions = ["MX", "CO", "AR"]
@@ -44,7 +45,8 @@ package struct SwitchWorld {
             Command.formatRaises + [
                 .putOrganization(Organization(id: Self.place.organization, name: "")),
                 .putEnvironment(Environment(id: Self.place, name: "")),
-                .putSegment(Self.place, beta),
+                .putEnvironment(Environment(id: Self.staging, name: "")),
+                .putSegment(Self.place, beta), .putSegment(Self.staging, beta),
             ]
         )
     }
@@ -91,8 +93,22 @@ package struct SwitchWorld {
         self.store = store
     }
 
+    /// Promotes another state of the flag from staging.
+    mutating func promote(_ flag: Flag) throws {
+        try self.apply([.createFlag(Self.staging, flag.definition)])
+        _ = try self.run(
+            PromoteRequest(
+                organization: Self.place.organization,
+                from: Self.staging.environment,
+                to: Self.place.environment,
+                flags: [Self.key.rawValue],
+                terms: ChangeTerms()
+            )
+        )
+    }
+
     /// Runs a request, and returns its sentence.
-    mutating func run(_ request: SwitchFlagRequest) throws -> String {
+    mutating func run(_ request: some ChangeSetRequest) throws -> String {
         let draft = try request.draft(
             in: PlanningContext(
                 store: self.store,

@@ -193,6 +193,32 @@ struct SwitchGroupTests {
         #expect(try self.admin.run("evaluate copy --user u --company bank")["value"] == false)
     }
 
+    @Test func aPromotionRanksItsListsAsTheSwitchDoes() throws {
+        try self.admin.send("PUT", Acme.staging, [:])
+        try self.admin.run("flag create dark -e staging")
+        for command in [
+            "off dark --company bank -e staging", "on dark --company shop -e staging",
+            "override set dark on --for plan=B", "off dark --role GUEST",
+            "override set dark on --for plan=C",
+            "off dark --plan D", "promote dark --from staging --to production",
+        ] { try self.admin.run("flag \(command)") }
+        let served = try ["B", "B --role GUEST", "C", "C --company bank", "D --company shop"].map {
+            try self.admin.run("evaluate dark --user u --plan \($0)")["value"] == true
+        }
+        #expect(served == [true, false, true, false, true])
+    }
+
+    @Test func aReleaseByRegionLeavesACompanyBehindAnException() throws {
+        try self.admin.run("flag create pay")
+        try self.admin.run("flag on pay --company bank")
+        try self.admin.run("flag off pay --role GUEST")
+        try self.admin.run("release start pay --steps 100%:regions=CO:1h,100%:regions=*")
+        let served = try ["--company bank", "--user-region CO", ""].map {
+            try self.admin.run("evaluate pay --user u \($0)")["value"] == true
+        }
+        #expect(served == [true, true, false])
+    }
+
     @Test func aShareInAFileNeverGoesToAnotherGroup() throws {
         let file = try self.admin.output("export --flag dark")
         try self.admin.command("apply -f - --source git", input: file)
@@ -211,7 +237,9 @@ struct SwitchGroupTests {
         try self.admin.run("flag off dark")
         let id = try self.admin.addMember("ana").run("release start dark --turn-on --propose")["id"]
         #expect(
-            try self.admin.output("proposal approve \(id) -o table").contains("release abort dark")
+            try self.admin.addMember("ben").output("proposal approve \(id) -o table").contains(
+                "release abort dark"
+            )
         )
     }
 

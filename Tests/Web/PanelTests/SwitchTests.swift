@@ -102,12 +102,14 @@ struct SwitchTests {
         try self.admin.run("flag on dark 5% --plan A")
         try self.admin.run("flag on dark 9% --role GUEST")
         try self.admin.run("flag off dark --company bank")
+        try self.admin.run("flag off dark --region AR")
         for path in ["flags/dark/history", "audit"] {
             let page = try self.panel.visit("\(Visitor.home)/\(path)").text
             #expect(
                 page.contains(/turned off (<[^>]*>)?dark(<[^>]*>)? for company bank/),
                 "\(path)"
             )
+            #expect(page.contains(" for users where region in AR"), "\(path)")
         }
         for path in ["flags/dark/environments", "audit"] {
             let page = try self.panel.visit("\(Visitor.home)/\(path)").text
@@ -119,7 +121,7 @@ struct SwitchTests {
         try self.admin.run("flag on dark 50% --plan A,B")
         try self.admin.run("flag on dark 50% --plan A")
         let page = try self.panel.visit("\(Visitor.home)/flags/dark").text
-        #expect(page.matches(of: "Change percentage…").count == 2)
+        #expect(page.matches(of: /Change percentage…/).count == 2)
     }
 
     @Test func aListShowsItsSize() throws {

@@ -70,7 +70,14 @@ extension FlagGroups {
         set {
             let (old, (listed, rest)) = (self.main.condition, self.main.condition.audienceAndRest)
             var own = listed
-            let hasGroups = !old.isEmpty || !self.others.isEmpty
+            // An exception turns listed companies and plans into rules, which an audience would limit.
+            let shares = self.ownRules.map { self.flag.share(of: $0.serve) }
+            let hasLists =
+                shares.first == RolloutPercentage.none
+                && zip(self.ownRules, shares).contains {
+                    $1 == .all && ["company", "plan"].contains($0.clauses.listedField)
+                }
+            let hasGroups = !old.isEmpty || !self.others.isEmpty || hasLists
             for (_, list) in Audience.fields {
                 if self.flag.audience[keyPath: list].isEmpty, hasGroups {
                     own[keyPath: list] = newValue[keyPath: list]

@@ -29,6 +29,8 @@ extension FlagDefinition {
         replacesRules: Bool
     ) {
         var (kept, given) = (FlagGroups(target), FlagGroups(original))
+        // These stay or go with the exceptions.
+        let lists = kept.listsBehindExceptions
         if !keepsAudience { kept.openAudience() }
         given.openAudience()
         let shared = Set(kept.groups.filter { $0.share > .none }.map(\.condition.key))
@@ -38,6 +40,7 @@ extension FlagDefinition {
         let known = Set(rules.map(\.clauses.key))
         let whole = kept.ownRules.filter {
             !replacesRules && kept.isWholeGroup($0) && !known.contains($0.clauses.key)
+                && !lists.contains($0)
         }
         self.audience = kept.flag.audience
         kept.flag.definition = self
@@ -49,10 +52,13 @@ extension FlagDefinition {
 
     /// Adds the exceptions of `target` that it lacks, and returns them: IDs that are off, and such rules without a name.
     ///
-    /// - Parameter replaced: the fields whose exceptions end.
+    /// - Parameters:
+    ///   - replaced: the fields whose exceptions end.
+    ///   - keepsTargets: whether its companies stay, also where an exception has made them a rule.
     mutating func keepExceptions(
         of target: Flag,
-        unlessIn replaced: FieldSet<Flag.Field>
+        unlessIn replaced: FieldSet<Flag.Field>,
+        keepsTargets: Bool
     ) -> [RecipientRow] {
         var (flag, kept) = (target, [Decider]())
         flag.definition = self
@@ -71,16 +77,35 @@ extension FlagDefinition {
         let own = FlagGroups(target)
         var groups = FlagGroups(flag)
         let known = Set(groups.ownRules.filter(groups.isException).map(\.clauses.key))
-        let rules = own.ownRules.filter {
+        let exceptions = own.ownRules.filter {
             !replaced.contains(.rules) && own.isException($0) && !$0.isNamed
-                && !known.contains($0.clauses.key)
         }
+        let rules = exceptions.filter { !known.contains($0.clauses.key) }
         for rule in rules.reversed() { groups.except(rule.clauses) }
-        if !rules.isEmpty {
-            flag = groups.stored()
-            flag.putCompaniesBehindExceptions(since: target)
+        var lists: [Rule] = []
+        for var rule in own.listsBehindExceptions where !replaced.contains(.rules) {
+            let key = rule.clauses.key
+            if own.isException(rule) {
+                guard !lists.isEmpty else { continue }
+                lists += groups.ownRules.filter { groups.isException($0) && $0.clauses.key == key }
+            } else if !known.contains(key), keepsTargets || rule.clauses.listedField == "plan" {
+                let isKept = flag.variations.contains {
+                    rule.serve == .variation($0.name) && $0.name != target.onVariation
+                        && flag.isOn($0.name)
+                }
+                if !isKept { rule.serve = groups.serve(.all) }
+                lists.append(rule)
+            }
         }
-        if replaced.contains(.overrides), !kept.isEmpty {
+        if !lists.isEmpty {
+            if target.isControlled { groups.flag.audience = target.audience }
+            groups.addBehindExceptions(lists)
+        }
+        if !rules.isEmpty || !lists.isEmpty { flag = groups.stored() }
+        if !exceptions.isEmpty { flag.putCompaniesBehindExceptions(since: target) }
+        if flag.targeting.targets != target.targeting.targets
+            || flag.targeting.overrides != target.targeting.overrides
+        {
             flag.keepExceptions(despite: flag.targeting.overrides)
         }
         self = flag.definition

@@ -145,7 +145,11 @@ private struct Promotion {
         } else {
             self.keepPercentages(of: present, in: &wanted, from: source)
         }
-        let exceptions = wanted.keepExceptions(of: present, unlessIn: self.included)
+        let exceptions = wanted.keepExceptions(
+            of: present,
+            unlessIn: self.included,
+            keepsTargets: self.kept.contains(.targets)
+        )
         if !exceptions.isEmpty, self.chosen.contains(present.key) {
             let isRanked =
                 exceptions.contains { $0.origin == .rule }

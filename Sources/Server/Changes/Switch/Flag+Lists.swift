@@ -44,7 +44,17 @@ extension Flag {
         else { return }
         self.unlist(ids, of: "company") { _ in true }
         var groups = FlagGroups(self)
-        groups.addBehindExceptions(companies: ids)
+        let placed = groups.ownRules.drop { groups.isException($0) && !$0.yieldsToCompanies }
+            .prefix { $0.yieldsToCompanies && $0.serve == groups.serve(.all) }
+            .filter { $0.clauses.listedField == "company" }
+        let present = Set(self.audience.isEverybody ? placed.flatMap { $0.clauses[0].texts } : [])
+        groups.addBehindExceptions(
+            Rule.listing(
+                ids.filter { !present.contains($0) },
+                of: "company",
+                serve: groups.serve(.all)
+            )
+        )
         self = groups.stored()
     }
 

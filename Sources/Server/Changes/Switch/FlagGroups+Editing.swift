@@ -85,24 +85,26 @@ extension FlagGroups {
         )
     }
 
-    /// Gives companies a rule between the first exceptions: behind those of other groups, and before those of plans.
-    mutating func addBehindExceptions(companies ids: [String]) {
+    /// The targets of companies and the overrides of plans that an exception has turned into rules, with the exceptions behind them.
+    var listsBehindExceptions: [Rule] {
+        let first = self.ownRules.prefix {
+            guard case .variation = $0.serve else { return false }
+            return self.isException($0) || $0.yieldsToCompanies && !$0.isNamed
+        }
+        return self.flag.audience.isEverybody && first.first.map(self.isException) == true
+            ? Array(first.drop(while: self.isException)) : []
+    }
+
+    /// Puts lists between the first exceptions: behind those of other groups, and before those of plans.
+    mutating func addBehindExceptions(_ lists: [Rule]) {
         self.openAudience()
+        self.rules.removeAll { own in
+            lists.contains { $0.serve == own.rule.serve && $0.clauses.isSame(as: own.rule.clauses) }
+        }
         let first = self.rules.prefix { self.isException($0.rule) }
-        let rest = first.filter(\.rule.yieldsToCompanies) + self.rules[first.endIndex...]
-        let known = Set(
-            rest.prefix {
-                $0.rule.clauses.listedField == "company" && $0.rule.serve == self.serve(.all)
-            }
-            .flatMap { $0.rule.clauses[0].texts }
-        )
-        let added = Rule.listing(
-            ids.filter { !known.contains($0) },
-            of: "company",
-            serve: self.serve(.all)
-        )
-        let others = rest.filter { !added.contains($0.rule) }
-        self.rules = first.filter { !$0.rule.yieldsToCompanies } + added.map(OwnRule.init) + others
+        self.rules =
+            first.filter { !$0.rule.yieldsToCompanies } + lists.map(OwnRule.init)
+            + first.filter(\.rule.yieldsToCompanies) + self.rules[first.endIndex...]
     }
 
     /// Takes the shares of an earlier state for the same groups, if they are at 0 %; `false` if its rollout had other users.

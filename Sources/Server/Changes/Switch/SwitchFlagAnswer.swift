@@ -107,6 +107,11 @@ extension SwitchFlagRequest: ChangeSetRequest {
         return patch
     }
 
+    /// The key in a suggested command, with the confirmation that it needs.
+    private var arguments: String {
+        "\(self.key)\(self.isAfterRollback ? " --after-rollback" : "")"
+    }
+
     /// Whether it is about certain users, and not about the flag as a whole.
     private var namesUsers: Bool {
         !self.condition.isEmpty
@@ -210,7 +215,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         }
         guard groups[0] == groups[1] else {
             throw Self.refusal(
-                .alsoForOthers(self.key, wording.recipients(whenOn: rest), self.key, place)
+                .alsoForOthers(self.key, wording.recipients(whenOn: rest), self.arguments, place)
             )
         }
         return results
@@ -265,8 +270,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
             start = restored
         } else if !flag.isForAnybody {
             guard past == nil, page?.hasMore == false, page?.isPruned == false else {
-                let option = self.isAfterRollback ? " --after-rollback" : ""
-                throw Self.refusal(.onForWhom(self.key, "\(self.key)\(option)", place))
+                throw Self.refusal(.onForWhom(self.key, self.arguments, place))
             }
             start.moveRollout(to: .all)
         }

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import Experiments
@@ -169,18 +170,18 @@ struct AuditSentence: PanelView {
         return nil
     }
 
-    /// The row's flag with only the recorded targets and overrides; `nil` if other fields have changed too.
+    /// The row's flag with only the recorded lists and rules; `nil` unless those tell the change.
     private var lists: (before: Flag, after: Flag)? {
         let changed = Set(self.before.fields.keys).union(self.after.fields.keys).subtracting(
             DifferenceView.unsaid
         )
         .filter { self.before[$0] != self.after[$0] }
-        guard changed.isSubset(of: ["targets", "overrides"]),
+        guard changed.isSubset(of: ["targets", "overrides", "rules"]),
             var flag = self.row.flag(in: self.store)
         else {
             return nil
         }
-        (flag.rollout, flag.audience, flag.targeting.rules) = (.none, Audience(), [])
+        (flag.rollout, flag.audience) = (.none, Audience())
         func state(_ document: Value) -> Flag? {
             var state = flag
             guard
@@ -189,12 +190,19 @@ struct AuditSentence: PanelView {
                 ),
                 let overrides = try? (document["overrides"].arrayItems ?? []).map(
                     Override.init(document:)
-                )
+                ),
+                let rules = try? (document["rules"].arrayItems ?? []).map(Rule.init(document:))
             else { return nil }
+            state.targeting.rules = rules.filter { !$0.isGenerated }
             (state.targeting.targets, state.targeting.overrides) = (targets, overrides)
             return state
         }
-        return state(self.before).flatMap { before in state(self.after).map { (before, $0) } }
+        guard let before = state(self.before), let after = state(self.after) else { return nil }
+        // The users of other rules depend on fields that the row lacks.
+        let isTold =
+            !changed.contains("rules")
+            || after.recipientRows(since: before)?.first?.row.isException == true
+        return isTold ? (before, after) : nil
     }
 
     private func sentence(_ object: HTML) -> HTML {
