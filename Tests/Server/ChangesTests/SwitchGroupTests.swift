@@ -4,7 +4,7 @@ import VirtualCluster
 
 /// The groups of the switch under the other ways to change a flag.
 struct SwitchGroupTests {
-    private let admin: User
+    let admin: User
 
     init() throws {
         self.admin = try Acme.start()
@@ -14,7 +14,7 @@ struct SwitchGroupTests {
     }
 
     /// Whether a user of each group gets the flag, and one of neither.
-    private func served() throws -> [Bool] {
+    func served() throws -> [Bool] {
         try ["--attribute country=MX", "--plan A", "--attribute country=DE"].map {
             try self.admin.run("evaluate dark --user u \($0)")["value"] == true
         }
@@ -88,32 +88,6 @@ struct SwitchGroupTests {
         #expect(try self.served() == [false, false, false])
     }
 
-    @Test func aCopyTakesTheGroupsWithoutTheirShares() throws {
-        try self.admin.send("PUT", Acme.staging, [:])
-        try self.admin.run("flag rollout dark 100")
-        try self.admin.run("flag clone dark copy")
-        try self.admin.run("flag promote dark --from production --to staging")
-        for flag in ["copy", "dark -e staging"] {
-            let gets = { (plan: String) in
-                try self.admin.run("evaluate \(flag) --user u --plan \(plan)")["value"] == true
-            }
-            try self.admin.run("flag on \(flag) --rollout 0.001")
-            #expect(try !gets("A"))
-            try self.admin.run("flag on \(flag) --rollout 100")
-            #expect(try gets("A") && !gets("B"))
-        }
-    }
-
-    @Test(arguments: ["flag on dark --plan A --only", "flag on dark --plan A"])
-    func aPromotedPilotLeavesTheSharesWithTheirGroups(command: String) throws {
-        try self.admin.run(command)
-        try self.admin.run("flag rollout dark 100")
-        try self.admin.send("PUT", Acme.staging, [:])
-        try self.admin.run("flag create dark --target on=ana -e staging")
-        try self.admin.run("flag promote dark --from staging --to production")
-        #expect(try self.served().contains(true) && !self.served()[2])
-    }
-
     @Test(arguments: ["--if country=MX", "--role ADMIN"])
     func anEditedExportServesWhatItSays(group: String) throws {
         try self.admin.run("flag on dark 0.001% \(group) --only")
@@ -129,83 +103,9 @@ struct SwitchGroupTests {
         #expect(try self.admin.command("apply -f -", input: file).json["state"] == "unchanged")
     }
 
-    @Test func aPromotionKeepsTheWholeGroupsOfItsTarget() throws {
-        try self.admin.run("flag on dark --if country=DE")
-        try self.admin.send("PUT", Acme.staging, [:])
-        try self.admin.run("flag create dark --rule os=ios -e staging")
-        try self.admin.run("flag promote dark --from staging --to production")
-        #expect(try self.served() == [false, false, true])
-    }
-
     @Test func aRuleAndARolloutChangeTogether() throws {
         try self.admin.run("flag update dark --add-rule os=ios --rollout 100")
         #expect(try self.served() == [true, true, false])
-    }
-
-    @Test(arguments: ["--user u", "--company bank", "--plan B"])
-    func aPromotionKeepsTheExceptionsOfItsTarget(who: String) throws {
-        let gets = {
-            try self.admin.run("evaluate dark --user u --company bank --plan B")["value"] == true
-        }
-        try self.admin.run("flag on dark --everybody")
-        try self.admin.run("flag off dark \(who)")
-        try self.admin.send("PUT", Acme.staging, [:])
-        try self.admin.run("flag create dark --on --target on=ana -e staging")
-        let promote = "flag promote dark --from staging --to production"
-        #expect(try self.admin.command(promote).error.contains("stays off"))
-        #expect(try !gets())
-        #expect(try self.admin.run(promote)["state"] == "unchanged")
-        try self.admin.run("\(promote) --include targets,rules")
-        #expect(try gets())
-    }
-
-    @Test(arguments: [
-        ("on dark --company bank", "--role GUEST", ""),
-        ("override set dark on --for plan=B", "--company bank", "--include overrides"),
-    ])
-    func aRepeatedPromotionLeavesAnExceptionOff(staging: String, who: String, option: String) throws
-    {
-        try self.admin.send("PUT", Acme.staging, [:])
-        try self.admin.run("flag create dark -e staging")
-        try self.admin.run("flag \(staging) -e staging")
-        let promote = "flag promote dark --from staging --to production \(option)"
-        let gets = { (user: String) in
-            try self.admin.run("evaluate dark --user u --plan B \(user)")["value"] == true
-        }
-        try self.admin.run(promote)
-        try self.admin.run("flag off dark \(who)")
-        try self.admin.run(promote)
-        #expect(
-            try !gets("--company bank --role GUEST") && gets(option.isEmpty ? "--company bank" : "")
-        )
-        #expect(try self.admin.run(promote)["state"] == "unchanged")
-    }
-
-    @Test(arguments: [false, true])
-    func aCopyKeepsAnExceptionBesideAnOverride(comesFirst: Bool) throws {
-        let commands = ["off dark --company bank", "override set dark on --for plan=B"]
-        for command in comesFirst ? commands : commands.reversed() {
-            try self.admin.run("flag \(command)")
-        }
-        try self.admin.run("flag clone dark copy")
-        try self.admin.run("flag on copy")
-        try self.admin.run("flag on copy --everybody")
-        #expect(try self.admin.run("evaluate copy --user u --company bank")["value"] == false)
-    }
-
-    @Test func aPromotionRanksItsListsAsTheSwitchDoes() throws {
-        try self.admin.send("PUT", Acme.staging, [:])
-        try self.admin.run("flag create dark -e staging")
-        for command in [
-            "off dark --company bank -e staging", "on dark --company shop -e staging",
-            "override set dark on --for plan=B", "off dark --role GUEST",
-            "override set dark on --for plan=C",
-            "off dark --plan D", "promote dark --from staging --to production",
-        ] { try self.admin.run("flag \(command)") }
-        let served = try ["B", "B --role GUEST", "C", "C --company bank", "D --company shop"].map {
-            try self.admin.run("evaluate dark --user u --plan \($0)")["value"] == true
-        }
-        #expect(served == [true, false, true, false, true])
     }
 
     @Test func aReleaseByRegionLeavesACompanyBehindAnException() throws {
@@ -302,20 +202,6 @@ struct SwitchGroupTests {
         #expect(try self.served() == [true, true, false])
     }
 
-    @Test(arguments: [
-        ("--if country=MX", "0.001% --if country=MX"), ("1%", "--plan A"),
-        ("5% --plan B", "--plan A"),
-    ])
-    func aPromotionRaisesNoShare(staging: String, production: String) throws {
-        try self.admin.send("PUT", Acme.staging, [:])
-        try self.admin.run("flag create dark -e staging")
-        try self.admin.run("flag on dark \(staging) -e staging")
-        try self.admin.run("flag on dark \(production) --only")
-        let before = try self.served()
-        try self.admin.run("flag promote dark --from staging --to production")
-        #expect(try self.served() == before)
-    }
-
     @Test func aScheduleDoesNotEndAnExceptionThatItNeverSaw() throws {
         try self.admin.run("flag on dark --everybody --at 2h")
         #expect(try self.admin.command("flag off dark --plan A --at 1h").error.contains("stops"))
@@ -348,18 +234,6 @@ struct SwitchGroupTests {
                 try self.admin.run("evaluate dark --user u --user-region MX")["value"] == true
             #expect(try inRegion == isOn && self.served() == [false, isOn, true])
         }
-    }
-
-    @Test func aPromotionReplacesARuleWhoseNameLooksLikeAHash() throws {
-        try self.admin.run("flag on dark --everybody")
-        try self.admin.command(
-            "flag update dark",
-            ["--add-rule", "plan-20270101: plan = A -> off"]
-        )
-        try self.admin.send("PUT", Acme.staging, [:])
-        try self.admin.run("flag create dark --on -e staging")
-        try self.admin.run("flag promote dark --from staging --to production")
-        #expect(try self.served()[1])
     }
 
     @Test func theSharesOfOneGroupCanBeScheduledInAnyOrder() throws {

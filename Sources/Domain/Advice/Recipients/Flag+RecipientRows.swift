@@ -115,9 +115,15 @@ extension Flag {
 
     /// Its overrides and targets, and some rules.
     func entries(with rules: [Rule]) -> [RecipientRow] {
+        var targets = self.targeting.targets
+        for (index, target) in targets.enumerated() where !self.targeting.overrides.isEmpty {
+            // An override comes first, and can repeat a target.
+            guard let level = target.level else { continue }
+            targets[index].values = self.withoutOverride(target.values, at: level)
+        }
         let lists =
             self.rankedOverrides.map(Decider.overrides)
-            + self.targeting.targets.filter { !$0.values.isEmpty }.map(Decider.target)
+            + targets.filter { !$0.values.isEmpty }.map(Decider.target)
         return (lists + rules.map(Decider.rule)).compactMap { RecipientRow($0, of: self) }
     }
 }

@@ -50,6 +50,17 @@ extension FlagDefinition {
         self = kept.stored().definition
     }
 
+    /// Leaves out the new companies that a running release keeps from going behind the exceptions of `target`.
+    mutating func holdBackCompanies(from target: Flag) {
+        guard target.isControlled else { return }
+        var flag = target
+        flag.definition = self
+        let ids = flag.companiesPassingExceptions(since: target)
+        guard !ids.isEmpty else { return }
+        flag.unlist(ids, of: "company") { _ in true }
+        self = flag.definition
+    }
+
     /// Adds the exceptions of `target` that it lacks, and returns them: IDs that are off, and such rules without a name.
     ///
     /// - Parameters:
@@ -82,27 +93,16 @@ extension FlagDefinition {
         }
         let rules = exceptions.filter { !known.contains($0.clauses.key) }
         for rule in rules.reversed() { groups.except(rule.clauses) }
-        var lists: [Rule] = []
-        for var rule in own.listsBehindExceptions where !replaced.contains(.rules) {
-            let key = rule.clauses.key
-            if own.isException(rule) {
-                guard !lists.isEmpty else { continue }
-                lists += groups.ownRules.filter { groups.isException($0) && $0.clauses.key == key }
-            } else if !known.contains(key), keepsTargets || rule.clauses.listedField == "plan" {
-                let isKept = flag.variations.contains {
-                    rule.serve == .variation($0.name) && $0.name != target.onVariation
-                        && flag.isOn($0.name)
-                }
-                if !isKept { rule.serve = groups.serve(.all) }
-                lists.append(rule)
-            }
-        }
+        let lists =
+            replaced.contains(.rules)
+            ? [] : groups.lists(keptFrom: own, withCompanies: keepsTargets)
         if !lists.isEmpty {
             if target.isControlled { groups.flag.audience = target.audience }
             groups.addBehindExceptions(lists)
         }
         if !rules.isEmpty || !lists.isEmpty { flag = groups.stored() }
         if !exceptions.isEmpty { flag.putCompaniesBehindExceptions(since: target) }
+        if !replaced.contains(.overrides) { flag.settleOverrides(since: target) }
         if flag.targeting.targets != target.targeting.targets
             || flag.targeting.overrides != target.targeting.overrides
         {
@@ -113,7 +113,56 @@ extension FlagDefinition {
     }
 }
 
+extension FlagGroups {
+    /// The `listsBehindExceptions` of a promotion's target, with this flag's variations, unless it has made them exceptions.
+    fileprivate func lists(keptFrom target: FlagGroups, withCompanies: Bool) -> [Rule] {
+        let exceptions = Dictionary(
+            grouping: self.ownRules.filter(self.isException),
+            by: \.clauses.key
+        )
+        let others = self.flag.variations.map(\.name).filter {
+            $0 != target.flag.onVariation && self.flag.isOn($0)
+        }
+        var lists: [Rule] = []
+        for var rule in target.listsBehindExceptions {
+            let exception = exceptions[rule.clauses.key] ?? []
+            if target.isException(rule) {
+                if !lists.isEmpty { lists += exception }
+            } else if exception.isEmpty, withCompanies || rule.clauses.listedField == "plan" {
+                if !others.contains(where: { rule.serve == .variation($0) }) {
+                    rule.serve = self.serve(.all)
+                }
+                lists.append(rule)
+            }
+        }
+        return lists
+    }
+}
+
 extension Flag {
+    /// Ends the overrides that repeated a target which is gone, and ranks new exceptions as the switch would.
+    fileprivate mutating func settleOverrides(since before: Flag) {
+        func listed(_ flag: Flag, isOn: Bool) -> Set<[String]> {
+            let targets = flag.targeting.targets.filter { flag.isOn($0.variation) == isOn }
+            return Set(targets.flatMap { list in list.values.map { [list.field, $0] } })
+        }
+        guard self.targeting.overrides.contains(where: { !$0.isLocked && self.isOn($0.variation) })
+        else { return }
+        let ended = listed(before, isOn: true).subtracting(listed(self, isOn: true))
+            .union(listed(self, isOn: false).subtracting(listed(before, isOn: false)))
+        self.targeting.overrides.removeAll { [flag = self] in
+            !$0.isLocked && flag.isOn($0.variation)
+                && ended.contains([$0.level.attribute, $0.subject])
+        }
+        guard !self.isControlled || self.audience.isEverybody else { return }
+        let (groups, known) = (FlagGroups(self), Set(before.targeting.rules.map(\.clauses.key)))
+        for rule in groups.ownRules.prefix(while: groups.isException).reversed()
+        where !rule.isNamed && !known.contains(rule.clauses.key) {
+            self = FlagSwitch(isOn: false, group: UserGroup(rule.clauses, at: .all))
+                .editing(self, reordersLists: false)
+        }
+    }
+
     /// The fields that say of which users the rollout is a share.
     static let conditionFields: FieldSet<Field> = [.plans, .roles, .companies, .regions, .rules]
 

@@ -164,6 +164,7 @@ private struct Promotion {
         wanted.bucketBy = own.bucketBy
         let uncontrolled = wanted
         wanted.keepControlled(of: present)
+        wanted.holdBackCompanies(from: present)
         let held = wanted.changes(since: uncontrolled).inOrder.map(\.rawValue)
         if !held.isEmpty, self.chosen.contains(present.key) {
             self.draft.warnings.append(

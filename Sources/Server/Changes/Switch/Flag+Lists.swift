@@ -32,14 +32,20 @@ extension Flag {
             .flatMap(\.values)
     }
 
-    /// Moves the companies that were listed since an earlier state behind the exceptions; a company goes only before its plan.
-    mutating func putCompaniesBehindExceptions(since before: Flag) {
+    /// The companies that its targets have gained since an earlier state, if they go before the exception of another group.
+    func companiesPassingExceptions(since before: Flag) -> [String] {
         let known = Set(before.listedCompanies)
         let ids = self.withoutOverride(
             self.listedCompanies.filter { !known.contains($0) },
             at: .company
         )
-        guard !ids.isEmpty, !self.exceptionRules(within: ids).isEmpty,
+        return ids.isEmpty || self.exceptionRules(within: ids).isEmpty ? [] : ids
+    }
+
+    /// Moves those companies behind the exceptions; a company goes only before its plan.
+    mutating func putCompaniesBehindExceptions(since before: Flag) {
+        let ids = self.companiesPassingExceptions(since: before)
+        guard !ids.isEmpty,
             !self.isControlled || self.audience.isEverybody
         else { return }
         self.unlist(ids, of: "company") { _ in true }

@@ -45,7 +45,7 @@ struct FlagSwitch {
     }
 
     /// Limits that an edit leaves as the last rules are read as the rollout's; a second edit settles that, so a repetition changes nothing.
-    private func editing(_ flag: Flag, reordersLists: Bool) -> Flag {
+    func editing(_ flag: Flag, reordersLists: Bool) -> Flag {
         self.editingOnce(
             self.editingOnce(flag, reordersLists: reordersLists),
             reordersLists: reordersLists
@@ -163,7 +163,7 @@ extension Flag {
     /// Whether a release or an experiment decides its rollout.
     var isControlled: Bool { self.release != nil || self.phase != nil }
 
-    /// The flag with the shares that it had before its rollout went to 0 %; `nil` if more than its exceptions changed since.
+    /// The flag with the shares that it had before its rollout went to 0 %; `nil` if somebody has chosen other users since.
     func restoringShares(of past: Flag) -> Flag? {
         var (stopped, flag) = (past, self)
         stopped.moveRollout(to: .none)
@@ -181,7 +181,8 @@ extension Flag {
             )
         }
         var groups = FlagGroups(self)
-        guard past.rollout > .none, given[0].isSubset(of: given[1]),
+        // After a rollback, nobody has chosen 0 %.
+        guard past.rollout > .none, self.status == .rolledBack || given[0].isSubset(of: given[1]),
             groups.restoreShares(of: FlagGroups(past))
         else { return nil }
         return groups.stored()

@@ -78,6 +78,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
             draft.warnings.append(.isOneUser(TextRules.quoted(id)))
         }
+        let plans = overrides.removed.filter { $0.level == .plan }.map(\.subject)
+        if !self.isOn, !plans.isEmpty, switches.last?.group.condition.listedField != "plan" {
+            draft.warnings.append(.overrideBecomesGroup(plans.joined(separator: ", "), self.key))
+        }
         // SDKs before 0.3 cannot evaluate a lenient clause, so a released condition must stay strict.
         draft.warnings += switches.flatMap(\.group.condition).filter {
             $0.comparison.comparesVersions && !$0.isLenient
@@ -268,7 +272,8 @@ extension SwitchFlagRequest: ChangeSetRequest {
         let past = page?.rows.lazy.map(\.after).first { $0.isServing && $0.isForAnybody }
         if let restored = past.flatMap(flag.restoringShares) {
             start = restored
-        } else if !flag.isForAnybody {
+        } else if !flag.isForAnybody || flag.status == .rolledBack && past?.rollout ?? .none > .none
+        {
             guard past == nil, page?.hasMore == false, page?.isPruned == false else {
                 throw Self.refusal(.onForWhom(self.key, self.arguments, place))
             }

@@ -68,9 +68,9 @@ extension Phrase {
     )
     static let groupsStay = Phrase(
         en:
-            "flag {0} keeps its own groups and their shares in {1}: include the rollout to replace them",
+            "flag {0} keeps its own percentages and their groups in {1}: include the rollout to replace them",
         es:
-            "el flag {0} conserva sus propios grupos y porcentajes en {1}: incluye el porcentaje («rollout») para reemplazarlos"
+            "el flag {0} conserva sus propios porcentajes y sus grupos en {1}: incluye el porcentaje («rollout») para reemplazarlos"
     )
     static let percentagesStay = Phrase(
         en:

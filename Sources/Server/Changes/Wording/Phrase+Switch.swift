@@ -156,6 +156,12 @@ extension Phrase {
         en: "all users of these companies get flag {0}, although it is off for {1}",
         es: "todos los usuarios de estas empresas reciben el flag {0}, aunque está apagado para {1}"
     )
+    static let overrideBecomesGroup = Phrase(
+        en:
+            "the override of plan {0} becomes a group of flag {1}, so that the exception applies to it",
+        es:
+            "el override del plan {0} pasa a ser un grupo del flag {1}, para que se le aplique la excepción"
+    )
     static let settleScheduleFirst = Phrase(
         en: "{0}; cancel that change set, or take it over first",
         es: "{0}; cancela ese conjunto de cambios o asúmelo primero"

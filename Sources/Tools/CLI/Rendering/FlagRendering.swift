@@ -67,7 +67,6 @@ enum FlagRendering {
     }
 
     /// Such as `3 days ago`.
-    /// The time since a change, in words.
     static func age(of time: Timestamp) -> String {
         let minutes = SystemClock.now.milliseconds(since: time) / 60_000
         let units: [(name: String, minutes: Int64)] = [("day", 1_440), ("hour", 60), ("minute", 1)]
