@@ -176,6 +176,13 @@ extension SwitchGroupTests {
         )
     }
 
+    @Test func aPromotionLeavesAListOfPlansBehindTheExceptionOfOne() throws {
+        let commands = [
+            "flag on pay 0.001%", "flag on pay --plan A,B", "flag off pay --plan A", "PROMOTE",
+        ]
+        #expect(try self.served(after: commands, ["--plan A", "--plan B"]) == [false, true])
+    }
+
     @Test func aPromotedCompanyWaitsForAReleaseThatKeepsItBeforeAnException() throws {
         let commands = [
             "flag on pay 0.001%", "release start pay --steps 50%:regions=CO:1h,100%:regions=*",

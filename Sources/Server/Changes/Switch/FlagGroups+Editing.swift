@@ -95,11 +95,17 @@ extension FlagGroups {
             ? Array(first.drop(while: self.isException)) : []
     }
 
-    /// Puts lists between the first exceptions: behind those of other groups, and before those of plans.
+    /// Puts lists behind the first exceptions; only companies go before those of plans.
     mutating func addBehindExceptions(_ lists: [Rule]) {
         self.openAudience()
         self.rules.removeAll { own in
             lists.contains { $0.serve == own.rule.serve && $0.clauses.isSame(as: own.rule.clauses) }
+        }
+        guard lists.first?.clauses.listedField == "company" else {
+            let first = self.rules.prefix {
+                self.isException($0.rule) || $0.rule.clauses.listedField == "company"
+            }
+            return self.rules.insert(contentsOf: lists.map(OwnRule.init), at: first.endIndex)
         }
         let first = self.rules.prefix { self.isException($0.rule) }
         self.rules =
