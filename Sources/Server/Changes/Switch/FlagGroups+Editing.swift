@@ -98,14 +98,16 @@ extension FlagGroups {
     /// Puts lists behind the first exceptions; only companies go before those of plans.
     mutating func addBehindExceptions(_ lists: [Rule]) {
         self.openAudience()
-        self.rules.removeAll { own in
+        let isMoved = { (own: OwnRule) in
             lists.contains { $0.serve == own.rule.serve && $0.clauses.isSame(as: own.rule.clauses) }
         }
+        // An exception among the lists stays before the companies that it precedes.
+        let end = self.rules.prefix {
+            !isMoved($0) && (self.isException($0.rule) || $0.rule.clauses.listedField == "company")
+        }.endIndex
+        self.rules.removeAll(where: isMoved)
         guard lists.first?.clauses.listedField == "company" else {
-            let first = self.rules.prefix {
-                self.isException($0.rule) || $0.rule.clauses.listedField == "company"
-            }
-            return self.rules.insert(contentsOf: lists.map(OwnRule.init), at: first.endIndex)
+            return self.rules.insert(contentsOf: lists.map(OwnRule.init), at: end)
         }
         let first = self.rules.prefix { self.isException($0.rule) }
         self.rules =
