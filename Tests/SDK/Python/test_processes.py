@@ -26,6 +26,37 @@ def join(child):
     assert status == 0, status
 """
 
+# After `end_slowly`, a thread has destructors in C, as after a use of OpenSSL. They pause, and then remove the file `marker`.
+SLOW_END = """
+        import ctypes, pathlib, ssl, time
+        bandera._process._FORK_DELAY_MAX = bandera._process._EXIT_DELAY_MAX = PATIENCE
+        marker = pathlib.Path(__file__).with_name("marker")
+        libc = ctypes.CDLL(None)
+        libc.strdup.restype = ctypes.c_void_p
+
+        def end_slowly():
+            marker.touch()
+            for destructor, argument in (libc.usleep, 300_000), (libc.unlink, libc.strdup(bytes(marker))):
+                key = ctypes.c_uint()
+                assert libc.pthread_key_create(ctypes.byref(key), destructor) == 0
+                assert libc.pthread_setspecific(key, ctypes.c_void_p(argument)) == 0
+
+        def close(client):
+            client.close()
+            while threading.active_count() > 1:
+                time.sleep(0.001)
+
+        def in_next_handshake(action):
+            original, actions = ssl.SSLObject.do_handshake, iter([action])
+
+            def handshake(tls):
+                for action in actions:
+                    action()
+                original(tls)
+
+            ssl.SSLObject.do_handshake = handshake
+"""
+
 
 @pytest.fixture
 def start(secure_node, certificate, tmp_path):
@@ -133,12 +164,55 @@ def test_a_child_inherits_no_held_lock(secure_node, start):
     assert secure_node.count() == 1
 
 
+def test_a_fork_waits_for_the_destructors_of_a_thread(start):
+    program = """
+        close(flags)
+        in_next_handshake(end_slowly)
+        flags = bandera.Client.from_environment()
+        flags.wait_until_ready(PATIENCE)
+        close(flags)
+        if child := os.fork():
+            assert not marker.exists()
+            join(child)
+    """
+    finish(start(SLOW_END + program))
+
+
+def test_an_exit_waits_for_a_thread_in_a_handshake(start, tmp_path):
+    program = """
+        def pause():
+            end_slowly()
+            began.set()
+            time.sleep(0.3)
+
+        close(flags)
+        began = threading.Event()
+        in_next_handshake(pause)
+        bandera.Client.from_environment()
+        began.wait()
+    """
+    finish(start(SLOW_END + program))
+    assert not (tmp_path / "marker").exists()
+
+
+def test_a_stuck_thread_does_not_prevent_an_exit(start):
+    program = """
+        began = threading.Event()
+        bandera.Client.from_environment(token=lambda: began.set() or threading.Event().wait())
+        began.wait()
+    """
+    finish(start(program))
+
+
 def test_a_fork_without_hooks_is_noticed_at_the_first_use(secure_node, start):
     program = """
         # Without a participant, the hooks of os.fork do as little as those of a fork in C.
         bandera._process.unregister(flags._sessions)
         flags.is_enabled("menu")
-        if child := os.fork():
+        child = os.fork()
+        # After a fork in C, both processes still close the client at exit.
+        bandera._process.register(flags._sessions)
+        if child:
             join(child)
         flags.is_enabled("menu")
         assert flags.flush(PATIENCE)

@@ -3,6 +3,9 @@
 A child inherits memory and sockets, but no threads, so a lock that another thread held stays locked forever. The child
 therefore replaces every object that has a lock or a socket. The locks inside OpenSSL, the resolver and the standard streams
 cannot be replaced: a fork waits until no thread of the SDK is inside them.
+
+OpenSSL also takes a lock when a thread ends, and at exit it frees memory that running threads use. So a fork waits for the
+workers that are ending, and an exit for all of them.
 """
 
 from __future__ import annotations
@@ -11,16 +14,19 @@ import atexit
 import logging
 import os
 import sys
+import time
 from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import Protocol
 
-from ._threads import Condition, is_patched, spawn
+from ._threads import Condition, NativeThread, is_patched, spawn
 
 _logger = logging.getLogger("bandera")
 # A name server can take longer. The fork then goes ahead.
 _FORK_DELAY_MAX = 1.0
+_EXIT_DELAY_MAX = 1.0
+_ENDING_POLL = 0.001
 _BACKLOG_MAX = 1024
 _FLUSH_TIMEOUT = 1.0
 _UWSGI_FORK_OPTIONS = {"py-call-uwsgi-fork-hooks", "py-call-fork-hooks", "py-call-osafterfork"}
@@ -40,8 +46,18 @@ class _Process:
     def __init__(self) -> None:
         self.condition = Condition()
         self.unforkable_threads = 0
+        self.workers = 0
+        self.ending: list[NativeThread] = []
         self.has_finalizer = False
         self.backlog: deque[tuple[int, str, tuple[object, ...]]] = deque()
+
+    def settle(self, is_busy: Callable[[], object], timeout: float) -> None:
+        """Waits until `is_busy` is false and no worker is ending. The caller holds the lock."""
+        deadline = time.monotonic() + timeout
+        while (is_busy() or any(thread.exists() for thread in self.ending)) and time.monotonic() < deadline:
+            self.condition.wait(deadline - time.monotonic() if is_busy() else _ENDING_POLL)
+        # The system reuses the IDs of threads.
+        self.ending.clear()
 
 
 _participants: set[Participant] = set()
@@ -67,6 +83,30 @@ def unforkable() -> Iterator[None]:
             process.condition.notify()
 
 
+def spawn_worker(name: str, target: Callable[[], None]) -> None:
+    """Like `spawn`, for a function that may use OpenSSL. It must return soon after its participant is closed."""
+    process = _this_process()
+
+    def run() -> None:
+        try:
+            target()
+        finally:
+            with process.condition:
+                process.workers -= 1
+                process.ending = [*filter(NativeThread.exists, process.ending), NativeThread()]
+                process.condition.notify()
+
+    with process.condition:
+        process.workers += 1
+    try:
+        spawn(name, run)
+    except RuntimeError:
+        with process.condition:
+            process.workers -= 1
+            process.condition.notify()
+        raise
+
+
 def restart_lock() -> Condition:
     """Returns a reentrant lock that no thread of a parent can have held."""
     return _this_process().condition
@@ -90,7 +130,7 @@ def log_later(level: int, message: str, *arguments: object) -> None:
     # No thread can start while the process exits.
     with process.condition, suppress(RuntimeError):
         if not process.backlog:
-            spawn("log", _write_backlog)
+            spawn_worker("log", _write_backlog)
         if len(process.backlog) < _BACKLOG_MAX:
             process.backlog.append((level, message, arguments))
 
@@ -160,10 +200,17 @@ def _check_uwsgi() -> None:
         log(logging.WARNING, "Feature flags: set py-call-uwsgi-fork-hooks or lazy-apps, or uWSGI's workers can hang")
 
 
+def _before_exit() -> None:
+    close_all()
+    process = _this_process()
+    with process.condition:
+        process.settle(lambda: process.workers, _EXIT_DELAY_MAX)
+
+
 def _before_fork() -> None:
     process = _this_process()
     process.condition.lock.acquire()
-    process.condition.wait_for(lambda: not process.unforkable_threads, _FORK_DELAY_MAX)
+    process.settle(lambda: process.unforkable_threads, _FORK_DELAY_MAX)
 
 
 def _after_fork_in_parent() -> None:
@@ -178,6 +225,6 @@ def _after_fork_in_child() -> None:
         _close_with_multiprocessing()
 
 
-atexit.register(close_all)
+atexit.register(_before_exit)
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_before_fork, after_in_parent=_after_fork_in_parent, after_in_child=_after_fork_in_child)

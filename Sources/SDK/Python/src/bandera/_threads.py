@@ -33,6 +33,7 @@ new_lock: Callable[[], threading.RLock] = unpatched("_thread", "RLock")
 
 _allocate_lock: Callable[[], threading.Lock] = unpatched("_thread", "allocate_lock")
 _start_thread = unpatched("_thread", "start_new_thread")
+_thread_id = unpatched("_thread", "get_ident")
 _this_thread = unpatched("_thread", "_local")()
 
 
@@ -56,6 +57,21 @@ def spawn(name: str, target: Callable[[], None], *, may_be_green: bool = False) 
         _start_thread(run, ())
     else:
         threading.Thread(target=run, name=f"bandera-{name}", daemon=True).start()
+
+
+class NativeThread:
+    """The calling thread as the system sees it. It outlives Python's, while it runs the destructors of C libraries."""
+
+    def __init__(self) -> None:
+        self._clock = time.pthread_getcpuclockid(_thread_id()) if hasattr(time, "pthread_getcpuclockid") else None
+
+    def exists(self) -> bool:
+        """Returns whether the thread still has its CPU clock, and false on a system without such clocks."""
+        with suppress(OSError):
+            if self._clock is not None:
+                time.clock_gettime(self._clock)
+                return True
+        return False
 
 
 class Signal:

@@ -15,10 +15,10 @@ from .._errors import CacheError
 from .._evaluation.documents import elements, optional, required
 from .._evaluation.ruleset import Ruleset, Update
 from .._network.addresses import parse_url
-from .._process import unforkable
+from .._process import spawn_worker, unforkable
 from .._settings import ClusterSettings
 from .._store import Store
-from .._threads import Signal, new_lock, spawn
+from .._threads import Signal, new_lock
 from .._types import State
 from .text import read_bytes
 
@@ -126,7 +126,7 @@ class LastKnownGood:
 
     def start(self) -> None:
         """Starts the thread that saves."""
-        spawn("cache", self._run)
+        spawn_worker("cache", self._run)
 
     def schedule_save(self) -> None:
         """Saves the flags in a second."""

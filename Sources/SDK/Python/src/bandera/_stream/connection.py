@@ -16,10 +16,10 @@ from .._evaluation.ruleset import Ruleset, Update
 from .._files.last_known_good import LastKnownGood
 from .._network.backoff import BACKOFF_MAX
 from .._network.channel import Channel, Network
-from .._process import log, log_under_lock
+from .._process import log, log_under_lock, spawn_worker
 from .._settings import ClusterSettings
 from .._store import Absence, Store
-from .._threads import Condition, spawn
+from .._threads import Condition
 from .._types import Node, State
 from .candidates import parse_topology
 from .clock import Corrector
@@ -94,9 +94,9 @@ class Connection:
 
     def start(self) -> None:
         """Starts to connect."""
-        spawn("connection", self._run)
+        spawn_worker("connection", self._run)
         if self._settings.discover or len(self._settings.urls) > 1:
-            spawn("standby", self._standby.run)
+            spawn_worker("standby", self._standby.run)
 
     @contextmanager
     def leaving(self, deadline: float) -> Iterator[None]:
@@ -149,8 +149,9 @@ class Connection:
                     self._perform(action, now)
 
     def _perform(self, action: Dial | Probe, now: float) -> None:
+        work = self._follow if isinstance(action, Dial) else self._probe
         try:
-            spawn(type(action).__name__.lower(), partial(self._follow if isinstance(action, Dial) else self._probe, action.url))
+            spawn_worker(type(action).__name__.lower(), partial(work, action.url))
         except RuntimeError:
             # The process has too many threads, or is exiting.
             if isinstance(action, Dial):

@@ -10,7 +10,7 @@ from itertools import chain
 from .._age import SILENCE_MAX, Instant
 from .._errors import ProtocolError, UnavailableError
 from .._network.channel import Channel, Network, Response
-from .._threads import spawn
+from .._process import spawn_worker
 from .._types import Node
 from .acknowledgements import Acknowledger
 from .parser import ServerSentEvent, decompress, parse_events
@@ -70,7 +70,7 @@ class Stream:
             # The node accepts only the token that opened the stream.
             channel = Channel(self._network, self.node.url, self._channel.token)
             self.acknowledger = Acknowledger(channel, self._network.settings.path("acknowledgements"), self.id, wanted)
-            spawn("acknowledgements", self.acknowledger.run)
+            spawn_worker("acknowledgements", self.acknowledger.run)
 
     def interrupt(self) -> None:
         """Makes the events end."""

@@ -14,9 +14,10 @@ from typing import Protocol
 from .._errors import Error, UsageError
 from .._network.backoff import backoff
 from .._network.channel import Channel, Network
+from .._process import spawn_worker
 from .._settings import ClusterSettings
 from .._store import Store
-from .._threads import Condition, spawn
+from .._threads import Condition
 from .._uvicorn import close_with_uvicorn
 from .recorder import Recorder
 from .reports import Report, encode_raw_reports, encode_reports
@@ -74,7 +75,7 @@ class Reporter:
 
     def start(self) -> None:
         """Starts the thread."""
-        spawn("reports", self._run)
+        spawn_worker("reports", self._run)
 
     def flush(self, timeout: float | None) -> bool:
         """Reports now, and returns whether the cluster has committed all reports in time."""
