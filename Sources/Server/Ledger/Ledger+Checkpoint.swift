@@ -16,7 +16,20 @@ extension Ledger {
         guard self.log.pages >= self.limits.checkpointPages else { return }
         self.pinned.withLock { $0?.limit(logPages: self.log.pages) }
         let mustWait = self.log.hasPassed(step: self.limits.logPagesMax)
-        try self.useWriter { _ = try $0.checkpoint(mustWait ? .restart : .passive) }
+        try self.useWriter { database in
+            if mustWait { try self.restartLog(database) } else { try database.checkpoint(.passive) }
+        }
+    }
+
+    /// Waits for the reads that keep the log from starting over, for at most `busyTimeoutSeconds`.
+    ///
+    /// SQLite waits for a reader's slot, which new reads can take over and keep busy although they hold nothing up.
+    /// Only a new attempt notices that, so the wait is divided.
+    private func restartLog(_ database: Database) throws {
+        let attempts = 40
+        try database.setBusyTimeout(seconds: self.limits.busyTimeoutSeconds / Double(attempts))
+        defer { try? database.setBusyTimeout(seconds: self.limits.busyTimeoutSeconds) }
+        for _ in 0..<attempts where try database.checkpoint(.restart) { return }
     }
 
     /// Moves everything into the file and closes it; nothing may be called afterwards.
