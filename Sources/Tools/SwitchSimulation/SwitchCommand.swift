@@ -33,6 +33,13 @@ package struct SwitchCommand {
         return lists.count == 1 && lists[0].name == attribute ? lists[0].values : []
     }
 
+    /// Whether it turns on users, or companies, who go before the group of another command.
+    func goesBefore(_ other: SwitchCommand) -> Bool {
+        guard self.request.isOn, self.share == .all else { return false }
+        return !self.ids(of: "user").isEmpty && other.ids(of: "user").isEmpty
+            || !self.ids(of: "company").isEmpty && !other.ids(of: "plan").isEmpty
+    }
+
     private var lists: [(name: String, values: [String])] {
         let request = self.request
         return [

@@ -10,6 +10,7 @@ package struct SwitchLaws {
         var attribute = ""
         var ids: [String] = []
         let members: Set<Int>
+        var isUnnamedRule = false
     }
 
     private let crowd: Crowd
@@ -59,6 +60,20 @@ package struct SwitchLaws {
         return self.naming(mayLose ? [] : had.subtracting(has), "law 1: lost")
             ?? self.naming(Self.rest(of: missed, exceptions), "law 4: lacks it")
             ?? self.naming(answer.contains("except") ? [] : missed, "law 4: lacks it untold")
+            ?? self.naming(
+                self.passing(has.subtracting(had), by: command),
+                "law 4: passed an exception"
+            )
+    }
+
+    /// The users of a named company who gained the flag within the exception of another group than a plan.
+    private func passing(_ gained: Set<Int>, by command: SwitchCommand) -> Set<Int> {
+        guard !command.ids(of: "company").isEmpty, command.share == .all, self.before.isServing
+        else { return [] }
+        let excepted = self.entries(giving: false).filter {
+            $0.isUnnamedRule && !["plan", "company"].contains($0.attribute)
+        }.flatMap(\.members)
+        return Self.rest(of: gained.intersection(excepted), self.entries(giving: true))
     }
 
     /// Law 6, after a release that has reached everybody.
@@ -104,7 +119,8 @@ package struct SwitchLaws {
             + rules.map {
                 Entry(
                     attribute: $0.clauses.count == 1 ? $0.clauses[0].attribute : "",
-                    members: self.crowd.members($0.clauses)
+                    members: self.crowd.members($0.clauses),
+                    isUnnamedRule: !$0.isNamed
                 )
             }
     }

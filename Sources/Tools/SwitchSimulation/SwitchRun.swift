@@ -75,31 +75,45 @@ package struct SwitchRun {
         else {
             return "law 5: the repetition was refused, or changed the flag"
         }
-        guard command.request.isOn else {
-            // A source that has the exception too decides its place among the rules.
-            let isNew = !before.targeting.rules.contains {
-                before.share(of: $0.serve) == .none && crowd.members($0.clauses) == members
-            }
-            return self.choices.chance(30) && isNew
-                ? try self.checkPromotion(of: before, over: after, among: crowd) : nil
-        }
-        return self.choices.chance(30)
-            ? self.checkOrder(of: command, from: start, among: crowd) : nil
+        guard self.choices.chance(30) else { return nil }
+        return command.request.isOn
+            ? self.checkOrder(of: command, from: start, among: crowd)
+            : try self.checkPromotion(from: start, over: command, among: crowd)
     }
 
-    /// A promotion of the flag from before an exception changes nobody.
-    private func checkPromotion(
-        of before: Flag,
-        over after: Flag,
+    /// Promotes the flag from before an exception, which changes nobody; after more commands there, the exception still holds.
+    private mutating func checkPromotion(
+        from start: SwitchWorld,
+        over exception: SwitchCommand,
         among crowd: Crowd
     ) throws -> String? {
+        var staging = start
+        var staged: [SwitchCommand] = []
+        while staged.count < 3, self.choices.chance(55) {
+            let request = self.choices.request(isOn: self.choices.chance(68))
+            guard (try? staging.run(request)) != nil else { continue }
+            staged.append(SwitchCommand(request, among: crowd))
+        }
         var world = self.world
-        try world.promote(before)
+        guard let source = staging.flag, let present = world.flag else { return nil }
+        try world.stage(source)
+        try world.promote()
         guard let promoted = world.flag else { return nil }
-        return SwitchLaws(from: after, to: promoted, among: crowd).naming(
-            crowd.holders(of: after).symmetricDifference(crowd.holders(of: promoted)),
-            "a promotion of the flag from before the exception moved"
+        let (had, has) = (crowd.holders(of: present), crowd.holders(of: promoted))
+        var moved = had.symmetricDifference(has)
+        if !staged.isEmpty {
+            let named = staged.filter { $0.goesBefore(exception) }.compactMap(\.members)
+            moved = has.subtracting(had).intersection(exception.members ?? [])
+                .subtracting(named.joined())
+        }
+        try world.promote()
+        let promotion =
+            "a promotion of the flag from before the exception, after \(staged.map(\.text)),"
+        return SwitchLaws(from: present, to: promoted, among: crowd).naming(
+            moved,
+            "\(promotion) moved"
         )
+            ?? (world.flag == promoted ? nil : "\(promotion) changed it again when repeated")
     }
 
     /// Law 5, for the last command and another one.

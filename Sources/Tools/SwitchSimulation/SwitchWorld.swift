@@ -93,9 +93,13 @@ package struct SwitchWorld {
         self.store = store
     }
 
-    /// Promotes another state of the flag from staging.
-    mutating func promote(_ flag: Flag) throws {
+    /// Creates another state of the flag in staging.
+    mutating func stage(_ flag: Flag) throws {
         try self.apply([.createFlag(Self.staging, flag.definition)])
+    }
+
+    /// Promotes the flag from staging.
+    mutating func promote() throws {
         _ = try self.run(
             PromoteRequest(
                 organization: Self.place.organization,

@@ -178,7 +178,8 @@ extension SwitchGroupTests {
 
     @Test func aPromotionLeavesAListOfPlansBehindTheExceptionOfOne() throws {
         let commands = [
-            "flag on pay 0.001%", "flag on pay --plan A,B", "flag off pay --plan A", "PROMOTE",
+            "flag on pay 0.001%", "flag on pay --plan A,B", "flag off pay --plan A",
+            "flag update pay --rule plan=A,B -e staging", "PROMOTE",
         ]
         #expect(try self.served(after: commands, ["--plan A", "--plan B"]) == [false, true])
     }

@@ -86,6 +86,18 @@ struct SwitchTests {
         #expect(try self.gets("--plan A") && !self.gets("--plan A --company globex"))
     }
 
+    @Test(arguments: ["", "--locked"])
+    func aPlansReviewSaysWhetherAStoppedCompanyStaysOff(lock: String) throws {
+        try self.admin.run("flag on dark")
+        try self.admin.run("flag off dark --company globex")
+        try self.admin.run("flag override set dark off --for plan=A \(lock)")
+        let form = ["cell": "dark A", "grant": "always"]
+        let review = try self.panel.visit("\(Visitor.home)/do/grant-features", form).text
+        _ = try self.panel.act("grant-features", form)
+        #expect(review.contains("stays off") == lock.isEmpty)
+        #expect(try self.gets("--plan A --company globex") != lock.isEmpty)
+    }
+
     @Test func aSecondGroupIsShownAsOneAddition() throws {
         try self.admin.run("flag on dark 60% --role ADMIN")
         let form = ["switch": "on dark", "who": "some", "roles": "GUEST", "rollout": "5"]

@@ -131,6 +131,6 @@ extension Flag {
 extension FlagGroups {
     /// Whether a rule is the form of a group at 100 %.
     package func isWholeGroup(_ rule: Rule) -> Bool {
-        !rule.isNamed && rule.serve == self.serve(.all)
+        !rule.isNamed && !rule.isMovedList && rule.serve == self.serve(.all)
     }
 }

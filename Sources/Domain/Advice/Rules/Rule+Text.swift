@@ -19,7 +19,7 @@ extension Rule {
         let start = self.clauses.stem + "-"
         let hash = self.id.dropFirst(start.count)
         guard self.id.hasPrefix(start), UInt32(hash, radix: 16) != nil else {
-            return Self.name(of: self.id) == self.id
+            return Self.name(of: self.id) == self.id && !self.isMovedList
         }
         // An edit of the condition keeps the ID. Dates and words can be hexadecimal too, but not both at once.
         let isMixed =

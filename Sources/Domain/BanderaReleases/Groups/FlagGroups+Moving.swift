@@ -70,13 +70,8 @@ extension FlagGroups {
         set {
             let (old, (listed, rest)) = (self.main.condition, self.main.condition.audienceAndRest)
             var own = listed
-            // An exception turns listed companies and plans into rules, which an audience would limit.
-            let shares = self.ownRules.map { self.flag.share(of: $0.serve) }
-            let hasLists =
-                shares.first == RolloutPercentage.none
-                && zip(self.ownRules, shares).contains {
-                    $1 == .all && ["company", "plan"].contains($0.clauses.listedField)
-                }
+            // An audience would limit the lists that an exception has turned into rules.
+            let hasLists = self.ownRules.contains(where: \.isMovedList)
             let hasGroups = !old.isEmpty || !self.others.isEmpty || hasLists
             for (_, list) in Audience.fields {
                 if self.flag.audience[keyPath: list].isEmpty, hasGroups {

@@ -26,6 +26,7 @@ extension CloneFlagRequest: ChangeSetRequest {
                 copy.take(field, from: .draft(self.newKey))
             }
             copy.clearShares(of: flag)
+            copy.removeMovedOverrides()
             copy.takeMark(from: nil)
             if copy.targeting.rules.contains(where: \.hasOwnHashing) {
                 draft.warnings.append(.cloneSharesUsers(self.newKey, environment, self.key))

@@ -21,6 +21,7 @@ extension PromoteRequest: ChangeSetRequest {
             target: try context.readable(self.to, of: self.organization),
             kept: try self.keptFields(),
             included: try Self.fields(self.include),
+            excluded: try Self.fields(self.exclude),
             chosen: Set(self.flags.map { FlagKey($0) }),
             replacesSegments: self.replaceSegments
         )
@@ -77,8 +78,9 @@ private struct Promotion {
     let source: EnvironmentID
     let target: EnvironmentID
     let kept: FieldSet<Flag.Field>
-    /// The fields that were asked for by name.
+    /// The fields that were included and excluded by name.
     let included: FieldSet<Flag.Field>
+    let excluded: FieldSet<Flag.Field>
     /// The flags that were asked for; others are only created if they are missing.
     let chosen: Set<FlagKey>
     let replacesSegments: Bool
@@ -91,7 +93,7 @@ private struct Promotion {
             throw .noFlag(key, self.source)
         }
         let present = try self.context.liveFlag(key, in: self.target)
-        let wanted = self.definition(of: original, over: present)
+        let wanted = try self.definition(of: original, over: present)
         if let present, !self.chosen.contains(key) {
             let fields = wanted.changes(since: present.definition).inOrder.map(\.rawValue)
             guard !fields.isEmpty else { return }
@@ -125,7 +127,10 @@ private struct Promotion {
     }
 
     /// The flag as the target gets it.
-    private mutating func definition(of original: Flag, over present: Flag?) -> FlagDefinition {
+    private mutating func definition(
+        of original: Flag,
+        over present: Flag?
+    ) throws(Status) -> FlagDefinition {
         let source = self.context.portableDefinition(of: original, in: self.source)
         var wanted = source
         let own = present?.definition ?? .draft(original.key)
@@ -136,6 +141,7 @@ private struct Promotion {
             && self.included.isDisjoint(with: [.plans, .roles, .companies, .regions])
         guard let present else {
             if keepsShares { wanted.clearShares(of: original) }
+            if self.kept.contains(.overrides) { wanted.removeMovedOverrides() }
             return wanted
         }
         if keepsShares,
@@ -145,26 +151,10 @@ private struct Promotion {
         } else {
             self.keepPercentages(of: present, in: &wanted, from: source)
         }
-        let exceptions = wanted.keepExceptions(
-            of: present,
-            unlessIn: self.included,
-            keepsTargets: self.kept.contains(.targets)
-        )
-        if !exceptions.isEmpty, self.chosen.contains(present.key) {
-            let isRanked =
-                exceptions.contains { $0.origin == .rule }
-                && wanted.targeting.targets.contains { $0.variation != wanted.offVariation }
-            let directory = self.context.directory(of: self.target.organization)
-            let who = exceptions.phrase { directory.names(of: $1, NameKind(attribute: $0)) }
-            self.draft.warnings.append(
-                .exceptionsStay(present.key, self.target, isRanked ? Phrase.unlessListed(who) : who)
-            )
-        }
         wanted.salt = own.salt
         wanted.bucketBy = own.bucketBy
         let uncontrolled = wanted
         wanted.keepControlled(of: present)
-        wanted.holdBackCompanies(from: present)
         let held = wanted.changes(since: uncontrolled).inOrder.map(\.rawValue)
         if !held.isEmpty, self.chosen.contains(present.key) {
             self.draft.warnings.append(
@@ -175,7 +165,64 @@ private struct Promotion {
                 )
             )
         }
+        try self.keepExceptions(of: present, in: &wanted, from: original)
         return wanted
+    }
+
+    private mutating func keepExceptions(
+        of present: Flag,
+        in wanted: inout FlagDefinition,
+        from original: Flag
+    ) throws(Status) {
+        var merge = RankingMerge(from: original, to: present)
+        merge.kept = self.kept
+        merge.included = self.included
+        merge.freezesOverrides = self.excluded.contains(.overrides)
+        let exceptions = merge.apply(to: &wanted)
+        guard self.chosen.contains(present.key),
+            !exceptions.isEmpty || !wanted.targeting.overrides.isEmpty
+        else { return }
+        let directory = self.context.directory(of: self.target.organization)
+        let list = { (rows: [RecipientRow]) in
+            rows.phrase { directory.names(of: $1, NameKind(attribute: $0)) }
+        }
+        let rows = Flag(unstored: wanted).recipientRows
+        let known = Set(present.recipientRows.flatMap(\.singles))
+        let passing = rows.passing(exceptions)
+        let added = passing.filter(\.isImmovable).flatMap(\.singles).filter { !known.contains($0) }
+        guard added.isEmpty else {
+            throw Status(
+                Refusal(
+                    code: .illegalTransition,
+                    message: .overrideEndsExceptions(
+                        present.key,
+                        self.target,
+                        list(exceptions),
+                        list(added)
+                    )
+                )
+            )
+        }
+        if !exceptions.isEmpty {
+            let who =
+                passing.isEmpty
+                ? list(exceptions) : Phrase.butNotFor(list(exceptions), list(passing))
+            self.draft.warnings.append(.exceptionsStay(present.key, self.target, who))
+        }
+        let promoted = merge.newExceptions
+        let overriding = rows.passing(promoted).filter {
+            $0.isImmovable || merge.freezesOverrides && $0.origin == .list
+        }
+        if !overriding.isEmpty {
+            self.draft.warnings.append(
+                .overridePassesExceptions(
+                    present.key,
+                    self.target,
+                    list(overriding),
+                    list(promoted)
+                )
+            )
+        }
     }
 
     /// A target with shares keeps its groups; one without gets those of the source, at 0 %.
@@ -218,6 +265,14 @@ private struct Promotion {
         if !decided.contains(.rules) { wanted.takeRolloutFallback(from: own) }
         let fields = source.fieldsWithPercentages(over: own).filter { !decided.contains($0) }
         for field in fields { wanted.take(field, from: own) }
+        // The audience and the rules that store groups or lists say together who gets the rollout.
+        if fields.contains(.rules), self.included.isDisjoint(with: Flag.conditionFields),
+            (own.targeting.rules + source.targeting.rules).contains(where: {
+                $0.isGenerated || $0.isMovedList
+            })
+        {
+            wanted.audience = own.audience
+        }
         guard !fields.isEmpty, self.chosen.contains(present.key) else { return }
         let names = Phrase.fieldNames(fields.map(\.rawValue).joined(separator: ", "))
         self.draft.warnings.append(.percentagesStay(present.key, self.target, names))

@@ -2,7 +2,7 @@ internal import Advice
 internal import BanderaReleases
 internal import Flags
 
-/// The edits of the switch to groups and exceptions.
+/// The edits of the switch to groups.
 extension FlagGroups {
     /// Gives a group its share, in place of its earlier one and of its exception.
     mutating func add(_ asked: UserGroup) {
@@ -62,57 +62,6 @@ extension FlagGroups {
             if self.flag.definition.importedOffWeight != nil { self.removeOffWeight() }
         }
         if !isControlled { self.closeAudience() }
-    }
-
-    /// Makes an exception; only a company goes before the exception of its plan.
-    mutating func except(_ condition: [Clause]) {
-        let earlier = self.rules.first {
-            $0.rule.clauses.isSame(as: condition) && self.isException($0.rule)
-        }
-        self.rules.removeAll {
-            $0.rule.clauses.isSame(as: condition) && !$0.rule.isRolloutCondition
-        }
-        let isCompany = { (own: OwnRule) in
-            own.rule.clauses.listedField == "company" && !own.rule.isRearranged
-        }
-        let first = self.rules.prefix {
-            self.isException($0.rule) || isCompany($0) && self.isFinal($0.rule)
-        }
-        let company = condition.listedField == "plan" ? first.lastIndex(where: isCompany) : nil
-        self.rules.insert(
-            earlier ?? OwnRule(Rule(if: condition, serve: self.serve(.none))),
-            at: company.map { $0 + 1 } ?? 0
-        )
-    }
-
-    /// The targets of companies and the overrides of plans that an exception has turned into rules, with the exceptions behind them.
-    var listsBehindExceptions: [Rule] {
-        let first = self.ownRules.prefix {
-            guard case .variation = $0.serve else { return false }
-            return self.isException($0) || $0.yieldsToCompanies && !$0.isNamed
-        }
-        return self.flag.audience.isEverybody && first.first.map(self.isException) == true
-            ? Array(first.drop(while: self.isException)) : []
-    }
-
-    /// Puts lists behind the first exceptions; only companies go before those of plans.
-    mutating func addBehindExceptions(_ lists: [Rule]) {
-        self.openAudience()
-        let isMoved = { (own: OwnRule) in
-            lists.contains { $0.serve == own.rule.serve && $0.clauses.isSame(as: own.rule.clauses) }
-        }
-        // An exception among the lists stays before the companies that it precedes.
-        let end = self.rules.prefix {
-            !isMoved($0) && (self.isException($0.rule) || $0.rule.clauses.listedField == "company")
-        }.endIndex
-        self.rules.removeAll(where: isMoved)
-        guard lists.first?.clauses.listedField == "company" else {
-            return self.rules.insert(contentsOf: lists.map(OwnRule.init), at: end)
-        }
-        let first = self.rules.prefix { self.isException($0.rule) }
-        self.rules =
-            first.filter { !$0.rule.yieldsToCompanies } + lists.map(OwnRule.init)
-            + first.filter(\.rule.yieldsToCompanies) + self.rules[first.endIndex...]
     }
 
     /// Takes the shares of an earlier state for the same groups, if they are at 0 %; `false` if its rollout had other users.

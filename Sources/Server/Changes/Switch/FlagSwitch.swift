@@ -15,9 +15,16 @@ struct FlagSwitch {
 
     /// The part of a flag that makes the request impossible.
     struct Obstacle: Error {
+        enum Kind {
+            case opposing
+            /// It could be replaced only by changing the values of other users.
+            case servingOthers
+            /// It is an exception behind which a company cannot be stored.
+            case passed(company: String)
+        }
+
         let decider: Decider
-        /// Whether it could be replaced only by changing the values of other users.
-        var servesOthers = false
+        var kind = Kind.opposing
     }
 
     let isOn: Bool
@@ -27,7 +34,6 @@ struct FlagSwitch {
     /// The plans of the group's companies; `nil` unless it names companies, and each has one.
     var plans: Set<String>?
 
-    /// Lists keep their order among each other if possible, and else as far as the laws demand.
     func applied(to flag: Flag) throws(Obstacle) -> Result {
         // Weights divide one group with one share, into which the switch joins lists.
         if self.isOn, !flag.targeting.weights.isEmpty, self.group.share < flag.rollout,
@@ -36,52 +42,41 @@ struct FlagSwitch {
         {
             throw Obstacle(decider: .rollout)
         }
-        do throws(Obstacle) {
-            return try self.checking(self.editing(flag, reordersLists: true), from: flag)
-        } catch {
-            guard !self.isOn else { throw error }
-            return try self.checking(self.editing(flag, reordersLists: false), from: flag)
-        }
+        // Limits that an edit leaves as the last rules are read as the rollout's; a second edit settles that, so a repetition changes nothing.
+        return try self.checking(self.editing(self.editing(flag)), from: flag)
     }
 
-    /// Limits that an edit leaves as the last rules are read as the rollout's; a second edit settles that, so a repetition changes nothing.
-    func editing(_ flag: Flag, reordersLists: Bool) -> Flag {
-        self.editingOnce(
-            self.editingOnce(flag, reordersLists: reordersLists),
-            reordersLists: reordersLists
-        )
-    }
-
-    private func editingOnce(_ present: Flag, reordersLists: Bool) -> Flag {
+    private func editing(_ present: Flag) throws(Obstacle) -> Flag {
         var flag = present
         let (condition, share) = (self.group.condition, self.group.share)
-        if !self.isRollout, let field = condition.listedField {
-            let ids = condition[0].texts
-            if share == .all, let level = OverrideLevel(naming: field) {
-                flag.name(ids, at: level, isOn: self.isOn, keepsUsers: reordersLists)
-                flag.putCompaniesBehindExceptions(since: present)
-                return flag
-            }
-            flag.unlist(ids, of: field) { share < .all || present.isOn($0) != self.isOn }
-        }
-        if !self.isOn {
-            // The audience of a running release cannot move into rules.
-            let isFree = flag.release == nil || flag.audience.isEverybody
-            flag.turnListsIntoRules(
-                against: condition,
-                movesCompanies: reordersLists && isFree && condition.listedField != "plan"
-            )
-        }
-        var groups = FlagGroups(flag)
         if self.isRollout {
+            var groups = FlagGroups(flag)
             groups.moveRollout(to: share)
             groups.putAboveRules(groups.main.condition, passesLimits: false)
-        } else if self.isOn {
-            groups.add(self.group)
-        } else {
-            groups.except(condition)
+            return groups.stored()
         }
-        return groups.stored()
+        if let field = condition.listedField {
+            flag.unlist(condition[0].texts, of: field) {
+                share < .all || present.isOn($0) != self.isOn
+            }
+        }
+        let level = share == .all ? condition.listedField.flatMap(OverrideLevel.init(naming:)) : nil
+        if self.isOn, level == nil {
+            var groups = FlagGroups(flag)
+            groups.add(self.group)
+            flag = groups.stored()
+        }
+        var ranking = FlagRanking(flag)
+        if let level {
+            try ranking.name(
+                condition[0].texts,
+                at: level,
+                as: self.isOn ? flag.onVariation : flag.offVariation
+            )
+        } else if !self.isOn {
+            ranking.except(condition)
+        }
+        return ranking.stored()
     }
 
     private func checking(_ flag: Flag, from before: Flag) throws(Obstacle) -> Result {
@@ -92,7 +87,7 @@ struct FlagSwitch {
         var opposing = result.outcome?.opposing ?? []
         if let outcome = result.outcome {
             if !self.isRollout, let decider = outcome.displaced.first {
-                throw Obstacle(decider: decider, servesOthers: true)
+                throw Obstacle(decider: decider, kind: .servingOthers)
             }
             if outcome.hasNewValues, self.leavesWeights(of: before) {
                 throw Obstacle(decider: .rollout)

@@ -78,8 +78,15 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
             draft.warnings.append(.isOneUser(TextRules.quoted(id)))
         }
-        let plans = overrides.removed.filter { $0.level == .plan }.map(\.subject)
-        if !self.isOn, !plans.isEmpty, switches.last?.group.condition.listedField != "plan" {
+        let moved = Set(
+            wanted.targeting.rules.compactMap(\.movedList).filter { $0.field == "plan" }.flatMap(
+                \.values
+            )
+        )
+        let plans = overrides.removed.filter { $0.level == .plan }.map(\.subject).filter(
+            moved.contains
+        )
+        if !plans.isEmpty {
             draft.warnings.append(.overrideBecomesGroup(plans.joined(separator: ", "), self.key))
         }
         // SDKs before 0.3 cannot evaluate a lenient clause, so a released condition must stay strict.

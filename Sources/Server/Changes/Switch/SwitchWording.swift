@@ -109,15 +109,6 @@ struct SwitchWording {
         if let row = staying.first(where: { asked.condition.implies($0.group.condition) }) {
             return [.exceptionDecides(key, self.list([row]))]
         }
-        if asked.share == .all, asked.condition.listedField == "company" {
-            // Overrides, and the targets of a running release, cannot move behind rules.
-            let listed = Set(wanted.listedCompanies)
-            let ids = asked.condition[0].texts.filter(listed.contains)
-            let passed = wanted.exceptionRules(within: ids).map {
-                RecipientRow(excepting: $0.clauses)
-            }
-            if !ids.isEmpty, !passed.isEmpty { return [.passesExceptions(key, self.list(passed))] }
-        }
         let wider = wanted.recipientRows.first {
             $0.group.share > asked.share && $0.group.covers(asked)
         }
@@ -155,10 +146,13 @@ struct SwitchWording {
             case .rule: .theRule(line)
             case .audience, .rollout: .theSplit
             }
-        return (obstacle.servesOthers ? Phrase.wouldMoveOthers : .standsAgainst)(
-            self.flag.key,
-            part
-        )
+        let key = self.flag.key
+        return switch obstacle.kind {
+        case .opposing: .standsAgainst(key, part)
+        case .servingOthers: .wouldMoveOthers(key, part)
+        case .passed(let company):
+            .passesException(key, part, key, self.flag.onVariation, company, self.place)
+        }
     }
 
     /// The sentence about the groups or exceptions that a flag gains; `nil` if those do not tell the whole change.

@@ -57,14 +57,24 @@ extension Phrase {
         es: "el flag {0} conserva {2} en {1}, porque hay un lanzamiento o un experimento en curso"
     )
     static let exceptionsStay = Phrase(
-        en:
-            "flag {0} stays off in {1} for {2}; to end that, turn it on for them there",
+        en: "flag {0} stays off in {1} for {2}; to end that, include its targets and rules",
         es:
-            "el flag {0} sigue apagado en {1} para {2}; para terminar la excepción, enciéndelo para ellos allí"
+            "el flag {0} sigue apagado en {1} para {2}; para terminar la excepción, incluye sus listas («targets») y sus reglas («rules»)"
     )
-    static let unlessListed = Phrase(
-        en: "{0}, unless a target names them or their company",
-        es: "{0}, salvo que una lista los nombre a ellos o a su empresa"
+    static let butNotFor = Phrase(
+        en: "{0}, but not for {1}",
+        es: "{0}, pero no para {1}"
+    )
+    static let overrideEndsExceptions = Phrase(
+        en:
+            "flag {0} is off in {1} for {2}, and the override for {3} would end that: leave the overrides out, or include the targets and rules too",
+        es:
+            "el flag {0} está apagado en {1} para {2}, y el override para {3} terminaría esa excepción: omite los overrides, o incluye también las listas («targets») y las reglas («rules»)"
+    )
+    static let overridePassesExceptions = Phrase(
+        en: "flag {0} stays on in {1} for {2}, despite the promoted exception for {3}",
+        es:
+            "el flag {0} sigue encendido en {1} para {2}, a pesar de la excepción promovida para {3}"
     )
     static let groupsStay = Phrase(
         en:

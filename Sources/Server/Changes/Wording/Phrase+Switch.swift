@@ -152,9 +152,11 @@ extension Phrase {
         es:
             "esto no le da el flag {0} a nadie mientras esté apagado para {1}; para terminar esa excepción, enciende el flag exactamente para esos usuarios"
     )
-    static let passesExceptions = Phrase(
-        en: "all users of these companies get flag {0}, although it is off for {1}",
-        es: "todos los usuarios de estas empresas reciben el flag {0}, aunque está apagado para {1}"
+    static let passesException = Phrase(
+        en:
+            "flag {0} was not changed: {1} could not apply within the company; to give the flag to all its users, run 'bandera flag override set {2} {3} --for company={4} -e {5}'",
+        es:
+            "el flag {0} no cambió: {1} no podría aplicarse dentro de la empresa; para dar el flag a todos sus usuarios, ejecuta 'bandera flag override set {2} {3} --for company={4} -e {5}'"
     )
     static let overrideBecomesGroup = Phrase(
         en:

@@ -33,13 +33,15 @@ struct GrantFeaturesAction: PanelAction {
             form["level"] == OverrideLevel.company.rawValue ? .company : .plan
         var writes: [WriteRequest] = []
         var subjects: Set<String> = []
-        var granted: [FlagKey: Flag] = [:]
+        var granted: [FlagKey: (flag: Flag, overrides: [Override])] = [:]
         for cell in cells {
             let flag = try self.existing(self.store.flag(self.environment, FlagKey(cell[0])))
             guard let command = self.command(grant, flag, level, subject: cell[1]) else { continue }
             writes.append(WriteRequest(command: command))
             subjects.insert(cell[1])
-            if grant == .always, level == .plan { granted[flag.key] = flag }
+            if grant == .always, level == .plan, case .setOverride(_, _, let override) = command {
+                granted[flag.key, default: (flag, [])].overrides.append(override)
+            }
         }
         return PanelChange(
             title: self.say("Change overrides", "Cambiar overrides"),
@@ -74,9 +76,19 @@ struct GrantFeaturesAction: PanelAction {
     }
 
     /// The companies and users that stay off, for the first flags.
-    private func exceptions(of flags: some Sequence<Flag>) -> String {
-        flags.sorted { $0.key < $1.key }.prefix(PanelLimits.bulkKeysShownMax).map { flag in
-            let rows = flag.recipientRows.filter {
+    private func exceptions(of grants: some Sequence<(flag: Flag, overrides: [Override])>) -> String
+    {
+        grants.sorted { $0.flag.key < $1.flag.key }.prefix(PanelLimits.bulkKeysShownMax).map {
+            grant in
+            var flag = grant.flag
+            let plans = Set(grant.overrides.map(\.subject))
+            flag.targeting.overrides.removeAll { $0.level == .plan && plans.contains($0.subject) }
+            flag.targeting.overrides += grant.overrides
+            flag.keepExceptions(despite: grant.overrides)
+            let rows = flag.recipientRows.prefix {
+                $0.group.condition.listedField != "plan"
+                    || plans.isDisjoint(with: $0.group.condition[0].texts)
+            }.filter {
                 $0.isException && $0.origin == .list && $0.group.condition.listedField != "plan"
                     && !$0.group.condition.isEmpty
             }

@@ -1,0 +1,32 @@
+internal import Advice
+internal import BanderaReleases
+internal import Flags
+
+extension Flag {
+    /// Removes IDs from the lists of some variations, wherever they are stored. Locks stay.
+    mutating func unlist(
+        _ ids: [String],
+        of attribute: String,
+        where isRemoved: (String) -> Bool
+    ) {
+        let named = Set(ids)
+        self.targeting.overrides.removeAll {
+            !$0.isLocked && $0.level >= .plan && $0.level.attribute == attribute
+                && named.contains($0.subject) && isRemoved($0.variation)
+        }
+        for (index, target) in self.targeting.targets.enumerated()
+        where target.field == attribute && isRemoved(target.variation) {
+            self.targeting.targets[index].values.removeAll(where: named.contains)
+        }
+        self.targeting.targets.removeAll(where: \.values.isEmpty)
+        guard self.targeting.rules.contains(where: \.isMovedList) else { return }
+        let rules = FlagGroups(self).ownRules.compactMap { rule -> Rule? in
+            guard let list = rule.movedList, list.field == attribute, isRemoved(list.variation)
+            else { return rule }
+            var rest = rule
+            rest.clauses[0].values = list.values.filter { !named.contains($0) }.map(Value.string)
+            return rest.clauses[0].values.isEmpty ? nil : rest
+        }
+        self.targeting.rules = self.rules(withOwn: rules)
+    }
+}

@@ -1,0 +1,38 @@
+internal import Advice
+internal import BanderaReleases
+internal import Flags
+
+extension RecipientRow {
+    /// Whether it is a lock or an override for everybody, which no rule can precede.
+    var isImmovable: Bool {
+        self.origin == .lock || self.origin == .list && self.group.condition.isEmpty
+    }
+}
+
+extension [RecipientRow] {
+    /// The rows of a flag that can give it to users of some exceptions.
+    func passing(_ exceptions: [RecipientRow]) -> [RecipientRow] {
+        var open = exceptions.map(\.group.condition)
+        var passing: [RecipientRow] = []
+        for row in self {
+            let condition = row.group.condition
+            if row.isException {
+                open = open.compactMap { $0.without(condition) }
+            } else if open.contains(where: { !$0.excludes(condition) }) {
+                passing.append(row)
+            }
+        }
+        return passing
+    }
+}
+
+extension [Clause] {
+    /// The condition without the listed values that another one has; `nil` if that has all its users.
+    fileprivate func without(_ other: [Clause]) -> [Clause]? {
+        guard !self.implies(other) else { return nil }
+        guard let field = self.listedField, other.listedField == field else { return self }
+        var rest = self
+        rest[0].values.removeAll(where: Set(other[0].values).contains)
+        return rest
+    }
+}

@@ -1,0 +1,135 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+/// The order of lists and exceptions, under the switch and in copies of a flag.
+struct RankingTests {
+    private let admin: User
+    private let promote = "promote pay --from staging --to production"
+
+    init() throws {
+        self.admin = try Acme.startWithStaging()
+        try self.run("create pay", "create pay -e staging", "on pay 0.001%")
+    }
+
+    private func run(_ commands: String...) throws {
+        for command in commands { try self.admin.run("flag \(command)") }
+    }
+
+    private func served(_ users: String..., of key: String = "pay") throws -> [Bool] {
+        try users.map { try self.admin.run("evaluate \(key) --user u \($0)")["value"] == true }
+    }
+
+    @Test(arguments: [false, true])
+    func aCompanyPassesTheOverrideOfItsPlanButNoException(comesFirst: Bool) throws {
+        let commands = ["on pay --company bank", "off pay --role GUEST"]
+        try self.run("override set pay off --for plan=A", "on pay --everybody")
+        for command in comesFirst ? commands : commands.reversed() { try self.run(command) }
+        #expect(
+            try self.served("--plan A --company bank", "--company bank --role GUEST", "--plan A")
+                == [true, false, false]
+        )
+    }
+
+    @Test func companiesShareOneRuleUntilTheirExceptionEnds() throws {
+        try self.run("off pay --role GUEST", "on pay --company bank", "on pay --company shop")
+        #expect(try self.admin.flag("pay")["rules"].array.count == 2)
+        try self.run("on pay --role GUEST")
+        #expect(try self.admin.flag("pay")["targets"].single()["values"] == ["bank", "shop"])
+    }
+
+    @Test func aCompanyThatWouldPassAnExceptionIsRefused() throws {
+        try self.admin.run("release start pay --steps 50%:regions=CO:1h,100%:regions=*")
+        try self.run("off pay --role GUEST")
+        let refusal = try self.admin.refusal("flag on pay --company bank")
+        #expect(
+            refusal.contains("role in GUEST")
+                && refusal.contains("flag override set pay on --for company=bank")
+        )
+        #expect(try self.served("--company bank --role GUEST") == [false])
+    }
+
+    @Test func anExceptionStaysBeforeARuleThatPrecedesItInTheSource() throws {
+        try self.run("update pay --rule role=ADMIN --rule country=AR->off -e staging", self.promote)
+        try self.run("off pay --if country=AR", self.promote)
+        #expect(
+            try self.served("--role ADMIN", "--role ADMIN --attribute country=AR") == [true, false]
+        )
+    }
+
+    @Test func anIncludedOverrideGoesBehindTheExceptionsOfTheTarget() throws {
+        try self.run(
+            "off pay --role GUEST",
+            "override set pay on --for plan=A -e staging",
+            "\(self.promote) --include overrides"
+        )
+        #expect(try self.served("--plan A", "--plan A --role GUEST") == [true, false])
+    }
+
+    @Test(arguments: ["organization", "plan=A --locked"])
+    func anIncludedOverrideThatWouldEndAnExceptionIsRefused(place: String) throws {
+        try self.run("off pay --role GUEST", "override set pay on --for \(place) -e staging")
+        let command = "flag \(self.promote) --include overrides"
+        #expect(try self.admin.refusal(command).contains("role in GUEST"))
+        try self.admin.run("\(command),targets,rules")
+        #expect(try self.served("--plan A --role GUEST") == [true])
+    }
+
+    @Test func aPromotionNamesThoseWhoPassAnException() throws {
+        try self.run(
+            "off pay --plan A",
+            "on pay --company bank -e staging",
+            "override set pay on --for plan=B --locked",
+            "off pay --role GUEST -e staging"
+        )
+        let warnings = try self.admin.command("flag \(self.promote)").error
+        #expect(warnings.contains("plan in A, but not for company bank;"))
+        #expect(warnings.contains("for plan B, despite the promoted exception"))
+    }
+
+    @Test func includedTargetsEndTheOverrideThatRepeatsAnException() throws {
+        try self.run(
+            "override set pay on --for plan=A",
+            "off pay --company bank",
+            "on pay --company bank -e staging",
+            "\(self.promote) --include targets"
+        )
+        #expect(try self.served("--company bank") == [true])
+    }
+
+    @Test func excludedOverridesDoNotChange() throws {
+        try self.run(
+            "override set pay on --for plan=A",
+            "off pay --company bank -e staging",
+            "off pay --role GUEST -e staging"
+        )
+        let before = try self.admin.flag("pay")["overrides"]
+        try self.run("\(self.promote) --exclude overrides")
+        #expect(try self.admin.flag("pay")["overrides"] == before)
+    }
+
+    @Test func anOverrideBehindAnExceptionStaysInItsEnvironment() throws {
+        try self.run(
+            "override set pay on --for plan=A -e staging",
+            "off pay --role GUEST -e staging",
+            self.promote
+        )
+        try self.run("clone pay copy -e staging", "on copy 0.001% -e staging")
+        #expect(
+            try self.served("--plan A") + self.served("--plan A -e staging", of: "copy") == [
+                false, false,
+            ]
+        )
+    }
+
+    @Test func aCompanyBehindAnExceptionIsPromotedAsATarget() throws {
+        try self.run(
+            "on pay --company bank -e staging",
+            "off pay --role GUEST -e staging",
+            "\(self.promote) --exclude targets"
+        )
+        #expect(try self.served("--company bank") == [false])
+        try self.run("\(self.promote) --exclude rules")
+        #expect(try self.served("--company bank", "--company bank --role GUEST") == [true, false])
+    }
+}
