@@ -17,14 +17,16 @@ extension Rule {
     /// Whether a person chose its ID; others end in a hash of the condition, or in the purpose of a group's rule.
     package var isNamed: Bool {
         let start = self.clauses.stem + "-"
-        let hash = self.id.dropFirst(start.count)
-        guard self.id.hasPrefix(start), UInt32(hash, radix: 16) != nil else {
+        // A second rule with one ID gets a number before it.
+        let id = self.id.hasPrefix(start) ? self.id[...] : self.id.drop { $0.isNumber || $0 == "-" }
+        let hash = id.dropFirst(start.count)
+        guard id.hasPrefix(start), UInt32(hash, radix: 16) != nil else {
             return Self.name(of: self.id) == self.id && !self.isMovedList
         }
         // An edit of the condition keeps the ID. Dates and words can be hexadecimal too, but not both at once.
         let isMixed =
             hash.count > 6 && hash.contains(where: \.isNumber) && hash.contains(where: \.isLetter)
-        return !isMixed && self.id != Rule(if: self.clauses, serve: self.serve).id
+        return !isMixed && id != Rule(if: self.clauses, serve: self.serve).id
     }
 
     /// Replaces its condition; a rule without a name stays one.
