@@ -55,7 +55,9 @@ extension CallerView {
         guard let old = self.flag(environment, key), let new = after.flag(environment, key) else {
             return nil
         }
-        let sample = UserSample(for: [old, new], in: environment, of: self)
+        // A changed prerequisite can name other roles.
+        let changed = UserSample.withPrerequisites([new]) { after.flag(environment, $0) }
+        let sample = UserSample(for: [old, new], naming: changed, in: environment, of: self)
         let pairs = Array(zip(sample.evaluate(key, in: self), sample.evaluate(key, in: after)))
         let changes = pairs.map { before, after in
             ServedChange(

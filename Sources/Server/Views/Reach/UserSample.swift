@@ -18,9 +18,12 @@ struct UserSample {
     /// Whether rules divide users too, so that only the real buckets keep each user on one side.
     private let usesBuckets: Bool
 
-    /// - Parameter companies: one user of each company; by default, they are read from the store.
+    /// - Parameters:
+    ///   - others: more flags whose plans, roles and regions the sample has.
+    ///   - companies: one user of each company; by default, they are read from the store.
     init(
         for flags: [Flag],
+        naming others: [Flag] = [],
         in environment: EnvironmentID,
         of store: CallerView,
         size: Int = Self.size,
@@ -30,7 +33,7 @@ struct UserSample {
         self.usesBuckets = flags.contains {
             $0.targeting.storesGroups || $0.definition.hasPercentageInRules
         }
-        let flags = Self.withPrerequisites(flags) { store.flag(environment, $0) }
+        let flags = Self.withPrerequisites(flags) { store.flag(environment, $0) } + others
         // The empty text stands for all values that no flag names.
         let named = { (attribute: String, list: KeyPath<Audience, [String]>) in
             Set(flags.flatMap { $0.audience[keyPath: list] + $0.values(of: attribute) } + [""])
@@ -50,7 +53,7 @@ struct UserSample {
         }
     }
 
-    private static func withPrerequisites(_ flags: [Flag], _ find: (FlagKey) -> Flag?) -> [Flag] {
+    static func withPrerequisites(_ flags: [Flag], _ find: (FlagKey) -> Flag?) -> [Flag] {
         var all = flags
         var seen = Set(flags.map(\.key))
         var next = 0
