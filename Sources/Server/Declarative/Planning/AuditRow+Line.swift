@@ -36,7 +36,9 @@ extension DocumentDiff.Entry {
                 || ["included", "excluded", "rules", "groups", "targets"].contains(self.list),
             case let (had, has) = (Set(old), Set(new)), had != has
         else {
-            return [self.before, self.after].map(Self.text).joined(separator: " -> ")
+            return [self.before, self.after].map { self.condition($0) ?? Self.text($0) }.joined(
+                separator: " -> "
+            )
         }
         let sides = [
             ("+", new.filter { !had.contains($0) }), ("-", old.filter { !has.contains($0) }),
@@ -63,6 +65,14 @@ extension DocumentDiff.Entry {
     private var list: String {
         self.path.hasSuffix("]") && !self.path.contains("/")
             ? String(self.path.prefix { $0 != "[" }) : self.path
+    }
+
+    /// The clauses of a rule as they are typed.
+    private func condition(_ value: Value) -> String? {
+        guard self.path.hasPrefix("rules"), self.path.hasSuffix("/clauses"),
+            let clauses = try? value.arrayItems?.map(Clause.init(document:))
+        else { return nil }
+        return FileTexts.printable(clauses.text)
     }
 
     /// The strings of a list, or its rules or targets as they are typed.
