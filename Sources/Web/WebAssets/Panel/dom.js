@@ -127,7 +127,7 @@ function morphChildren(parent, fresh, keepsOrder) {
     if (!isKept(child) && !unused.get(key(child))?.push(child)) unused.set(key(child), [child])
   }
   const pairs = [...fresh.childNodes].map((child) => ({ child, old: unused.get(key(child))?.shift() }))
-  for (const child of [...unused.values()].flat()) child.remove()
+  for (const child of [...unused.values()].flat()) parent.removeChild(child)
   const isSteady = keepsOrder && parent.hasAttribute('data-steady')
   let next = parent.firstChild
   for (const { child, old } of pairs) {
