@@ -128,15 +128,16 @@ WRITTEN = [
         "POST",
         "/environments/{environment}/flags/{key}/switch",
         "switch_flag",
-        "Turn a flag on or off, for all or for some users. In production this only proposes it.",
+        "Turn a flag on or off for all or some users. In production this only proposes it.",
         ["environment", "key", "on"],
         {
             "environment": ENVIRONMENT,
             "key": TEXT,
             "on": {"type": "boolean"},
+            "remove_exception": {"type": "boolean"},
             "rollout_percentage": {"type": "number"},
             **dict.fromkeys(["users", "companies", "plans"], TEXTS),
-            "condition": TEXT | {"description": "Such as: country in MX, CO"},
+            "condition": TEXT | {"description": "Such as: os = ios"},
         },
     ),
     written(

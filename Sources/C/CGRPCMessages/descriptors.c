@@ -8994,7 +8994,7 @@ static const cgrpc_file files[] = {
         "bandera.v1.ObjectChange ",
         "\012"
         "\037bandera/client/v1/changes.proto\022\012"
-        "bandera.v1\032\036bandera/client/v1/client.proto\032 bandera/client/v1/commands.proto\032!bandera/flags/v1/changesets.proto\032\034bandera/flags/v1/flags.proto\042\336\003\012"
+        "bandera.v1\032\036bandera/client/v1/client.proto\032 bandera/client/v1/commands.proto\032!bandera/flags/v1/changesets.proto\032\034bandera/flags/v1/flags.proto\042\213\004\012"
         "\021SwitchFlagRequest\022\042\012"
         "\014organization\030\001 \001(\011R\014organization\022 \012"
         "\013environment\030\002 \001(\011R\013environment\022\022\012"
@@ -9014,7 +9014,8 @@ static const cgrpc_file files[] = {
         " \001(\010B\000R\004only\022'\012"
         "\016after_rollback\030\016 \001(\010B\000R\015"
         "afterRollback\022-\012"
-        "\005terms\030\017 \001(\0132\027.bandera.v1.ChangeTermsR\005termsB\015\012"
+        "\005terms\030\017 \001(\0132\027.bandera.v1.ChangeTermsR\005terms\022+\012"
+        "\020remove_exception\030\020 \001(\010B\000R\017removeExceptionB\015\012"
         "\013set_rollout\042\257\002\012"
         "\022EditSegmentRequest\022\042\012"
         "\014organization\030\001 \001(\011R\014organization\022 \012"
@@ -9220,7 +9221,7 @@ static const cgrpc_file files[] = {
         "\010Transfer\022\033.bandera.v1.TransferRequest\032\034.bandera.v1.TransferResponse\042\000B\134\012"
         "\012"
         "bandera.v1B\014ChangesProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\255n\012"
+        "Bandera.V1J\217o\012"
         "N\012"
         "\001\014\022\003\000\000\000\032D Change sets: planned, and then made, proposed or scheduled as one.\012"
         "\012"
@@ -9323,6 +9324,9 @@ static const cgrpc_file files[] = {
         "\012"
         "\033\012"
         "\004\004\000\002\016\022\003\000\000\000\032\016 The options.\012"
+        "\012"
+        "`\012"
+        "\004\004\000\002\017\022\003\000\000\000\032S Remove the exception of the named users instead of adding it; `on` must be false.\012"
         "\012"
         "t\012"
         "\002\004\001\022\003\000\000\000\032i IDs that join or leave a segment, which is created if necessary. A segment holds up to 100,000 of them.\012"
@@ -9836,7 +9840,7 @@ static const cgrpc_file files[] = {
         "M\012"
         "\004\004\027\002\006\022\003\000\000\000\032@ The object's revision after the change; 0 until it is applied.\012"
         "P\001b\006proto3",
-        20886,
+        21029,
     },
     {
         "bandera/client/v1/notifications.proto",

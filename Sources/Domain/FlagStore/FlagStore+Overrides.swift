@@ -18,9 +18,12 @@ extension FlagStore {
         let row = try self.change(key, in: environment, stamp, reason: stamp.reason) {
             (previous) throws(Refusal) in
             var flag = previous
-            let (places, taken) = (
-                Set((removed + set).map(\.place)), Set(flag.targeting.overrides.map(\.place))
-            )
+            let stored = Set(flag.targeting.overrides.map(\.place))
+            let moved = keepsExceptions ? Set(flag.movedOverrides) : []
+            // An override that is set again stays behind its exceptions.
+            let set = set.filter { !moved.contains($0) || stored.contains($0.place) }
+            let places = Set((removed + set).map(\.place))
+            let taken = stored.union(moved.map(\.place))
             for override in flag.targeting.overrides where places.contains(override.place) {
                 try stamp.authority.demand(override.accessAction, in: environment)
             }
@@ -33,6 +36,7 @@ extension FlagStore {
                 )
             }
             flag.targeting.overrides.removeAll { places.contains($0.place) }
+            if !moved.isEmpty { flag.removeMovedOverrides { places.contains($0.place) } }
             flag.targeting.overrides = (flag.targeting.overrides + set).sorted { $0.precedes($1) }
             guard !equality.holds(flag, previous) else { return nil }
             if keepsExceptions { flag.keepExceptions(despite: set) }

@@ -110,3 +110,13 @@ extension ChangeTerms {
         self.at = plan.at?.rfc3339 ?? self.at
     }
 }
+
+extension SwitchFlagRequest {
+    /// Whether it is about certain users, and not about the flag as a whole.
+    package var namesUsers: Bool {
+        !self.condition.isEmpty
+            || ![self.users, self.companies, self.plans, self.roles, self.regions].allSatisfy(
+                \.isEmpty
+            )
+    }
+}

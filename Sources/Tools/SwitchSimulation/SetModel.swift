@@ -22,10 +22,7 @@ struct SetModel {
             }
             if share == .all { return }
         }
-        // An exception for several plans, roles or regions is one for each.
-        let parts = ["plan", "role", "region"].flatMap { field in
-            command.ids(of: field).map { crowd.members(field, in: [$0]) }
-        }
+        let parts = Self.parts(of: command, among: crowd)
         guard isOn else {
             self.covered.insert(members)
             for part in parts.isEmpty ? [members] : parts {
@@ -37,6 +34,26 @@ struct SetModel {
         self.covered.formUnion(self.shares.filter { $0.isSubset(of: members) && $1 <= share }.keys)
         self.covered.remove(members)
         self.shares[members] = share
+    }
+
+    mutating func removeException(
+        of command: SwitchCommand,
+        for members: Set<Int>,
+        among crowd: Crowd
+    ) {
+        for attribute in ["user", "company"] where !command.ids(of: attribute).isEmpty {
+            for user in members { self.listed[attribute]?[user] = nil }
+        }
+        for part in Self.parts(of: command, among: crowd) + [members] {
+            self.exceptions[part] = nil
+        }
+    }
+
+    /// An exception for several plans, roles or regions is one for each.
+    private static func parts(of command: SwitchCommand, among crowd: Crowd) -> [Set<Int>] {
+        ["plan", "role", "region"].flatMap { field in
+            command.ids(of: field).map { crowd.members(field, in: [$0]) }
+        }
     }
 
     /// The users for whom a flag differs from the model.

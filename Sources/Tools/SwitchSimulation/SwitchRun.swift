@@ -25,7 +25,7 @@ package struct SwitchRun {
         if self.choices.chance(35) { self.model = SetModel() }
         let flag = try self.choices.flag(isNew: self.model != nil)
         try self.world.apply([.createFlag(SwitchWorld.place, flag)])
-        self.noteFlag()
+        self.note(self.world.flag)
         guard let crowd = self.world.crowd else { return }
         while self.commands < Self.length, self.violation == nil, let flag = self.world.flag {
             if self.model == nil, self.choices.chance(25) {
@@ -39,7 +39,7 @@ package struct SwitchRun {
                 self.violation = try self.turn(flag, among: crowd)
             }
         }
-        self.noteFlag()
+        self.note(self.world.flag)
     }
 
     private mutating func turn(_ before: Flag, among crowd: Crowd) throws -> String? {
@@ -75,10 +75,38 @@ package struct SwitchRun {
         else {
             return "law 5: the repetition was refused, or changed the flag"
         }
-        guard self.choices.chance(30) else { return nil }
+        guard self.choices.chance(30) else {
+            return command.request.isOn ? nil : self.checkRemoval(of: command, among: crowd)
+        }
         return command.request.isOn
             ? self.checkOrder(of: command, from: start, among: crowd)
             : try self.checkPromotion(from: start, over: command, among: crowd)
+    }
+
+    /// Removes the last exception: only its users change, and in a flag of the switch they get what the sets say.
+    private func checkRemoval(of exception: SwitchCommand, among crowd: Crowd) -> String? {
+        var request = exception.request
+        request.removesException = true
+        var world = self.world
+        guard (try? world.run(request)) != nil, let before = self.world.flag,
+            let after = world.flag,
+            let members = exception.members
+        else {
+            // An override that was off already has no exception to remove.
+            return self.script.contains { $0.hasPrefix("override") }
+                ? nil : "the removal of the exception was refused"
+        }
+        var model = self.model
+        model?.removeException(of: exception, for: members, among: crowd)
+        let had = crowd.holders(of: before)
+        let moved = had.symmetricDifference(crowd.holders(of: after))
+        _ = try? world.run(request)
+        return SwitchLaws(from: before, to: after, among: crowd).naming(
+            moved.subtracting(members.subtracting(had)).union(
+                model?.differences(from: after, among: crowd) ?? []
+            ),
+            "wrong after the removal of the exception"
+        ) ?? (world.flag == after ? nil : "a repeated removal changed the flag")
     }
 
     /// Promotes the flag from before an exception, which changes nobody; after more commands there, the exception still holds.
@@ -107,6 +135,9 @@ package struct SwitchRun {
                 .subtracting(named.joined())
         }
         try world.promote()
+        if world.flag != promoted {
+            for flag in [source, promoted, world.flag] { self.note(flag) }
+        }
         let promotion =
             "a promotion of the flag from before the exception, after \(staged.map(\.text)),"
         return SwitchLaws(from: present, to: promoted, among: crowd).naming(
@@ -168,8 +199,8 @@ package struct SwitchRun {
             ?? (isForEverybody ? laws.violationByRelease : nil)
     }
 
-    private mutating func noteFlag() {
-        guard let flag = self.world.flag else { return }
+    private mutating func note(_ flag: Flag?) {
+        guard let flag else { return }
         let rules = flag.targeting.rules.map { "\n    \($0.text)" }.joined()
         self.script.append(
             "flag: \(flag.rollout) % of \(flag.audience.clauses.text) \(flag.targeting.weights.formula)\(rules)"

@@ -111,7 +111,7 @@ package struct SwitchWorld {
         )
     }
 
-    /// Runs a request, and returns its sentence.
+    /// Runs a request as one change set, and returns its sentence.
     mutating func run(_ request: some ChangeSetRequest) throws -> String {
         let draft = try request.draft(
             in: PlanningContext(
@@ -121,7 +121,19 @@ package struct SwitchWorld {
                 on: self.node
             )
         )
-        try self.apply(draft.writes.map(\.command))
+        let organization = Self.place.organization
+        let set = ChangeSubmission(
+            organization: organization,
+            portion: ChangeSetPortion(
+                organization: organization,
+                parts: draft.writes.map { ChangePart($0.command) }
+            ),
+            home: Self.place.environment,
+            source: draft.source
+        )
+        if !draft.writes.isEmpty {
+            try self.apply([.tenancy(TenancyCommand(kind: .submitChanges(set)))])
+        }
         return draft.summary?.english ?? ""
     }
 }

@@ -60,3 +60,8 @@ def test_a_pilot_is_widened_and_one_company_is_stopped(tenant, reader, width):
     assert not holders(company="bank") and len(holders()) == 60
     expect(rows).to_contain_text(["P1 1234", "Encendido para todos"])
     ana.check(f"switch-rows-{width}")
+
+    rows.get_by_role("button", name="Quitar…").click()
+    save("ya no estará apagado para la empresa Banco Andino", "removal")
+    assert len(holders(company="bank")) == 60
+    expect(rows).to_have_count(1)

@@ -38,6 +38,84 @@ struct RankingTests {
         #expect(try self.admin.flag("pay")["targets"].single()["values"] == ["bank", "shop"])
     }
 
+    @Test func anOverrideBehindAnExceptionIsStillAnOverride() throws {
+        let set = "override set pay on --for plan=A"
+        try self.run(set, "off pay --role GUEST", set)
+        #expect(try self.served("--plan A", "--plan A --role GUEST") == [true, false])
+        #expect(
+            try self.admin.run("flag override list pay")["overrides"].single()["subject"] == "A"
+        )
+        try self.run("override remove pay --for plan=A")
+        #expect(try self.served("--plan A") == [false])
+        try self.admin.run("undo")
+        try self.run("override set pay off --for plan=A", "override remove pay --for plan=A")
+        #expect(try self.served("--plan A") == [false])
+    }
+
+    @Test(arguments: ["--user u", "--company bank", "--role GUEST", "--role GUEST --company bank"])
+    func theUsersOfARemovedExceptionFollowTheGroups(who: String) throws {
+        try self.run("on pay --plan A", "off pay \(who)", "off pay --region AR")
+        let answers = try (0..<2).map { _ in
+            try self.admin.run("flag remove-exception pay \(who)")["summary"].string
+        }
+        #expect(
+            answers[0].contains("is no longer turned off for")
+                && answers[0].hasSuffix("region in AR")
+        )
+        #expect(answers[1].contains("has no exception for"))
+        let user = "--company bank --role GUEST"
+        #expect(try self.served("\(user) --plan A", "\(user) --plan B") == [true, false])
+    }
+
+    @Test(arguments: ["remove-exception", "on"])
+    func anOverrideReturnsWhenItsExceptionEnds(verb: String) throws {
+        try self.run(
+            "override set pay on --for plan=A",
+            "off pay --role GUEST",
+            "\(verb) pay --role GUEST"
+        )
+        try self.run("override set pay off --for organization")
+        #expect(try self.served("--plan A", "--plan B") == [true, false])
+    }
+
+    @Test func standingLimitsOutlastAnException() throws {
+        try self.run(
+            "on pay --everybody",
+            "override set pay off --for plan=A"
+        )
+        try self.admin.run("flag update pay --add-rule", "legal: role = GUEST -> off")
+        for who in ["--plan A,B", "--role GUEST"] {
+            try self.run("off pay \(who)", "remove-exception pay \(who)")
+        }
+        #expect(try self.served("--plan A", "--role GUEST", "--plan B") == [false, false, true])
+    }
+
+    @Test func theAnswersSayThatAReplacedRowDoesNotReturn() throws {
+        try self.run("override set pay on --for plan=A")
+        #expect(
+            try self.admin.command("flag off pay --plan A").error.contains("deletes the override")
+        )
+        let answer = try self.admin.run("flag remove-exception pay --plan A")["summary"].string
+        #expect(answer.contains("it is on only for 0.001 %"))
+    }
+
+    @Test func removingAnExceptionTurnsNothingOnAndKeepsALock() throws {
+        try self.run("off pay --role GUEST", "off pay", "remove-exception pay --role GUEST")
+        #expect(try self.admin.flag("pay")["enabled"] == false)
+        try self.run("override set pay off --for company=bank --locked")
+        #expect(
+            try self.admin.refusal("flag remove-exception pay --company bank").contains("locked")
+        )
+    }
+
+    @Test func aPromotionNamesTheExceptionsThatItEndsAndTheSharesThatItLeaves() throws {
+        try self.run("on pay 5% --plan A -e staging", "on pay 9% --region MX -e staging")
+        try self.run("rollout pay 0", "off pay --role GUEST")
+        let warnings = try self.admin.run("flag \(self.promote) --include rules")["warnings"].array
+            .map(\.string).joined()
+        #expect(warnings.contains("ends the exception") && warnings.contains("start at 0 %"))
+    }
+
     @Test func aCompanyThatWouldPassAnExceptionIsRefused() throws {
         try self.admin.run("release start pay --steps 50%:regions=CO:1h,100%:regions=*")
         try self.run("off pay --role GUEST")

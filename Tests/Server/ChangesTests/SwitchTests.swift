@@ -222,16 +222,6 @@ struct SwitchTests {
         #expect(served == [true, false, false, true])
     }
 
-    @Test func anExceptionSaysThatItMovesAnOverride() throws {
-        try self.run("on dark 0.001%", "override set dark on --for plan=A")
-        #expect(
-            try self.admin.command("flag off dark --role GUEST").error.contains(
-                "plan A becomes a group"
-            )
-        )
-        #expect(try self.gets("--plan A") && !self.gets("--plan A --role GUEST"))
-    }
-
     @Test func aFileKeepsItsOverrideBeforeItsTargets() throws {
         try self.run("on dark", "off dark --user u")
         let file = """

@@ -249,6 +249,7 @@ struct RoleTableSamples {
         "proposal take-over": Self.decide(false),
         "flag on": Self.patch(Self.draft) { $0.status = .active },
         "flag off": Self.patch(Self.live) { $0.enabled = false },
+        "flag remove-exception": Self.patch(Self.live) { $0.enabled = false },
         "release retry": Self.patch(Self.draft) { $0.status = .active },
         "proposal comment": Self.tenancy { .commentOnProposal($0, Revision(1), "why?") },
         "flag activate": Self.patch(Self.draft) { $0.status = .active },

@@ -8,7 +8,8 @@ struct SwitchRunTests {
         // The last seeds reach rare forms: equal shares, needless clauses and rearranged rules.
         let seeds =
             Array(1...TestSize.count(3_000, small: 60)) + [
-                9_107, 9_446, 28_665, 32_151, 41_177, 41_421, 51_890, 60_271,
+                3_009, 3_853, 9_107, 9_446, 28_665, 32_151, 41_177, 41_421, 51_890, 52_291, 52_469,
+                54_756, 60_271,
             ]
         let runs = try seeds.map {
             try SwitchRun(seed: UInt64($0), in: world)

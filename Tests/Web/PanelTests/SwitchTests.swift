@@ -129,6 +129,51 @@ struct SwitchTests {
         }
     }
 
+    @Test func anExceptionIsRemovedFromItsRow() throws {
+        try self.admin.run("flag on dark --plan A")
+        try self.admin.run("flag off dark --company bank")
+        #expect(
+            try self.panel.visit("\(Visitor.home)/flags/dark").text.contains(#"name="exception""#)
+        )
+        _ = try self.panel.act(
+            "flag-switch",
+            [
+                "switch": "off dark", "who": "some", "companies": "bank", "group": "fixed",
+                "exception": "remove",
+            ]
+        )
+        let served = try ["A", "B"].map {
+            try self.admin.run("evaluate dark --user u --company bank --plan \($0)")["value"]
+        }
+        #expect(served == [true, false])
+        for path in ["flags/dark/history", "audit"] {
+            #expect(
+                try self.panel.visit("\(Visitor.home)/\(path)").text.contains(
+                    "removed the exception of"
+                )
+            )
+        }
+    }
+
+    @Test func anOverrideBehindAnExceptionKeepsItsCellAndItsHistory() throws {
+        try self.admin.run("plan put A")
+        try self.admin.run("flag on dark 1%")
+        try self.admin.run("flag override set dark on --for plan=A")
+        try self.admin.run("flag off dark --role GUEST")
+        #expect(try self.panel.visit("\(Visitor.home)/plans").text.contains("” with exceptions"))
+        #expect(
+            try self.panel.visit("\(Visitor.home)/flags/dark/history").text.contains("turned off")
+        )
+    }
+
+    @Test func theAuditLogKeepsItsMeaningAfterANewOffVariation() throws {
+        try self.admin.run("flag create color --value red --default gray")
+        try self.admin.run("flag on color --company bank")
+        try self.admin.run("flag on color --company shop")
+        try self.admin.run("flag update color --on-variation off --off-variation on")
+        #expect(try !self.panel.visit("\(Visitor.home)/audit").text.contains("turned off"))
+    }
+
     @Test func aCoveredGroupHasItsRow() throws {
         try self.admin.run("flag on dark 50% --plan A,B")
         try self.admin.run("flag on dark 50% --plan A")

@@ -113,6 +113,14 @@ extension Flag {
         return changed.map { ($0, old[Set($0.group.condition)]) }
     }
 
+    /// The exceptions of an earlier state that it lacks; `nil` if these do not tell the whole change.
+    package func exceptions(endedSince before: Flag) -> [RecipientRow]? {
+        guard self.recipientRows(since: before) == nil,
+            let rows = before.recipientRows(since: self)?.map(\.row), rows[0].isException
+        else { return nil }
+        return rows
+    }
+
     /// Its overrides and targets, and some rules.
     func entries(with rules: [Rule]) -> [RecipientRow] {
         var targets = self.targeting.targets

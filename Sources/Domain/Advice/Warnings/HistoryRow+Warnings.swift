@@ -65,9 +65,9 @@ extension Command {
 extension Phrase {
     fileprivate static let overrulesExceptions = Phrase(
         en:
-            "the override gives flag {0} to the whole plan, although it is off for {1}; to keep that, turn the flag on for the plan instead",
+            "the override gives flag {0} to the whole plan, although it is off for {1}; to keep that, turn the flag off for them again afterward",
         es:
-            "el override da el flag {0} a todo el plan, aunque está apagado para {1}; para conservar eso, mejor enciende el flag para el plan"
+            "el override da el flag {0} a todo el plan, aunque está apagado para {1}; para conservar eso, vuelve a apagar el flag para ellos después"
     )
     fileprivate static let keepsVariation = Phrase(
         en: "flag {0} still serves {1} to {2}; --value and --default move such users too",

@@ -39,3 +39,49 @@ extension Rule {
         }
     }
 }
+
+extension Flag {
+    /// The overrides that are stored as rules.
+    package var movedOverrides: [Override] {
+        self.targeting.rules.filter { $0.movedFrom == .overrides }.compactMap(\.movedList)
+            .flatMap { list in list.values.compactMap(list.override) }
+    }
+
+    /// Its overrides, however they are stored.
+    package var allOverrides: [Override] {
+        let moved = self.movedOverrides
+        guard !moved.isEmpty else { return self.targeting.overrides }
+        return (self.targeting.overrides + moved).sorted { $0.precedes($1) }
+    }
+
+    /// Removes overrides that are stored as rules.
+    package mutating func removeMovedOverrides(where isRemoved: (Override) -> Bool) {
+        self.removeFromMovedLists { list, origin, id in
+            origin == .overrides && list.override(for: id).map(isRemoved) == true
+        }
+    }
+
+    /// Removes IDs from the lists that are stored as rules.
+    package mutating func removeFromMovedLists(
+        where isRemoved: (_ list: Target, _ origin: Field, _ id: String) -> Bool
+    ) {
+        guard self.targeting.rules.contains(where: \.isMovedList) else { return }
+        let rules = FlagGroups(self).ownRules.compactMap { rule -> Rule? in
+            guard let list = rule.movedList, let origin = rule.movedFrom else { return rule }
+            var rest = rule
+            rest.clauses[0].values = list.values.filter { !isRemoved(list, origin, $0) }.map(
+                Value.string
+            )
+            return rest.clauses[0].values.isEmpty ? nil : rest
+        }
+        self.targeting.rules = self.rules(withOwn: rules)
+    }
+}
+
+extension Target {
+    fileprivate func override(for id: String) -> Override? {
+        OverrideLevel.allCases.first { $0.attribute == self.field }.map {
+            Override(level: $0, subject: id, variation: self.variation)
+        }
+    }
+}

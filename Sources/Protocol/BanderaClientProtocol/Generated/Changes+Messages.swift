@@ -40,6 +40,8 @@ package struct SwitchFlagRequest: Hashable, Sendable {
     package var isAfterRollback: Bool
     /// The options.
     package var terms: ChangeTerms
+    /// Remove the exception of the named users instead of adding it; `on` must be false.
+    package var removesException: Bool
 
     package init(
         organization: String,
@@ -56,7 +58,8 @@ package struct SwitchFlagRequest: Hashable, Sendable {
         isForEverybody: Bool = false,
         isExclusive: Bool = false,
         isAfterRollback: Bool = false,
-        terms: ChangeTerms
+        terms: ChangeTerms,
+        removesException: Bool = false
     ) {
         self.organization = organization
         self.environment = environment
@@ -73,6 +76,7 @@ package struct SwitchFlagRequest: Hashable, Sendable {
         self.isExclusive = isExclusive
         self.isAfterRollback = isAfterRollback
         self.terms = terms
+        self.removesException = removesException
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -84,6 +88,7 @@ package struct SwitchFlagRequest: Hashable, Sendable {
             && lhs.regions.isSame(as: rhs.regions) && lhs.condition.isSame(as: rhs.condition)
             && lhs.isForEverybody == rhs.isForEverybody && lhs.isExclusive == rhs.isExclusive
             && lhs.isAfterRollback == rhs.isAfterRollback && lhs.terms == rhs.terms
+            && lhs.removesException == rhs.removesException
     }
 }
 
@@ -117,6 +122,7 @@ extension SwitchFlagRequest: WireStruct {
         message.only = self.isExclusive ? 1 : 0
         message.after_rollback = self.isAfterRollback ? 1 : 0
         message.terms = self.terms.build(in: arena)
+        message.remove_exception = self.removesException ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__SwitchFlagRequest>) throws(WireError) {
@@ -137,7 +143,8 @@ extension SwitchFlagRequest: WireStruct {
             isForEverybody: raw.everybody != 0,
             isExclusive: raw.only != 0,
             isAfterRollback: raw.after_rollback != 0,
-            terms: try readMessage(raw.terms, "terms")
+            terms: try readMessage(raw.terms, "terms"),
+            removesException: raw.remove_exception != 0
         )
     }
 }

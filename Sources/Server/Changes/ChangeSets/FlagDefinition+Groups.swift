@@ -30,10 +30,11 @@ extension FlagDefinition {
     ) {
         var (kept, given) = (FlagGroups(target), FlagGroups(original))
         if !keepsAudience { kept.openAudience() }
-        given.openAudience()
+        if original.audience != kept.flag.audience { given.openAudience() }
         let shared = Set(kept.groups.filter { $0.share > .none }.map(\.condition.key))
         let rules = given.ownRules.filter {
-            !given.isWholeGroup($0) || !shared.contains($0.clauses.key)
+            !given.isWholeGroup($0)
+                || !shared.contains((given.flag.audience.clauses + $0.clauses).key)
         }
         let known = Set(rules.filter { !$0.isMovedList }.map(\.clauses.key))
         let whole = kept.ownRules.filter {
@@ -53,12 +54,20 @@ extension FlagDefinition {
         self = kept.stored().definition
     }
 
+    /// Removes the limits of the rollout that both flags have brought.
+    mutating func removeRepeatedLimits() {
+        var seen: Set<[Clause]> = []
+        self.targeting.rules = self.targeting.rules.filter { rule in
+            if !rule.isRolloutCondition { seen = [] }
+            return !rule.isRolloutCondition || seen.insert(rule.clauses).inserted
+        }
+    }
+
     /// Removes the overrides that are stored as rules, which a new flag leaves behind like the others.
     mutating func removeMovedOverrides() {
-        let flag = Flag(unstored: self)
-        self.targeting.rules = flag.rules(
-            withOwn: FlagGroups(flag).ownRules.filter { $0.movedFrom != .overrides }
-        )
+        var flag = Flag(unstored: self)
+        flag.removeMovedOverrides { _ in true }
+        self.targeting = flag.targeting
     }
 }
 

@@ -140,7 +140,7 @@ private struct Promotion {
             self.kept.contains(.rollout)
             && self.included.isDisjoint(with: [.plans, .roles, .companies, .regions])
         guard let present else {
-            if keepsShares { wanted.clearShares(of: original) }
+            if keepsShares { self.clearShares(of: original, in: &wanted) }
             if self.kept.contains(.overrides) { wanted.removeMovedOverrides() }
             return wanted
         }
@@ -166,6 +166,7 @@ private struct Promotion {
             )
         }
         try self.keepExceptions(of: present, in: &wanted, from: original)
+        if wanted.targeting.rules != own.targeting.rules { wanted.removeRepeatedLimits() }
         return wanted
     }
 
@@ -179,8 +180,9 @@ private struct Promotion {
         merge.included = self.included
         merge.freezesOverrides = self.excluded.contains(.overrides)
         let exceptions = merge.apply(to: &wanted)
+        let ended = merge.endedExceptions
         guard self.chosen.contains(present.key),
-            !exceptions.isEmpty || !wanted.targeting.overrides.isEmpty
+            !exceptions.isEmpty || !ended.isEmpty || !wanted.targeting.overrides.isEmpty
         else { return }
         let directory = self.context.directory(of: self.target.organization)
         let list = { (rows: [RecipientRow]) in
@@ -209,6 +211,9 @@ private struct Promotion {
                 ? list(exceptions) : Phrase.butNotFor(list(exceptions), list(passing))
             self.draft.warnings.append(.exceptionsStay(present.key, self.target, who))
         }
+        if !ended.isEmpty {
+            self.draft.warnings.append(.exceptionsEnd(present.key, self.target, list(ended)))
+        }
         let promoted = merge.newExceptions
         let overriding = rows.passing(promoted).filter {
             $0.isImmovable || merge.freezesOverrides && $0.origin == .list
@@ -225,6 +230,15 @@ private struct Promotion {
         }
     }
 
+    private mutating func clearShares(of original: Flag, in wanted: inout FlagDefinition) {
+        wanted.clearShares(of: original)
+        if self.chosen.contains(original.key), original.hasGroupRules, !self.kept.contains(.rules),
+            FlagGroups(original).groups.contains(where: { $0.share > .none })
+        {
+            self.draft.warnings.append(.groupsStartEmpty(original.key, self.target))
+        }
+    }
+
     /// A target with shares keeps its groups; one without gets those of the source, at 0 %.
     private mutating func keepShares(
         of present: Flag,
@@ -233,7 +247,7 @@ private struct Promotion {
     ) {
         let (own, given) = (FlagGroups(present).groups, FlagGroups(original).groups)
         guard present.isControlled || own.contains(where: { $0.share > .none }) else {
-            return wanted.clearShares(of: original)
+            return self.clearShares(of: original, in: &wanted)
         }
         guard !self.kept.contains(.rules) else {
             wanted.audience = present.audience

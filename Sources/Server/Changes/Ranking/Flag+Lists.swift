@@ -3,7 +3,7 @@ internal import BanderaReleases
 internal import Flags
 
 extension Flag {
-    /// Removes IDs from the lists of some variations, wherever they are stored. Locks stay.
+    /// Removes IDs from the lists of some variations, wherever they are stored; locks stay.
     mutating func unlist(
         _ ids: [String],
         of attribute: String,
@@ -19,14 +19,8 @@ extension Flag {
             self.targeting.targets[index].values.removeAll(where: named.contains)
         }
         self.targeting.targets.removeAll(where: \.values.isEmpty)
-        guard self.targeting.rules.contains(where: \.isMovedList) else { return }
-        let rules = FlagGroups(self).ownRules.compactMap { rule -> Rule? in
-            guard let list = rule.movedList, list.field == attribute, isRemoved(list.variation)
-            else { return rule }
-            var rest = rule
-            rest.clauses[0].values = list.values.filter { !named.contains($0) }.map(Value.string)
-            return rest.clauses[0].values.isEmpty ? nil : rest
+        self.removeFromMovedLists { list, _, id in
+            list.field == attribute && named.contains(id) && isRemoved(list.variation)
         }
-        self.targeting.rules = self.rules(withOwn: rules)
     }
 }

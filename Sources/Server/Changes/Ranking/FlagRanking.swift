@@ -2,7 +2,7 @@ internal import Advice
 internal import BanderaReleases
 internal import Flags
 
-/// The overrides, targets and own rules of a flag as one list, whose first match decides. Locks are left out.
+/// The overrides, targets and own rules of a flag as one list, whose first match decides; locks are left out.
 ///
 /// SDKs evaluate overrides before targets, and those before rules. `stored()` serves any other order with that form:
 /// a list behind a rule becomes a rule, and a target before a wider override is repeated as an override.
@@ -11,6 +11,8 @@ struct FlagRanking {
     let groups: FlagGroups
     /// The flag as it was read.
     let flag: Flag
+    /// Whether an override that has become a rule is stored as an override again, where it can be.
+    var restoresOverrides = false
 
     init(_ flag: Flag) {
         self.flag = flag
@@ -22,22 +24,21 @@ struct FlagRanking {
                 values: $0.map(\.subject)
             )
         }
-        func twins(of list: Target, in others: [Target]) -> Set<String> {
-            Set(
-                others.filter { $0.field == list.field && $0.variation == list.variation }.flatMap(
-                    \.values
-                )
-            )
-        }
         for list in overrides {
-            let copied = twins(of: list, in: flag.targeting.targets)
+            let copied = Set(
+                flag.targeting.targets.filter {
+                    $0.field == list.field && $0.variation == list.variation
+                }.flatMap(\.values)
+            )
             self.rows += [
                 RankedRow(list, .override, of: flag).keeping { !copied.contains($0) },
                 RankedRow(list, .copy, of: flag).keeping(copied.contains),
             ].filter { !$0.ids.isEmpty }
         }
-        self.rows += flag.targeting.targets.map {
-            RankedRow($0, .target, of: flag, copied: twins(of: $0, in: overrides))
+        self.rows += flag.targeting.targets.map { list in
+            let overridden = flag.targeting.overrides.filter { $0.level.attribute == list.field }
+                .map(\.subject)
+            return RankedRow(list, .target, of: flag, overridden: Set(overridden))
         }
         for own in self.groups.rules {
             // An audience limits a rule, but no list.
@@ -131,7 +132,9 @@ struct FlagRanking {
                 continue
             }
             if let taken = moved[field] { row = row.keeping { !taken.contains($0) } }
-            let behind = row.form == .movedOverride ? row.ids : row.ids(behind: rules)
+            let behind =
+                row.form == .movedOverride && !self.restoresOverrides
+                ? row.ids : row.ids(behind: rules)
             if !behind.isEmpty, row.level ?? .user >= .plan {
                 rules.append(row.keeping(behind.contains))
                 moved[field, default: []].formUnion(behind)

@@ -9,7 +9,7 @@ struct RankedRow {
         case override
         /// An override that repeats a target, so that it precedes a wider override.
         case copy
-        /// An override that has become a rule; it stays one, because setting an override needs another permission.
+        /// An override that has become a rule, behind an exception.
         case movedOverride
         case target
         case rule
@@ -22,7 +22,7 @@ struct RankedRow {
     /// `nil` for a rule; an override for everybody has one empty ID.
     private(set) var list: Target?
     /// Whether it is a rule without a name that turns the flag off for a group.
-    let isException: Bool
+    private let stopsGroup: Bool
     /// Whether the flag stored it as a rule, in place of an override or a target.
     var isMoved = false
     /// Whether it is a list that can join a neighbor.
@@ -30,14 +30,14 @@ struct RankedRow {
     /// For each field, the only values for which it can decide.
     private var listed: [String: Set<String>]
 
-    /// - Parameter copied: the IDs for which a `copy` decides.
-    init(_ list: Target, _ form: Form, of flag: Flag, copied: Set<String> = []) {
+    /// - Parameter overridden: the IDs for which an override decides.
+    init(_ list: Target, _ form: Form, of flag: Flag, overridden: Set<String> = []) {
         self.form = form
         self.share = flag.share(of: .variation(list.variation))
         self.own = nil
         self.list = list
-        self.isException = false
-        self.listed = [list.field: Set(list.values).subtracting(copied)]
+        self.stopsGroup = false
+        self.listed = [list.field: Set(list.values).subtracting(overridden)]
     }
 
     init(_ own: FlagGroups.OwnRule, in groups: FlagGroups) {
@@ -46,7 +46,7 @@ struct RankedRow {
         self.share = groups.flag.share(of: rule.serve)
         self.own = own
         self.isMoved = rule.isMovedList
-        self.isException = groups.isException(rule) && !rule.isNamed && own.yieldsTo.isEmpty
+        self.stopsGroup = groups.isException(rule) && !rule.isNamed
         self.listed = Dictionary(
             rule.clauses.compactMap { clause in clause.listedField.map { ($0, Set(clause.texts)) } }
         ) { $0.intersection($1) }
@@ -69,6 +69,9 @@ struct RankedRow {
         case .rule: self.own?.rule.movedFrom ?? .rules
         }
     }
+
+    /// Whether it is a rule without a name that turns the flag off for a group, and yields to no other.
+    var isException: Bool { self.stopsGroup && self.own?.yieldsTo.isEmpty == true }
 
     /// Whether it is an exception, or a target that is off.
     var turnsOff: Bool { self.isException || self.form == .target && self.share == .none }
@@ -121,7 +124,7 @@ struct RankedRow {
         if row.level == .user { return false }
         if self.level == .user { return true }
         if row.level == .company {
-            return self.isException && self.opposes(row)
+            return self.stopsGroup && self.opposes(row)
                 && !["plan", "company"].contains(self.field)
         }
         guard let list = self.list else { return row.list != nil && self.isException }
@@ -144,5 +147,12 @@ struct RankedRow {
             && !self.listed.contains { field, ids in
                 ids.isEmpty || other.listed[field]?.isDisjoint(with: ids) == true
             }
+    }
+}
+
+extension [RankedRow] {
+    /// The same rows for messages.
+    func recipientRows(of flag: Flag) -> [RecipientRow] {
+        self.compactMap(\.decider).compactMap { RecipientRow($0, of: flag) }
     }
 }

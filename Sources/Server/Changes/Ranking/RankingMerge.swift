@@ -64,17 +64,19 @@ struct RankingMerge {
         }
         definition =
             (isChanged ? ranking.stored(keepsAudience: flag.release != nil) : flag).definition
-        return own.filter(\.turnsOff).compactMap(\.decider).compactMap {
-            RecipientRow($0, of: self.target.flag)
-        }
+        return own.filter(\.turnsOff).recipientRows(of: self.target.flag)
     }
 
     /// The exceptions that the source brings.
     var newExceptions: [RecipientRow] {
         self.source.rows.filter { $0.turnsOff && !self.kept.contains($0.part) }
-            .compactMap(self.targetRanks.lacking).compactMap(\.decider).compactMap {
-                RecipientRow($0, of: self.source.flag)
-            }
+            .compactMap(self.targetRanks.lacking).recipientRows(of: self.source.flag)
+    }
+
+    /// The exceptions of the target that an included field ends.
+    var endedExceptions: [RecipientRow] {
+        self.target.rows.filter { $0.turnsOff && !self.stays($0) }
+            .compactMap(self.sourceRanks.lacking).recipientRows(of: self.target.flag)
     }
 
     /// Whether the result needs a row of the target, whichever flag its rules are from.

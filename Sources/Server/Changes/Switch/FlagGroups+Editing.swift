@@ -19,6 +19,7 @@ extension FlagGroups {
         where own.rule.isRearranged && self.isException(own.rule) {
             self.rules[index].rule.id += Rule.rolloutConditionSuffix
         }
+        self.removeException(for: asked.condition)
         self.removeRules(replacedBy: asked)
         if !hasWeights { (self.others, self.dormant) = (self.others + self.dormant, []) }
         for list in [\Self.others, \.dormant] {
@@ -62,6 +63,26 @@ extension FlagGroups {
             if self.flag.definition.importedOffWeight != nil { self.removeOffWeight() }
         }
         if !isControlled { self.closeAudience() }
+    }
+
+    /// Removes the exception for a condition, or its values from the exceptions that list the same field.
+    mutating func removeException(
+        for condition: [Clause],
+        where mayEnd: (Rule) -> Bool = { _ in true }
+    ) {
+        self.rules = self.rules.compactMap { own in
+            guard self.isException(own.rule), mayEnd(own.rule) else { return own }
+            if let field = condition.listedField, field == own.rule.clauses.listedField {
+                guard let rule = own.rule.without(condition[0].values) else { return nil }
+                var rest = own
+                rest.rule = rule
+                return rest
+            }
+            let isSame = own.rule.clauses.simplified.map(\.withoutTwins).isSame(
+                as: condition.map(\.withoutTwins)
+            )
+            return isSame ? nil : own
+        }
     }
 
     /// Takes the shares of an earlier state for the same groups, if they are at 0 %; `false` if its rollout had other users.
@@ -159,32 +180,25 @@ extension FlagGroups {
         self.others.removeAll(where: isRule)
     }
 
-    /// Removes the group's exception and its larger share, and the percentages of earlier versions that it covers.
+    /// Removes the group's larger share, and the percentages of earlier versions that it covers.
     private mutating func removeRules(replacedBy asked: UserGroup) {
         var isLast = self.flag.targeting.weights.isEmpty
         for (index, own) in self.rules.enumerated().reversed() {
             let (rule, group) = (own.rule, self.group(of: own.rule))
             let isPlain = group.share > .none && rule.serve == self.serve(group.share)
             let isSame = group.condition.isSame(as: asked.condition)
-            let isListed = asked.condition.listedField.map {
-                $0 == rule.clauses.listedField
-                    && (self.isException(rule)
-                        || $0 == "company" && group.share == .all && asked.share < .all)
+            let listsCompanies = [asked.condition, rule.clauses].allSatisfy {
+                $0.listedField == "company"
             }
             let isReplaced: Bool
-            if isListed == true {
-                let named = Set(asked.condition[0].values)
-                var list = rule.clauses[0]
-                list.values.removeAll(where: named.contains)
-                self.rules[index].rule.setClauses([list])
-                isReplaced = list.values.isEmpty
+            if listsCompanies, group.share == .all, asked.share < .all {
+                let rest = rule.without(asked.condition[0].values)
+                self.rules[index].rule = rest ?? rule
+                isReplaced = rest == nil
             } else if group.share == .none {
                 isReplaced =
-                    rule.isRolloutCondition
-                    ? asked == UserGroup([], at: .all)
-                    : rule.clauses.simplified.map(\.withoutTwins).isSame(
-                        as: asked.condition.map(\.withoutTwins)
-                    )
+                    asked.condition.isEmpty
+                    && (rule.isRolloutCondition ? asked.share == .all : rule.clauses.isEmpty)
             } else {
                 isReplaced =
                     isSame && group.share > asked.share
@@ -215,6 +229,17 @@ extension FlagGroups {
     /// Whether it yields to no group.
     private func isFinal(_ rule: Rule) -> Bool {
         self.isException(rule) || self.flag.share(of: rule.serve) == .all
+    }
+}
+
+extension Rule {
+    /// A rule that lists values, without some; `nil` if none is left.
+    fileprivate func without(_ values: [Value]) -> Rule? {
+        var list = self.clauses[0]
+        list.values.removeAll(where: Set(values).contains)
+        var rest = self
+        rest.setClauses([list])
+        return list.values.isEmpty ? nil : rest
     }
 }
 

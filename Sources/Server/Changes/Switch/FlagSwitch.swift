@@ -124,7 +124,7 @@ struct FlagSwitch {
     }
 
     /// The part of an opposing row that concerns the group; `nil` unless the laws let it stay.
-    private func staying(_ row: RecipientRow) -> RecipientRow? {
+    func staying(_ row: RecipientRow) -> RecipientRow? {
         let condition = row.group.condition
         guard let first = condition.first, row.group.share == (self.isOn ? .none : .all) else {
             return nil

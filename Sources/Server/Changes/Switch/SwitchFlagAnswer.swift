@@ -35,8 +35,8 @@ extension SwitchFlagRequest: ChangeSetRequest {
         let results =
             isAlone
             ? try self.results(of: switches, aloneOn: flag, in: place, wording)
-            : try Self.results(of: switches, on: start, wording)
-        var wanted = results.last?.flag ?? start
+            : try self.results(of: switches, on: start, wording)
+        var wanted = results.last?.flag.restoringOverrides(since: flag) ?? start
         try Self.checkControl(of: flag, over: wanted)
         var patch = try Self.patch(
             from: flag,
@@ -64,6 +64,14 @@ extension SwitchFlagRequest: ChangeSetRequest {
             commands.map { WriteRequest(command: $0, basedOn: basis) },
             source: ChangeSet.switchSource
         )
+        guard !self.removesException else {
+            draft.summary = wording.summary(
+                removing: switches,
+                results,
+                isLater: self.terms.isLater
+            )
+            return draft
+        }
         draft.turnsOff = !self.isOn
         draft.summary = wording.summary(
             of: wanted,
@@ -75,19 +83,11 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if self.isOn, flag.isServing, !self.isExclusive {
             draft.warnings = wording.warnings(about: switches, results, leaving: wanted)
         }
+        if !self.isOn, self.namesUsers {
+            draft.warnings += wording.warnings(aboutOverridesLostIn: wanted)
+        }
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
             draft.warnings.append(.isOneUser(TextRules.quoted(id)))
-        }
-        let moved = Set(
-            wanted.targeting.rules.compactMap(\.movedList).filter { $0.field == "plan" }.flatMap(
-                \.values
-            )
-        )
-        let plans = overrides.removed.filter { $0.level == .plan }.map(\.subject).filter(
-            moved.contains
-        )
-        if !plans.isEmpty {
-            draft.warnings.append(.overrideBecomesGroup(plans.joined(separator: ", "), self.key))
         }
         // SDKs before 0.3 cannot evaluate a lenient clause, so a released condition must stay strict.
         draft.warnings += switches.flatMap(\.group.condition).filter {
@@ -123,14 +123,6 @@ extension SwitchFlagRequest: ChangeSetRequest {
         "\(self.key)\(self.isAfterRollback ? " --after-rollback" : "")"
     }
 
-    /// Whether it is about certain users, and not about the flag as a whole.
-    private var namesUsers: Bool {
-        !self.condition.isEmpty
-            || ![self.users, self.companies, self.plans, self.roles, self.regions].allSatisfy(
-                \.isEmpty
-            )
-    }
-
     /// The switches for its listed users and for its group, with IDs in place of names.
     private func switches(
         on flag: Flag,
@@ -139,6 +131,9 @@ extension SwitchFlagRequest: ChangeSetRequest {
     ) throws(Status) -> [FlagSwitch] {
         guard self.isOn || self.rollout == nil && !self.isExclusive else {
             throw .invalid(.offTakesNoShare)
+        }
+        guard !self.removesException || !self.isOn && self.namesUsers else {
+            throw .invalid(.exceptionOfWhom)
         }
         guard !self.isForEverybody || !self.namesUsers else { throw .invalid(.everybodyOrSome) }
         guard !self.isExclusive || self.namesUsers || self.rollout != nil else {
@@ -189,14 +184,19 @@ extension SwitchFlagRequest: ChangeSetRequest {
         return switches
     }
 
-    private static func results(
+    private func results(
         of switches: [FlagSwitch],
         on flag: Flag,
         _ wording: SwitchWording
     ) throws(Status) -> [FlagSwitch.Result] {
         var results: [FlagSwitch.Result] = []
         do throws(FlagSwitch.Obstacle) {
-            for one in switches { results.append(try one.applied(to: results.last?.flag ?? flag)) }
+            for one in switches {
+                let last = results.last?.flag ?? flag
+                results.append(
+                    self.removesException ? try one.removed(from: last) : try one.applied(to: last)
+                )
+            }
         } catch {
             throw Self.refusal(wording.refusal(error))
         }
@@ -211,8 +211,8 @@ extension SwitchFlagRequest: ChangeSetRequest {
         _ wording: SwitchWording
     ) throws(Status) -> [FlagSwitch.Result] {
         let rest = flag.withoutGroups(everything: false)
-        let results = try Self.results(of: switches, on: rest, wording)
-        let alone = try Self.results(
+        let results = try self.results(of: switches, on: rest, wording)
+        let alone = try self.results(
             of: switches,
             on: flag.withoutGroups(everything: true),
             wording

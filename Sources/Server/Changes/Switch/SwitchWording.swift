@@ -64,6 +64,47 @@ struct SwitchWording {
             ? .someChangeValue(sentence) : sentence
     }
 
+    /// The sentence about the exceptions that end, and about the rows that then apply to their users.
+    func summary(
+        removing switches: [FlagSwitch],
+        _ results: [FlagSwitch.Result],
+        isLater: Bool
+    ) -> Phrase {
+        let wanted = results.last?.flag ?? self.flag
+        let change: Phrase =
+            wanted == self.flag ? .lacksException : isLater ? .willHaveNoException : .hasNoException
+        let asked = switches.map(\.group.condition)
+        var sentence = change(
+            wanted.key,
+            self.list(asked.map(RecipientRow.init(excepting:))),
+            self.place.environment
+        )
+        // The exception can have replaced their own row.
+        let giving = (wanted.isServing ? wanted.recipientRows : []).filter { row in
+            !row.isException && asked.contains { !$0.excludes(row.group.condition) }
+        }
+        let isWhole = asked.allSatisfy { condition in
+            giving.contains { $0.group.covers(UserGroup(condition, at: .all)) }
+        }
+        if wanted != self.flag, !isWhole {
+            sentence =
+                giving.isEmpty ? .nobodyGains(sentence) : .onlyWithin(sentence, self.list(giving))
+        }
+        let staying = results.last?.staying ?? []
+        return staying.isEmpty ? sentence : .staysOffFor(sentence, self.list(staying))
+    }
+
+    /// The warning about overrides that an exception replaces, because its removal does not bring them back.
+    func warnings(aboutOverridesLostIn wanted: Flag) -> [Phrase] {
+        let kept = Set(wanted.allOverrides.map { [$0.level.attribute, $0.subject, $0.variation] })
+        let lost = FlagRanking(self.flag).rows.filter { $0.part == .overrides && $0.share > .none }
+            .map { row in
+                row.keeping { !kept.contains([row.field ?? "", $0, row.variation ?? ""]) }
+            }.filter { !$0.ids.isEmpty }
+        return lost.isEmpty
+            ? [] : [.replacesOverride(wanted.key, self.list(lost.recipientRows(of: self.flag)))]
+    }
+
     /// The sentence about all users of the result, if it tells the change: the flag gets other users.
     func summary(ifUsersChangeIn wanted: Flag, isLater: Bool) -> Phrase? {
         guard !wanted.isArchived, self.recipients(self.flag).who != self.recipients(wanted).who

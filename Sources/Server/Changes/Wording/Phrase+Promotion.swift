@@ -57,9 +57,20 @@ extension Phrase {
         es: "el flag {0} conserva {2} en {1}, porque hay un lanzamiento o un experimento en curso"
     )
     static let exceptionsStay = Phrase(
-        en: "flag {0} stays off in {1} for {2}; to end that, include its targets and rules",
+        en:
+            "flag {0} stays off in {1} for {2}; to change that, remove the exception there (flag remove-exception)",
         es:
-            "el flag {0} sigue apagado en {1} para {2}; para terminar la excepción, incluye sus listas («targets») y sus reglas («rules»)"
+            "el flag {0} sigue apagado en {1} para {2}; para cambiarlo, quita allí la excepción (flag remove-exception)"
+    )
+    static let exceptionsEnd = Phrase(
+        en: "this ends the exception of flag {0} in {1} for {2}",
+        es: "esto termina la excepción del flag {0} en {1} para {2}"
+    )
+    static let groupsStartEmpty = Phrase(
+        en:
+            "the groups of flag {0} start at 0 % in {1}: include the rollout to take their percentages",
+        es:
+            "los grupos del flag {0} empiezan en 0 % en {1}: incluye el porcentaje («rollout») para llevar los del origen"
     )
     static let butNotFor = Phrase(
         en: "{0}, but not for {1}",

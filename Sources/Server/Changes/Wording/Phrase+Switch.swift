@@ -46,6 +46,30 @@ extension Phrase {
         en: "{0}; it stays on for {1}",
         es: "{0}; sigue encendido para {1}"
     )
+    static let staysOffFor = Phrase(
+        en: "{0}; it stays off for {1}",
+        es: "{0}; sigue apagado para {1}"
+    )
+    static let nobodyGains = Phrase(
+        en: "{0}, but it is not on for them either",
+        es: "{0}, pero tampoco está encendido para esos usuarios"
+    )
+    static let onlyWithin = Phrase(
+        en: "{0}; among them, it is on only for {1}",
+        es: "{0}; entre ellos, solo está encendido para {1}"
+    )
+    static let replacesOverride = Phrase(
+        en: "this deletes the override of flag {0} for {1}; an undo brings it back",
+        es: "esto elimina el override del flag {0} para {1}; vuelve si deshaces el cambio"
+    )
+    static let lacksException = Phrase(
+        en: "{0} has no exception for {1} in {2}",
+        es: "{0} no tiene una excepción para {1} en {2}"
+    )
+    static let exceptionOfWhom = Phrase(
+        en: "'remove_exception' needs the users of the exception, and 'on' must be false",
+        es: "'remove_exception' necesita los usuarios de la excepción, y 'on' debe ser false"
+    )
     static let someChangeValue = Phrase(
         en: "{0}; some who had it get another variation",
         es: "{0}; algunos que ya lo tenían reciben otra variación"
@@ -148,21 +172,15 @@ extension Phrase {
     )
     static let exceptionDecides = Phrase(
         en:
-            "this gives flag {0} to nobody while it is off for {1}; to end that exception, turn the flag on for exactly those users",
+            "this gives flag {0} to nobody while it is off for {1}; to change that, remove the exception (flag remove-exception)",
         es:
-            "esto no le da el flag {0} a nadie mientras esté apagado para {1}; para terminar esa excepción, enciende el flag exactamente para esos usuarios"
+            "esto no le da el flag {0} a nadie mientras esté apagado para {1}; para cambiarlo, quita la excepción (flag remove-exception)"
     )
     static let passesException = Phrase(
         en:
             "flag {0} was not changed: {1} could not apply within the company; to give the flag to all its users, run 'bandera flag override set {2} {3} --for company={4} -e {5}'",
         es:
             "el flag {0} no cambió: {1} no podría aplicarse dentro de la empresa; para dar el flag a todos sus usuarios, ejecuta 'bandera flag override set {2} {3} --for company={4} -e {5}'"
-    )
-    static let overrideBecomesGroup = Phrase(
-        en:
-            "the override of plan {0} becomes a group of flag {1}, so that the exception applies to it",
-        es:
-            "el override del plan {0} pasa a ser un grupo del flag {1}, para que se le aplique la excepción"
     )
     static let settleScheduleFirst = Phrase(
         en: "{0}; cancel that change set, or take it over first",

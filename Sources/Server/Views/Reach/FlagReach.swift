@@ -86,7 +86,7 @@ package enum FlagReach: Equatable {
             (.platform, ""), (.organization, ""), (.plan, context.plan),
             (.company, context.company),
         ]
-        let applying = places.compactMap { flag.override(at: $0, subject: $1) }
+        let applying = places.compactMap { flag.storedOverride(at: $0, subject: $1) }
         return applying.first(where: \.isLocked) ?? applying.last
     }
 
@@ -101,8 +101,14 @@ package enum FlagReach: Equatable {
 }
 
 extension Flag {
-    /// The override of one subject, by binary search: a flag keeps its overrides sorted.
+    /// The override of one subject, also if it is stored as a rule.
     package func override(at level: OverrideLevel, subject: String) -> Override? {
+        self.storedOverride(at: level, subject: subject)
+            ?? self.movedOverrides.first { $0.level == level && $0.subject == subject }
+    }
+
+    /// A binary search: a flag keeps its overrides sorted.
+    fileprivate func storedOverride(at level: OverrideLevel, subject: String) -> Override? {
         var rest = self.targeting.overrides[...]
         while !rest.isEmpty {
             let middle = rest.startIndex + rest.count / 2

@@ -48,6 +48,8 @@ enum CommandExamples {
         bandera undo
         bandera flag on dark_mode 25%
         bandera undo dark_mode
+        bandera flag off dark_mode --company globex
+        bandera flag remove-exception dark_mode --company globex
         bandera flag on dark_mode --company globex
         bandera flag list
         bandera flag get dark_mode

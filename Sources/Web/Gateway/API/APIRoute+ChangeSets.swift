@@ -140,7 +140,7 @@ extension APIRoute {
         names: [
             "environment", "key", "on", "rollout_percentage", "users", "companies", "plans",
             "roles",
-            "regions", "condition", "everybody", "only", "after_rollback",
+            "regions", "condition", "everybody", "only", "after_rollback", "remove_exception",
         ] + Self.terms
     ) { reader throws(FlagsError) in
         let environment = try reader.environment("environment")
@@ -162,7 +162,8 @@ extension APIRoute {
             isForEverybody: try reader.bool("everybody", default: false),
             isExclusive: try reader.bool("only", default: false),
             isAfterRollback: try reader.bool("after_rollback", default: false),
-            terms: try ChangeTerms(reading: reader)
+            terms: try ChangeTerms(reading: reader),
+            removesException: try reader.bool("remove_exception", default: false)
         )
         // An empty list from a script must not mean everybody.
         for name in ["users", "companies", "plans", "roles", "regions", "condition"]

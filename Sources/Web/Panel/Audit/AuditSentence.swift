@@ -177,7 +177,9 @@ struct AuditSentence: PanelView {
         )
         .filter { self.before[$0] != self.after[$0] }
         guard changed.isSubset(of: ["targets", "overrides", "rules"]),
-            var flag = self.row.flag(in: self.store)
+            var flag = self.row.flag(in: self.store),
+            // The row lacks the off variation of its time.
+            flag.offValue == false || flag.revision == self.row.revision
         else {
             return nil
         }
@@ -202,6 +204,7 @@ struct AuditSentence: PanelView {
         let isTold =
             !changed.contains("rules")
             || after.recipientRows(since: before)?.first?.row.isException == true
+            || after.exceptions(endedSince: before) != nil
         return isTold ? (before, after) : nil
     }
 

@@ -1,4 +1,5 @@
 internal import Advice
+internal import BanderaReleases
 internal import Flags
 
 /// The words for a change of a flag, whose recorded action names only one of the fields that it changed.
@@ -38,12 +39,23 @@ struct FlagChangeWords: PanelView {
         }
     }
 
-    /// The words for the groups or the exceptions that the flag gains, if they are its whole change.
+    /// The words for the groups or the exceptions that the flag gains or the exceptions that it loses, if they are its whole change.
     private var switched: (verb: String, fields: String)? {
-        guard let (before, after) = self.flags,
+        guard var before = self.flags?.before, let after = self.flags?.after,
             [.update, .rolloutUpdate, .overrideSet].contains(HistoryAction(rawValue: self.action)),
-            before.targeting != after.targeting,
-            let rows = after.recipientRows(since: before)?.map(\.row),
+            before.targeting != after.targeting
+        else { return nil }
+        // An override that becomes a rule has left in the row before.
+        before.targeting.overrides += Set(after.movedOverrides).subtracting(before.allOverrides)
+        before.targeting.overrides.sort { $0.precedes($1) }
+        if let ended = after.exceptions(endedSince: before) {
+            let who = ended.phrase(names: self.flagWords.names).text(in: self.format.language)
+            return (
+                self.say("removed the exception of", "quitó la excepción de"),
+                self.say(" for \(who)", " para \(who)")
+            )
+        }
+        guard let rows = after.recipientRows(since: before)?.map(\.row),
             rows.allSatisfy({ $0.variation == nil && $0.origin != .lock })
         else { return nil }
         let who = rows.phrase(names: self.flagWords.names).text(in: self.format.language)

@@ -82,6 +82,13 @@ struct ChangeSetView: PanelView {
             default: break
             }
         }
+        if flag.isServing == after.isServing, let ended = after.exceptions(endedSince: flag) {
+            let who = ended.phrase(names: self.flagWords.names).text(in: self.format.language)
+            return self.say(
+                "Remove the exception of \(flag.key) for \(who)",
+                "Quitar la excepción de \(flag.key) para \(who)"
+            )
+        }
         let rows = (flag.isServing == after.isServing ? after.recipientRows(since: flag) : nil)?
             .map(\.row)
         guard rows != nil || after.enabled else {

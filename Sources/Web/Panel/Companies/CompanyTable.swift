@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Changes
 internal import FlagStore
 internal import Flags
@@ -27,7 +28,7 @@ struct CompanyTable: PanelView {
             all.count > PanelLimits.companyFlagsMax
             ? [] : all.sorted { $0.flag.createdRevision > $1.flag.createdRevision }
         for stored in all {
-            for override in stored.flag.targeting.overrides where override.level == .company {
+            for override in stored.flag.allOverrides where override.level == .company {
                 self.overrideCounts[override.subject, default: 0] += 1
             }
         }

@@ -34,6 +34,14 @@ struct FlagSwitchAction: PanelAction {
                 fields.html, flag.key, fields.isEmpty
             )
             if !fields.isEmpty { change.request = fields.request }
+            if form.has("exception") {
+                change.title = self.say(
+                    "Remove an exception of \(flag.key)",
+                    "Quitar una excepción de \(flag.key)"
+                )
+                change.verb = self.here("Remove", "Quitar")
+                change.isDestructive = false
+            }
         } else {
             change.writes = try await self.writes(turning: [flag], on: isOn)
         }

@@ -88,6 +88,7 @@ struct RecipientFields: PanelView {
             )
         }
         self.request.isExclusive = self.form.has("only")
+        self.request.removesException = self.form.has("exception")
         do {
             _ = try await self.context.plan(self.request)
         } catch let status as Status {

@@ -68,27 +68,43 @@ struct RecipientList: PanelView {
         [("switch", "\(side) \(self.flag.key)"), ("who", "some")]
     }
 
-    /// Opens the switch for the share of a group.
+    /// Removes an exception, or opens the switch for the share of a group.
     private func changeButton(_ row: RecipientRow) -> HTML {
-        guard [.group, .rollout].contains(row.origin), self.hasChangeSets, self.flag.release == nil,
+        let condition = row.group.condition
+        guard self.hasChangeSets else { return "" }
+        if row.isException {
+            guard row.origin == .rule || row.origin == .list && condition.listedField != nil,
+                let first = condition.first, first.values.count <= PanelLimits.rowsMax
+            else { return "" }
+            return self.button(
+                self.tell("Remove…", "Quitar…"),
+                FlagSwitchAction.self,
+                self.fields("off", for: condition) + [("exception", "remove")],
+                class: "link"
+            )
+        }
+        guard [.group, .rollout].contains(row.origin), self.flag.release == nil,
             self.flag.targeting.weights.isEmpty
         else { return "" }
-        let (lists, rest) = row.group.condition.audienceAndRest
-        let named = [
-            ("plans", lists.plans), ("roles", lists.roles), ("regions", lists.regions),
-            ("companies", lists.companies),
-        ]
-        var fields =
-            self.fields("on") + named.map { ($0, $1.map(ValueText.line).joined(separator: "\n")) }
-        fields += [
-            ("condition", rest.isEmpty ? "" : rest.text), ("rollout", row.group.share.description),
-            ("group", "fixed"),
-        ]
         return self.button(
             self.tell("Change percentage…", "Cambiar porcentaje…"),
             FlagSwitchAction.self,
-            fields,
+            self.fields("on", for: condition) + [
+                ("rollout", row.group.share.description), ("group", "fixed"),
+            ],
             class: "link"
         )
+    }
+
+    private func fields(_ side: String, for condition: [Clause]) -> [(String, String)] {
+        let users = condition.listedField == Flag.targetingKeyName ? condition[0].texts : []
+        let (lists, rest) = (users.isEmpty ? condition : []).audienceAndRest
+        let named = [
+            ("plans", lists.plans), ("roles", lists.roles), ("regions", lists.regions),
+            ("companies", lists.companies), ("users", users),
+        ]
+        return self.fields(side)
+            + named.map { ($0, $1.map(ValueText.line).joined(separator: "\n")) }
+            + [("condition", rest.isEmpty ? "" : rest.text)]
     }
 }

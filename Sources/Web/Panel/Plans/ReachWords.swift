@@ -1,4 +1,5 @@
 internal import Advice
+internal import BanderaReleases
 internal import Flags
 internal import Markup
 internal import Views
@@ -26,6 +27,9 @@ struct ReachWords: PanelView {
     /// What qualifies the text; may be empty.
     var note: String {
         if let own = self.own, self.reach != .overridden(own) {
+            if self.reach == .dependsOnUser, self.flag.movedOverrides.contains(own) {
+                return "“\(self.name(own))” \(self.say("with exceptions", "con excepciones"))"
+            }
             return "“\(self.name(own))” \(self.say("is inactive", "no aplica"))"
         }
         if self.flag.isTrueWhileOff { return self.say("inverted", "invertido") }

@@ -32,7 +32,8 @@ struct FlagCommand: AsyncParsableCommand {
             CommandGroup(
                 name: "Other",
                 subcommands: [
-                    FlagDiffCommand.self, FlagWatchCommand.self, FlagCloneCommand.self,
+                    FlagRemoveExceptionCommand.self, FlagDiffCommand.self, FlagWatchCommand.self,
+                    FlagCloneCommand.self,
                     FlagStaleCommand.self, FlagUnarchiveCommand.self, FlagDeleteCommand.self,
                     FlagReferencesCommand.self, FlagScansCommand.self, FlagRemovalListCommand.self,
                     FlagTypesCommand.self,

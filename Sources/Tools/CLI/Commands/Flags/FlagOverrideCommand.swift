@@ -2,6 +2,7 @@ internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import Flags
 
 /// The command `bandera flag override`.
@@ -108,7 +109,7 @@ struct FlagOverrideCommand: AsyncParsableCommand {
                     in: environment,
                     isLinearizable: self.freshness.linearizable
                 ).flag
-                session.answer(TargetingRendering.document(flag.targeting.overrides))
+                session.answer(TargetingRendering.document(flag.allOverrides))
             }
         }
     }

@@ -98,7 +98,8 @@ struct FlagOffCommand: AsyncParsableCommand {
               bandera flag off dark_mode
               bandera flag off dark_mode --company globex
 
-            The flag keeps its targeting, so 'bandera flag on' brings its users back. In an incident, \
+            The flag keeps its targeting, so 'bandera flag on' brings its users back. Named users stay \
+            off until 'bandera flag remove-exception' or 'bandera flag on' names them. In an incident, \
             'bandera flag emergency-rollback' needs no approval.
 
             JSON fields: summary, and those of 'bandera undo'.
@@ -122,6 +123,43 @@ struct FlagOffCommand: AsyncParsableCommand {
         ) {
             [terms] session in
             try await asked.placed(in: session).submit(in: session, on: terms)
+        }
+    }
+}
+
+/// The command `bandera flag remove-exception`.
+struct FlagRemoveExceptionCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "remove-exception",
+        abstract: "End a 'flag off' for some users.",
+        discussion: """
+              bandera flag remove-exception dark_mode --company globex
+
+            The flag's groups and percentages apply to those users again.
+
+            JSON fields: summary, and those of 'bandera undo'.
+            """
+    )
+
+    @OptionGroup var flag: FlagArgument
+    @OptionGroup(title: "For whom") var who: RecipientOptions
+    @OptionGroup var change: ChangeSetOptions
+    @OptionGroup var connection: PlaceOptions
+
+    func run() async throws {
+        let key = try self.flag.checked()
+        let asked = try self.who.request(turning: key, on: false)
+        // A node of 0.4.0 ignores `removesException`, and would turn the whole flag off.
+        guard asked.namesUsers else {
+            throw CommandFailure.usage("name the users of the exception, as in --company globex")
+        }
+        try await ClusterSession.run(
+            self.connection,
+            doing: Texts.cannot("remove", "an exception of flag \(key)")
+        ) { session in
+            var request = try asked.placed(in: session)
+            request.removesException = true
+            try await request.submit(in: session, on: self.change.terms)
         }
     }
 }

@@ -1,4 +1,5 @@
 internal import BanderaClient
+internal import BanderaReleases
 internal import Flags
 
 /// The override of a flag for a plan.
@@ -14,7 +15,7 @@ struct PlanGrant: Equatable, Sendable {
         in environment: EnvironmentID
     ) -> [PlanGrant] {
         flags.compactMap { flag in
-            flag.targeting.overrides.first { $0.level == .plan && $0.subject == plan }
+            flag.allOverrides.first { $0.level == .plan && $0.subject == plan }
                 .map { PlanGrant(environment: environment, flag: flag.key, override: $0) }
         }
     }

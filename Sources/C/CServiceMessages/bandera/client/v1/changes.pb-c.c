@@ -1087,7 +1087,7 @@ void   bandera__v1__object_change__free_unpacked
   assert(message->base.descriptor == &bandera__v1__object_change__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__v1__switch_flag_request__field_descriptors[15] =
+static const ProtobufCFieldDescriptor bandera__v1__switch_flag_request__field_descriptors[16] =
 {
   {
     "organization",
@@ -1269,6 +1269,18 @@ static const ProtobufCFieldDescriptor bandera__v1__switch_flag_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "remove_exception",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SwitchFlagRequest, remove_exception),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__switch_flag_request__field_indices_by_name[] = {
   13,   /* field[13] = after_rollback */
@@ -1282,6 +1294,7 @@ static const unsigned bandera__v1__switch_flag_request__field_indices_by_name[] 
   0,   /* field[0] = organization */
   7,   /* field[7] = plans */
   9,   /* field[9] = regions */
+  15,   /* field[15] = remove_exception */
   8,   /* field[8] = roles */
   4,   /* field[4] = rollout */
   14,   /* field[14] = terms */
@@ -1290,7 +1303,7 @@ static const unsigned bandera__v1__switch_flag_request__field_indices_by_name[] 
 static const ProtobufCIntRange bandera__v1__switch_flag_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 15 }
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor bandera__v1__switch_flag_request__descriptor =
 {
@@ -1300,7 +1313,7 @@ const ProtobufCMessageDescriptor bandera__v1__switch_flag_request__descriptor =
   "Bandera__V1__SwitchFlagRequest",
   "bandera.v1",
   sizeof(Bandera__V1__SwitchFlagRequest),
-  15,
+  16,
   bandera__v1__switch_flag_request__field_descriptors,
   bandera__v1__switch_flag_request__field_indices_by_name,
   1,  bandera__v1__switch_flag_request__number_ranges,

@@ -124,6 +124,10 @@ struct  Bandera__V1__SwitchFlagRequest
    * The options.
    */
   Bandera__V1__ChangeTerms *terms;
+  /*
+   * Remove the exception of the named users instead of adding it; `on` must be false.
+   */
+  protobuf_c_boolean remove_exception;
   Bandera__V1__SwitchFlagRequest__SetRolloutCase set_rollout_case;
   union {
     /*
@@ -135,7 +139,7 @@ struct  Bandera__V1__SwitchFlagRequest
 };
 #define BANDERA__V1__SWITCH_FLAG_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__switch_flag_request__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, {0,NULL}, 0, 0, 0, NULL, BANDERA__V1__SWITCH_FLAG_REQUEST__SET_ROLLOUT__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, {0,NULL}, 0, 0, 0, NULL, 0, BANDERA__V1__SWITCH_FLAG_REQUEST__SET_ROLLOUT__NOT_SET, {0} }
 
 
 /*
