@@ -71,8 +71,12 @@ struct RankingTests {
     func anOverrideReturnsWhenItsExceptionEnds(verb: String) throws {
         try self.run(
             "override set pay on --for plan=A",
-            "off pay --role GUEST",
-            "\(verb) pay --role GUEST"
+            "off pay --role GUEST"
+        )
+        #expect(
+            try self.admin.run("flag \(verb) pay --role GUEST")["warnings"].array.allSatisfy {
+                !$0.string.contains("override")
+            }
         )
         try self.run("override set pay off --for organization")
         #expect(try self.served("--plan A", "--plan B") == [true, false])

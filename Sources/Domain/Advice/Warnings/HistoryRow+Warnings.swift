@@ -38,7 +38,7 @@ extension HistoryRow {
     /// The exceptions before which it puts the override of a plan.
     private func overruledExceptions(since before: Flag) -> [RecipientRow] {
         let plans = Override.changes(
-            from: before.targeting.overrides,
+            from: before.allOverrides,
             to: self.after.targeting.overrides
         ).set
             .filter { $0.level == .plan && self.after.isOn($0.variation) }

@@ -97,7 +97,10 @@ struct RecipientList: PanelView {
     }
 
     private func fields(_ side: String, for condition: [Clause]) -> [(String, String)] {
-        let users = condition.listedField == Flag.targetingKeyName ? condition[0].texts : []
+        // Named users take no percentage.
+        let users =
+            side == "off" && condition.listedField == Flag.targetingKeyName
+            ? condition[0].texts : []
         let (lists, rest) = (users.isEmpty ? condition : []).audienceAndRest
         let named = [
             ("plans", lists.plans), ("roles", lists.roles), ("regions", lists.regions),
