@@ -94,16 +94,3 @@ extension SealedToken {
         SealedText.open(self.sealed, with: sha256).flatMap { try? UnsealedToken.decode($0).token }
     }
 }
-
-extension CertificateRevocation {
-    /// The revocation as a relay was told of it.
-    package init(_ told: RevokedCertificates) {
-        self.init(
-            certificates: told.serial.isEmpty ? .holder(told.holder) : .serial(told.serial),
-            revokedAt: told.revokedAt,
-            revokedBy: told.revokedBy,
-            expiresAt: told.expiresAt,
-            revision: told.revision
-        )
-    }
-}

@@ -1,4 +1,4 @@
-internal import BanderaClientProtocol
+package import BanderaClientProtocol
 package import FlagStore
 internal import Flags
 
@@ -14,5 +14,18 @@ extension RevokedCertificates {
         case .serial(let serial): self.serial = serial
         case .holder(let holder): self.holder = holder
         }
+    }
+}
+
+extension CertificateRevocation {
+    /// The revocation as a node has reported it.
+    package init(_ told: RevokedCertificates) {
+        self.init(
+            certificates: told.serial.isEmpty ? .holder(told.holder) : .serial(told.serial),
+            revokedAt: told.revokedAt,
+            revokedBy: told.revokedBy,
+            expiresAt: told.expiresAt,
+            revision: told.revision
+        )
     }
 }

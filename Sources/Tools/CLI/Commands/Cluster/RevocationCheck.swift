@@ -2,7 +2,9 @@ internal import Administration
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaTLS
+internal import FlagStore
 internal import Flags
+internal import Service
 
 /// What an operator should know before certificates are revoked.
 enum RevocationCheck {
@@ -16,17 +18,19 @@ enum RevocationCheck {
         let nodes = try await session.client.status().nodes
         switch certificates {
         case .serial(let serial):
-            let users = await self.nodes(nodes, in: session) { $0.serial.description == serial }
-            try self.check(without: users, nodes)
+            let used = await self.certificates(of: nodes, in: session)
+            let users = used.filter { $1.serial.description == serial }.keys
+            try await self.check(without: Set(users), nodes, using: used, in: session)
         case .holder(let holder):
             let parts = holder.split(separator: "/").map(String.init)
             switch CertificateHolder.Kind(rawValue: parts[0]) {
             case .node:
                 // In a group, a certificate can serve several nodes, whatever id it names.
-                let users = await self.nodes(nodes, in: session) { $0.identity.path == holder }
+                let used = await self.certificates(of: nodes, in: session)
+                let users = Set(used.filter { $1.identity.path == holder }.keys)
                     .union(nodes.map(\.id).filter { holder == ActorID.node($0).name })
                 if !users.isEmpty {
-                    try self.check(without: users, nodes)
+                    try await self.check(without: users, nodes, using: used, in: session)
                 } else {
                     StandardStreams.warn(
                         "the cluster has no node \(parts[1]): check the ID, unless the node was removed or lost"
@@ -51,28 +55,39 @@ enum RevocationCheck {
         }
     }
 
-    /// The ids of the reachable nodes that use such a certificate now.
-    private static func nodes(
-        _ nodes: [NodeStatus],
-        in session: ClusterSession,
-        using isMeant: (PeerCertificate) -> Bool
-    ) async -> Set<UInt64> {
+    /// The certificates that the reachable nodes use now, by ID.
+    private static func certificates(
+        of nodes: [NodeStatus],
+        in session: ClusterSession
+    ) async -> [UInt64: PeerCertificate] {
         let outcome = await Concurrently.run(Array(nodes.indices), limit: nodes.count) { index in
             await session.client.certificate(of: nodes[index], within: 3_000)
         }
-        return Set(
-            outcome.results.filter { $0.output.map(isMeant) == true }.map { nodes[$0.index].id }
-        )
+        return outcome.results.reduce(into: [:]) { $0[nodes[$1.index].id] = $1.output }
     }
 
     private static func check(
         without users: Set<UInt64>,
-        _ nodes: [NodeStatus]
-    ) throws(CommandFailure) {
+        _ nodes: [NodeStatus],
+        using certificates: [UInt64: PeerCertificate],
+        in session: ClusterSession
+    ) async throws {
         guard nodes.count > 1, !users.isEmpty else { return }
         let names = Texts.nodes(users.sorted())
+        // A node whose certificate was just revoked can still look healthy.
+        let earlier = try await session.client.call(RevocationsRequest()).revocations
+        let table = RevocationTable(earlier.map(CertificateRevocation.init))
+        let revoked = certificates.compactMapValues {
+            table.revocation(
+                ofSerial: $0.serial.description,
+                holder: $0.identity.path,
+                issuedAtSeconds: $0.issuedAt
+            )
+        }
         let voters = nodes.filter { $0.role != .learner }
-        let left = voters.filter { !users.contains($0.id) && $0.health == .healthy }
+        let left = voters.filter {
+            !users.contains($0.id) && revoked[$0.id] == nil && $0.health == .healthy
+        }
         guard left.count > voters.count / 2 else {
             throw CommandFailure(
                 .failed,
