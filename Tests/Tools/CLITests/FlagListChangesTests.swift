@@ -44,8 +44,8 @@ import Testing
         #expect(
             patch.targets == [
                 Target(variation: "on", values: ["ana"]),
-                Target(variation: "on", attribute: "company", values: ["ana"]),
                 Target(variation: "off", values: ["luis", "eva"]),
+                Target(variation: "on", attribute: "company", values: ["ana"]),
             ]
         )
     }

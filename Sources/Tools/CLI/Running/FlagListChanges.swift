@@ -63,13 +63,13 @@ struct FlagListChanges: Equatable {
             targets[index].values = Self.removing(gone, from: targets[index].values)
         }
         for added in self.addedTargets {
-            let same = targets.firstIndex {
-                Self.isByKey($0) && $0.variation.isSame(as: added.variation)
-            }
-            if let same {
+            let isSame = { (other: Target) in other.variation.isSame(as: added.variation) }
+            // A named user goes before their company.
+            let ahead = targets.prefix { Self.isByKey($0) || isSame($0) }
+            if let same = ahead.firstIndex(where: { Self.isByKey($0) && isSame($0) }) {
                 targets[same].values += added.values
             } else {
-                targets.append(added)
+                targets.insert(added, at: ahead.endIndex)
             }
         }
         return targets.filter { !$0.values.isEmpty }
