@@ -40,6 +40,23 @@ package struct SwitchRun {
             }
         }
         self.note(self.world.flag)
+        if self.model != nil, self.violation == nil {
+            self.violation = try self.checkLaunch(of: flag, among: crowd)
+        }
+    }
+
+    /// Promotes a flag that staging has turned on for everybody, which gives it to nobody here.
+    private func checkLaunch(of new: FlagDefinition, among crowd: Crowd) throws -> String? {
+        var launched = new
+        launched.turnOn()
+        var world = self.world
+        try world.stage(launched)
+        try world.promote()
+        guard let before = self.world.flag, let after = world.flag else { return nil }
+        return SwitchLaws(from: before, to: after, among: crowd).naming(
+            crowd.holders(of: after).subtracting(crowd.holders(of: before)),
+            "a promotion of the flag for everybody gave it to"
+        )
     }
 
     private mutating func turn(_ before: Flag, among crowd: Crowd) throws -> String? {
@@ -124,7 +141,7 @@ package struct SwitchRun {
         }
         var world = self.world
         guard let source = staging.flag, let present = world.flag else { return nil }
-        try world.stage(source)
+        try world.stage(source.definition)
         try world.promote()
         guard let promoted = world.flag else { return nil }
         let (had, has) = (crowd.holders(of: present), crowd.holders(of: promoted))

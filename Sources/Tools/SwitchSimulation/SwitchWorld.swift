@@ -94,8 +94,8 @@ package struct SwitchWorld {
     }
 
     /// Creates another state of the flag in staging.
-    mutating func stage(_ flag: Flag) throws {
-        try self.apply([.createFlag(Self.staging, flag.definition)])
+    mutating func stage(_ flag: FlagDefinition) throws {
+        try self.apply([.createFlag(Self.staging, flag)])
     }
 
     /// Promotes the flag from staging.

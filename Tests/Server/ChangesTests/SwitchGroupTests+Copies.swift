@@ -106,7 +106,8 @@ extension SwitchGroupTests {
 
     @Test(arguments: [
         ("--if country=MX", "0.001% --if country=MX"), ("1%", "--plan A"),
-        ("5% --plan B", "--plan A"),
+        ("5% --plan B", "--plan A"), ("--everybody", "--plan A"), ("--region MX", "--plan A"),
+        ("--everybody", "25% --region AR"),
     ])
     func aPromotionRaisesNoShare(staging: String, production: String) throws {
         try self.admin.send("PUT", Acme.staging, [:])
@@ -190,5 +191,39 @@ extension SwitchGroupTests {
             "flag off pay --role GUEST", "flag on pay --company bank -e staging", "PROMOTE",
         ]
         #expect(try self.served(after: commands, ["--company bank --role GUEST"]) == [false])
+    }
+
+    @Test(arguments: [
+        ("-e staging", ["10%"], "for everybody, or for a share or a group"),
+        ("-e staging", ["--plan A", "--user ana"], "start at 0 %"),
+        ("--all-environments", ["--plan A", "--user ana"], "start at 0 %"),
+    ])
+    func aPromotionSaysWhoWillGetANewFlag(place: String, groups: [String], advice: String) throws {
+        try self.admin.send("PUT", Acme.staging, [:])
+        try self.admin.run("flag create pay \(place)")
+        for group in groups { try self.admin.run("flag on pay \(group) -e staging") }
+        let answer = try self.admin.command(
+            "flag promote pay --from staging --to production -o table"
+        )
+        #expect((answer.output + answer.error).contains(advice))
+    }
+
+    @Test(arguments: [
+        ("on pay --company bank", "no longer turned on in acme/production for company bank"),
+        ("on pay --if os=ios", "no longer turned on in acme/production for users where os in ios"),
+        (
+            "update pay --rollout 100 --add-rule {\"id\":\"old\",\"clauses\":[{\"attribute\":\"os\",\"operator\":\"in\",\"values\":[\"ios\"]}],\"serve\":{\"variation\":\"off\"}}",
+            "ends the exception"
+        ),
+    ])
+    func aPromotionNamesThePilotsAndStopsThatItEnds(command: String, warning: String) throws {
+        let commands = [
+            "flag on pay --user ana", "flag on pay --user ana -e staging", "flag \(command)",
+        ]
+        _ = try self.served(after: commands, [])
+        let promote = "flag promote pay --from staging --to production"
+        let told = try self.admin.command(promote).error
+        #expect(told.contains(warning) && !told.contains("ana"), "\(told)")
+        #expect(try self.admin.command(promote).error.isEmpty)
     }
 }

@@ -95,7 +95,13 @@ package struct ChangeImpact: Hashable, Sendable {
             let switched: [Phrase] = [
                 .mustBeActivated, .mustBeActivatedDespiteDate, .mustBeEnabled, .mustBeRolledOut,
             ]
-            if reasons.contains(where: switched.contains) { reasons.append(.turnItOn) }
+            if reasons.contains(where: switched.contains) {
+                // A draft has no earlier users whom the switch would bring back.
+                let isForAll =
+                    reasons.contains(.mustBeRolledOut) && after.flag(key)?.status == .draft
+                    && after.flag(key)?.audience.isEverybody == true
+                reasons.append(isForAll ? .forAllOrSome(Phrase.turnItOn) : .turnItOn)
+            }
             if !reasons.isEmpty, let value = after.flag(key)?.offValue, value != false {
                 reasons.append(.valueUntilThen(value.excerpt))
             }

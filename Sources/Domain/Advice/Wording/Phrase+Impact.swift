@@ -180,6 +180,10 @@ extension Phrase {
         es: "su porcentaje es 0 %"
     )
     package static let turnItOn = Phrase(en: "turn it on", es: "enciéndelo")
+    static let forAllOrSome = Phrase(
+        en: "{0} for everybody, or for a share or a group",
+        es: "{0} para todos, o para un porcentaje o un grupo"
+    )
     static let isOverridden = Phrase(
         en: "an override turns it off for all users",
         es: "un override lo apaga para todos los usuarios"

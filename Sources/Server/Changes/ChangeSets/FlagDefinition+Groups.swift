@@ -84,10 +84,14 @@ extension Flag {
                 !$0.targeting.hashing.isEmpty || !$0.targeting.weightsHashing.isEmpty
             }
             || self.definition.mayDifferByWholeRule(from: target.definition)
-        // Users whom only the source has would get the larger share of the target.
+        // The target's share would go to users whom the source does not name, or has at a smaller share.
         let widens =
-            !self.audience.clauses.implies(target.audience.clauses)
-            && (self.rollout < target.rollout || self.rollout == .none && self.audience.isEverybody)
+            Audience.fields.contains {
+                self.audience[keyPath: $0.list].isEmpty
+                    && !target.audience[keyPath: $0.list].isEmpty
+            }
+            || !self.audience.clauses.implies(target.audience.clauses)
+                && self.rollout < target.rollout
         // The overlaps of a rule end with it.
         let hasGroups =
             self.hasGroupRules

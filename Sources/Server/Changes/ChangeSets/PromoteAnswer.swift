@@ -150,6 +150,9 @@ private struct Promotion {
             self.keepShares(of: present, in: &wanted, from: original)
         } else {
             self.keepPercentages(of: present, in: &wanted, from: source)
+            if keepsShares, present.rollout == .none, wanted.audience != present.audience {
+                self.warnOfEmptyGroups(of: original, in: wanted)
+            }
         }
         wanted.salt = own.salt
         wanted.bucketBy = own.bucketBy
@@ -180,7 +183,7 @@ private struct Promotion {
         merge.included = self.included
         merge.freezesOverrides = self.excluded.contains(.overrides)
         let exceptions = merge.apply(to: &wanted)
-        let ended = merge.endedExceptions
+        let ended = merge.ended(in: wanted)
         guard self.chosen.contains(present.key),
             !exceptions.isEmpty || !ended.isEmpty || !wanted.targeting.overrides.isEmpty
         else { return }
@@ -211,8 +214,11 @@ private struct Promotion {
                 ? list(exceptions) : Phrase.butNotFor(list(exceptions), list(passing))
             self.draft.warnings.append(.exceptionsStay(present.key, self.target, who))
         }
-        if !ended.isEmpty {
-            self.draft.warnings.append(.exceptionsEnd(present.key, self.target, list(ended)))
+        for (warning, isException) in [(Phrase.exceptionsEnd, true), (.pilotsEnd, false)] {
+            let rows = ended.filter { $0.isException == isException }
+            if !rows.isEmpty {
+                self.draft.warnings.append(warning(present.key, self.target, list(rows)))
+            }
         }
         let promoted = merge.newExceptions
         let overriding = rows.passing(promoted).filter {
@@ -232,7 +238,15 @@ private struct Promotion {
 
     private mutating func clearShares(of original: Flag, in wanted: inout FlagDefinition) {
         wanted.clearShares(of: original)
-        if self.chosen.contains(original.key), original.hasGroupRules, !self.kept.contains(.rules),
+        self.warnOfEmptyGroups(of: original, in: wanted)
+    }
+
+    /// A bare `flag on` starts a single audience, unless a list or a rule gives the flag to somebody.
+    private mutating func warnOfEmptyGroups(of original: Flag, in wanted: FlagDefinition) {
+        let hasGroups =
+            original.hasGroupRules && !self.kept.contains(.rules)
+            || !wanted.audience.isEverybody && Flag(unstored: wanted).isForAnybody
+        if self.chosen.contains(original.key), hasGroups,
             FlagGroups(original).groups.contains(where: { $0.share > .none })
         {
             self.draft.warnings.append(.groupsStartEmpty(original.key, self.target))

@@ -73,10 +73,19 @@ struct RankingMerge {
             .compactMap(self.targetRanks.lacking).recipientRows(of: self.source.flag)
     }
 
-    /// The exceptions of the target that an included field ends.
-    var endedExceptions: [RecipientRow] {
-        self.target.rows.filter { $0.turnsOff && !self.stays($0) }
-            .compactMap(self.sourceRanks.lacking).recipientRows(of: self.target.flag)
+    /// The rows of the target that a result lacks: those that turn the flag off, and the pilots that have it now.
+    func ended(in result: FlagDefinition) -> [RecipientRow] {
+        let ranking = FlagRanking(Flag(unstored: result))
+        // A group can change its form, and a rule without a name its ID.
+        let groups = Set(ranking.flag.recipientRows.map(\.group.condition.key))
+        return self.target.rows.filter { row in
+            guard row.part != .overrides, row.form != .copy else { return false }
+            let isPilot = row.own.map { self.target.groups.isWholeGroup($0.rule) } ?? true
+            return row.share == .none
+                ? row.own?.rule.isRolloutCondition != true : isPilot && self.target.flag.isServing
+        }
+        .compactMap(Ranks(ranking.rows).lacking).recipientRows(of: self.target.flag)
+        .filter { $0.isException || !groups.contains($0.group.condition.key) }
     }
 
     /// Whether the result needs a row of the target, whichever flag its rules are from.

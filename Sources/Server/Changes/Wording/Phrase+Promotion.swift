@@ -66,6 +66,12 @@ extension Phrase {
         en: "this ends the exception of flag {0} in {1} for {2}",
         es: "esto termina la excepción del flag {0} en {1} para {2}"
     )
+    static let pilotsEnd = Phrase(
+        en:
+            "flag {0} is no longer turned on in {1} for {2}; to keep them, exclude the targets or the rules",
+        es:
+            "el flag {0} deja de estar encendido en {1} para {2}; para conservarlos, excluye las listas («targets») o las reglas («rules»)"
+    )
     static let groupsStartEmpty = Phrase(
         en:
             "the groups of flag {0} start at 0 % in {1}: include the rollout to take their percentages",

@@ -65,7 +65,7 @@ struct ImpactTests {
         self.log.apply(.createFlag(Log.production, FlagDefinition(key: "new")))
         #expect(
             try self.notes("new", ["enabled": true]) == [
-                "flag new has no effect yet: it is a draft; its rollout is 0 %; turn it on"
+                "flag new has no effect yet: it is a draft; its rollout is 0 %; turn it on for everybody, or for a share or a group"
             ]
         )
         #expect(
