@@ -142,7 +142,7 @@ struct SwitchTests {
             )
         )
         try self.run("off dark", "on dark --user ana", "off dark")
-        #expect(try self.refusal("on dark --user ben").contains("also come on for user ana"))
+        #expect(try self.refusal("on dark --user ben").contains("still has users: user ana"))
         #expect(
             try self.run("on dark --user ben --only").hasPrefix(
                 "dark is on for user ben in production ("

@@ -9,7 +9,7 @@ struct RecipientGroups {
 
     private(set) var granted: [Phrase] = []
     private(set) var excepted: [Phrase] = []
-    /// The listed users, if rules make exceptions: lists come before rules.
+    /// The lists that come before an exception.
     private(set) var exempt: [Phrase] = []
 
     init(of flag: Flag, names: Recipients.Naming) {
@@ -28,13 +28,14 @@ struct RecipientGroups {
         }
         if base.isEmpty, giving.isEmpty { taking = [] }
         let listed = lists.filter { !$0.isException }.map { $0.phrase(names: names) }
-        if !taking.isEmpty {
-            self.exempt = listed
-        } else if lists.drop(while: { !$0.givesToPlans }).contains(where: {
-            $0.isException && $0.group.condition.listedField != "plan"
-        }) {
-            self.exempt = lists.filter(\.givesToPlans).map { $0.phrase(names: names) }
+        let ahead = lists.enumerated().filter { index, row in
+            !row.isException && (isForAll || row.givesToPlans)
+                && lists[index...].contains {
+                    $0.isException
+                        && $0.group.condition.listedField != row.group.condition.listedField
+                }
         }
+        self.exempt = taking.isEmpty ? ahead.map { $1.phrase(names: names) } : listed
         self.granted =
             isForAll
             ? [.everybodyGets]

@@ -24,9 +24,9 @@ package enum ClauseWarnings {
 
     private static func warnings(about clauses: [Clause], of place: Phrase) -> [Phrase] {
         clauses.compactMap { clause in
-            let field = clause.attribute.lowercased()
-            if field != clause.attribute, self.strings.contains(field) {
-                return Phrase.readsOtherAttribute(place, clause.attribute, field)
+            if let field = Phrase.field(resembling: clause.attribute) {
+                let warning = Phrase.readsOtherAttribute(place, clause.attribute, field)
+                return field == clause.attribute.lowercased() ? .becauseOfCase(warning) : warning
             }
             guard clause.comparison == .isIn, !clause.isLenient, clause.withoutTwins == clause,
                 !self.strings.contains(clause.attribute)

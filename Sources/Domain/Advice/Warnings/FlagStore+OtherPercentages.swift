@@ -6,6 +6,13 @@ extension FlagStore {
     /// Warns if a rollout or a rule that a command sets reaches other users than its author may think.
     func percentageWarnings(about command: Command) -> [Phrase] {
         switch command {
+        case .createFlag(_, let flag):
+            let isIdle =
+                flag.enabled && flag.status == .active && flag.rollout == .none
+                && !flag.audience.isEverybody && flag.targeting.rules.isEmpty
+                && !flag.targeting.targets.isEmpty
+            return isIdle
+                ? [.audienceHasNoShare(flag.key, Phrase.condition(flag.audience.clauses))] : []
         case .updateFlag(let environment, let key, let patch):
             let limits = [patch.plans, patch.roles, patch.companies, patch.regions].contains {
                 $0?.isEmpty == false

@@ -22,9 +22,13 @@ extension Phrase {
     )
     static let audienceLimitsRule = Phrase(
         en:
-            "{0} applies only within the audience of flag {1}: {2}; to add other users, turn the flag on for them",
+            "{0} applies only within the audience of flag {1}: {2}; to add other users, turn the flag on for them (flag on --if)",
         es:
-            "{0} solo se aplica dentro de la audiencia del flag {1}: {2}; para agregar a otros usuarios, enciende el flag para ellos"
+            "{0} solo se aplica dentro de la audiencia del flag {1}: {2}; para agregar a otros usuarios, enciende el flag para ellos (flag on --if)"
+    )
+    static let audienceHasNoShare = Phrase(
+        en: "only its targets get flag {0}: its rollout is 0 % of users where {1}",
+        es: "solo sus listas reciben el flag {0}: su rollout es el 0 % de los usuarios con {1}"
     )
     static let audienceLimitsGroups = Phrase(
         en:

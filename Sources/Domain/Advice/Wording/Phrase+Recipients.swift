@@ -57,10 +57,20 @@ extension Phrase {
         es: "{0} (invertido: los demás reciben true)"
     )
 
+    /// The field that people may mean by another attribute: one with other letter case, or its Spanish name.
+    package static func field(resembling attribute: String) -> String? {
+        let name = attribute.lowercased()
+        guard !EvaluationContext.fieldNames.contains(name) else {
+            return name == attribute ? nil : name
+        }
+        return Self.contextNouns.first { $0.value.text(in: .spanish) == name }?.key
+    }
+
     /// An attribute of a context in a sentence.
-    static func noun(_ attribute: String) -> Phrase {
+    package static func noun(_ attribute: String) -> Phrase {
         Self.contextNouns[attribute == Flag.targetingKeyName ? RuleSyntax.user : attribute]
-            ?? .verbatim(attribute)
+            ?? (Self.field(resembling: attribute) == nil
+                ? .verbatim(attribute) : Phrase(en: attribute, es: "atributo «\(attribute)»"))
     }
 
     /// The same before some of its values, where Spanish needs an article.

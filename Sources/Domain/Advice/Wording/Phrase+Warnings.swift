@@ -11,8 +11,12 @@ extension Phrase {
         es: "la regla {0} del segmento {1}"
     )
     static let readsOtherAttribute = Phrase(
-        en: "{0} reads the attribute {1}, not the field {2}: letter case matters",
-        es: "{0} lee el atributo {1}, no el campo {2}: las mayúsculas importan"
+        en: "{0} reads the attribute {1}, not the field {2}",
+        es: "{0} lee el atributo {1}, no el campo {2}"
+    )
+    static let becauseOfCase = Phrase(
+        en: "{0}: letter case matters",
+        es: "{0}: las mayúsculas importan"
     )
     static let comparesOnlyNumbers = Phrase(
         en:

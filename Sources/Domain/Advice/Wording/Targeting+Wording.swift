@@ -63,7 +63,10 @@ extension Phrase {
         guard !attribute.isEmpty, attribute != Flag.targetingKeyName, !units.isEmpty else {
             return .namedUsers(units.count)
         }
-        return .verbatim("\(attribute) \(units.shortList { $0 })".cut(to: 160))
+        return .namedGroup(
+            Phrase.noun(attribute.cut(to: 60), count: units.count),
+            units.shortList { $0 }.cut(to: 160)
+        )
     }
 }
 

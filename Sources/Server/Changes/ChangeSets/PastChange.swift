@@ -98,6 +98,32 @@ struct PastChange {
         return (before, after)
     }
 
+    /// Whether a revision changed a release, as an approval or a pause does.
+    static func steersRelease(
+        _ revision: Revision,
+        in organization: String,
+        _ ledger: Ledger
+    ) throws(Status) -> Bool {
+        let selection = Self.rows(
+            of: ObjectHistoryRow.Kind.release.rawValue,
+            at: revision,
+            in: organization
+        )
+        return try !Status.reading { () throws(LedgerError) in try ledger.audit(selection) }.rows
+            .isEmpty
+    }
+
+    private static func rows(
+        of kind: String,
+        at revision: Revision,
+        in organization: String
+    ) -> AuditSelection {
+        var selection = AuditSelection(organization: organization, kind: kind)
+        selection.after = HistoryRowID(firstOf: revision).rawValue - 1
+        selection.before = HistoryRowID(after: revision).rawValue
+        return selection
+    }
+
     private static func revisions(
         of id: Revision,
         in organization: String,
@@ -122,10 +148,7 @@ struct PastChange {
         in organization: String,
         _ ledger: Ledger
     ) throws(Status) -> ChangeSet? {
-        var selection = AuditSelection(organization: organization, kind: ChangeSet.kind)
-        selection.after = HistoryRowID(firstOf: revision).rawValue - 1
-        selection.before = HistoryRowID(after: revision).rawValue
-        return try Self.set(selection, ledger)
+        try Self.set(Self.rows(of: ChangeSet.kind, at: revision, in: organization), ledger)
     }
 
     private static func set(

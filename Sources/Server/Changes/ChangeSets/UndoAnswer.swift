@@ -43,7 +43,12 @@ extension UndoRequest: ChangeSetRequest {
         let id = context.store.revision(applying: asked, of: self.organization) ?? asked
         let changes = try PastChange.all(of: id, in: self.organization, ledger)
         guard changes.contains(where: { ![.organization, .environment].contains($0.object.kind) })
-        else { throw nothing }
+        else {
+            guard try PastChange.steersRelease(id, in: self.organization, ledger) else {
+                throw nothing
+            }
+            throw Status(Refusal(code: .illegalTransition, message: .releaseStepStays(asked)))
+        }
         var undoing = Undoing(context: context, ledger: ledger, organization: self.organization)
         for change in changes.reversed() { try undoing.add(change) }
         try self.checkEnvironments(of: changes, id: asked)

@@ -34,7 +34,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         let isAlone = self.isOn && self.namesUsers && !flag.isServing && !self.isExclusive
         let results =
             isAlone
-            ? try self.results(of: switches, aloneOn: flag, in: place, wording)
+            ? try self.results(of: switches, aloneOn: flag, in: place, wording, context)
             : try self.results(of: switches, on: start, wording)
         var wanted = results.last?.flag.restoringOverrides(since: flag) ?? start
         try Self.checkControl(of: flag, over: wanted)
@@ -83,6 +83,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if self.isOn, flag.isServing, !self.isExclusive {
             draft.warnings = wording.warnings(about: switches, results, leaving: wanted)
         }
+        if isAlone { draft.warnings += wording.warnings(aboutGroupsLostIn: wanted) }
         if !self.isOn, self.namesUsers {
             draft.warnings += wording.warnings(aboutOverridesLostIn: wanted)
         }
@@ -208,10 +209,14 @@ extension SwitchFlagRequest: ChangeSetRequest {
         of switches: [FlagSwitch],
         aloneOn flag: Flag,
         in place: EnvironmentID,
-        _ wording: SwitchWording
+        _ wording: SwitchWording,
+        _ context: PlanningContext
     ) throws(Status) -> [FlagSwitch.Result] {
-        let rest = flag.withoutGroups(everything: false)
-        let results = try self.results(of: switches, on: rest, wording)
+        let results = try self.results(
+            of: switches,
+            on: flag.withoutGroups(everything: false),
+            wording
+        )
         let alone = try self.results(
             of: switches,
             on: flag.withoutGroups(everything: true),
@@ -225,8 +230,14 @@ extension SwitchFlagRequest: ChangeSetRequest {
             )
         }
         guard groups[0] == groups[1] else {
+            let restored = try? self.start(from: flag, isBare: true, in: place, wording, context)
             throw Self.refusal(
-                .alsoForOthers(self.key, wording.recipients(whenOn: rest), self.arguments, place)
+                .alsoForOthers(
+                    self.key,
+                    wording.recipients(whenOn: restored ?? flag),
+                    self.arguments,
+                    place
+                )
             )
         }
         return results

@@ -105,6 +105,16 @@ struct SwitchWording {
             ? [] : [.replacesOverride(wanted.key, self.list(lost.recipientRows(of: self.flag)))]
     }
 
+    /// The warning about the shares that a flag had while it was off, and that naming users ends.
+    func warnings(aboutGroupsLostIn wanted: Flag) -> [Phrase] {
+        let kept = Set(wanted.recipientRows.map(\.group.condition.key))
+        let lost = self.flag.recipientRows.filter {
+            !$0.isException && [.group, .rollout].contains($0.origin)
+                && !kept.contains($0.group.condition.key)
+        }
+        return lost.isEmpty ? [] : [.endsEarlierGroups(wanted.key, self.list(lost))]
+    }
+
     /// The sentence about all users of the result, if it tells the change: the flag gets other users.
     func summary(ifUsersChangeIn wanted: Flag, isLater: Bool) -> Phrase? {
         guard !wanted.isArchived, self.recipients(self.flag).who != self.recipients(wanted).who
@@ -118,7 +128,14 @@ struct SwitchWording {
             Set(wanted.recipientRows.flatMap(\.singles)).isSubset(
                 of: self.flag.recipientRows.flatMap(\.singles)
             )
-        else { return self.change(to: wanted, hasLosses: true, isLater: isLater) ?? whole }
+        else {
+            // The sentence about a group would omit the exceptions within it.
+            let hidesExceptions =
+                wanted.recipientRows.contains(where: \.isException)
+                && wanted.recipientRows(since: self.flag)?.first?.row.isException == false
+            return hidesExceptions
+                ? whole : self.change(to: wanted, hasLosses: true, isLater: isLater) ?? whole
+        }
         let (now, later): (Phrase, Phrase) =
             removed[0].row.isException
             ? (.hasNoException, .willHaveNoException) : (.hasNoGroup, .willHaveNoGroup)
@@ -145,6 +162,12 @@ struct SwitchWording {
             results.allSatisfy({ $0.outcome?.hasGains == false && $0.staying.isEmpty })
         {
             return [.othersKeepFlag(key)]
+        }
+        if switches.last?.isRollout == true, !asked.condition.isEmpty, self.flag.rollout == .all,
+            asked.share < .all
+        {
+            let pilot = RecipientRow(UserGroup(asked.condition, at: .all), .rollout)
+            return [.shareIsOfPilot(asked.share, self.list([pilot]))]
         }
         let staying = results.flatMap(\.staying)
         if let row = staying.first(where: { asked.condition.implies($0.group.condition) }) {
@@ -213,14 +236,13 @@ struct SwitchWording {
         }
         // A wider share replaces the groups that it covers, which a later, lower one does not bring back.
         let kept = Set(wanted.recipientRows.map(\.group.condition.key))
-        let absorbs =
-            first.row.group.share < .all
-            && self.flag.recipientRows.contains {
-                !$0.isException && first.row.group.covers($0.group)
-                    && !kept.contains($0.group.condition.key)
-            }
-        if hasLosses || absorbs {
-            return new.qualifying(self.comparing(sentence, with: old.who, isLater))
+        let absorbed = self.flag.recipientRows.filter {
+            !$0.isException && first.row.group.share < .all && first.row.group.covers($0.group)
+                && !kept.contains($0.group.condition.key)
+        }
+        if hasLosses || !absorbed.isEmpty {
+            let was = hasLosses ? old.who : self.list(absorbed)
+            return new.qualifying(self.comparing(sentence, with: was, isLater))
         }
         return new.qualifying(
             first.row.group == UserGroup([], at: .all)

@@ -127,9 +127,15 @@ extension Phrase {
     )
     package static let alsoForOthers = Phrase(
         en:
-            "flag {0} is off, and would also come on for {1}; to include them, run 'bandera flag on {2} -e {3}' first; to remove them, add --only",
+            "flag {0} is off, but still has users: {1}; to include them, run 'bandera flag on {2} -e {3}' first; to remove them, add --only",
         es:
-            "el flag {0} está apagado, y también se encendería para {1}; para incluirlos, ejecuta antes 'bandera flag on {2} -e {3}'; para quitarlos, agrega --only"
+            "el flag {0} está apagado, pero aún tiene usuarios: {1}; para incluirlos, ejecuta antes 'bandera flag on {2} -e {3}'; para quitarlos, agrega --only"
+    )
+    static let endsEarlierGroups = Phrase(
+        en:
+            "this ends the earlier groups of flag {0}: {1}; to bring them back later, name them again",
+        es:
+            "esto termina los grupos anteriores del flag {0}: {1}; para recuperarlos después, vuelve a indicarlos"
     )
     static let wasRolledBack = Phrase(
         en: "{0} rolled back flag {1} at {2}",
@@ -143,6 +149,12 @@ extension Phrase {
     static let widerGroupDecides = Phrase(
         en: "more than {0} % of these users get flag {1}, because it is on for {2}",
         es: "más del {0} % de estos usuarios recibe el flag {1}, porque está encendido para {2}"
+    )
+    static let shareIsOfPilot = Phrase(
+        en:
+            "{0} % is the new share of {1}; to keep them and add a share of all users, use --everybody instead",
+        es:
+            "el {0} % es el nuevo porcentaje de {1}; para conservarlos y agregar un porcentaje de todos los usuarios, usa --everybody"
     )
     static let isOneUser = Phrase(
         en: "{0} is the ID of one user; separate several users with commas",

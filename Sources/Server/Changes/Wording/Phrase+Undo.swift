@@ -73,6 +73,12 @@ extension Phrase {
         es:
             "la revisión {0} no cambió ningún flag, segmento, plan ni empresa; indica el cambio que quieres deshacer"
     )
+    static let releaseStepStays = Phrase(
+        en:
+            "revision {0} steered a release, which no undo takes back: pause or abort the release, or roll the flag back",
+        es:
+            "la revisión {0} controló un lanzamiento, y eso no se deshace: pausa o aborta el lanzamiento, o haz un rollback del flag"
+    )
     static let undoElsewhere = Phrase(
         en: "change {0} was made in {1}, not in {2}",
         es: "el cambio {0} se hizo en {1}, no en {2}"

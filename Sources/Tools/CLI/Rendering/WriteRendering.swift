@@ -34,6 +34,8 @@ enum WriteRendering {
             lines += answer.effects.map(\.line) + made.map(DifferenceRendering.lines)
         } else if case .createFlag(_, let flag) = command, !flag.enabled || flag.status != .active {
             lines.append(self.advice(forNew: flag))
+        } else if case .createFlag = command, let recipients {
+            lines.append("who gets it: \(Table.printable(recipients))")
         } else {
             // The plan and the effects say what the start of a release changes.
             let shown: [Difference] = if case .startRelease = command { [] } else { made }

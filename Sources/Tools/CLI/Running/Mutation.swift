@@ -108,11 +108,14 @@ struct Mutation: Sendable {
         return answer
     }
 
-    /// Who gets the flag now, if a rollout or an override has changed more than one of its stored fields.
+    /// Who gets the flag now, if it is new and on, or if a rollout or an override has changed more than one of its stored fields.
     private func recipients(after made: [Difference], in session: ClusterSession) async -> String? {
-        guard ["rollout", "override"].contains(self.action), let environment,
-            made.contains(where: { $0.kind == "flag" && $0.entries.count > 1 }),
-            let flag = try? await session.client.getFlag(FlagKey(self.name), in: environment).flag
+        guard ["create", "rollout", "override"].contains(self.action), let environment,
+            made.contains(where: {
+                $0.kind == "flag" && ($0.entries.count > 1 || self.action == "create")
+            }),
+            let flag = try? await session.client.getFlag(FlagKey(self.name), in: environment).flag,
+            flag.isServing || self.action != "create"
         else { return nil }
         return try? await FlagSurroundings(of: [flag], in: environment, session).recipients(
             of: flag

@@ -1,0 +1,77 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+/// The answers of the switch, and of the commands beside it.
+extension SwitchTests {
+    @Test func aWiderShareNamesOnlyTheGroupsThatItReplaces() throws {
+        let summary = try self.run(
+            "on dark --company globex",
+            "on dark 20% --plan PREMIUM",
+            "on dark 30% --everybody"
+        )
+        #expect(summary.hasSuffix("(was: 20 % of users where plan in PREMIUM)"))
+    }
+
+    @Test func aShareThatCutsAPilotNamesTheOptionForAllUsers() throws {
+        try self.run("on dark --plan PREMIUM")
+        #expect(try self.admin.command("flag on dark 10%").error.contains("--everybody"))
+        #expect(try !self.admin.command("flag on dark 5%").error.contains("--everybody"))
+    }
+
+    @Test(arguments: ["update dark --add-target on=u", "on dark --user u"])
+    func aNamedUserGoesBeforeTheirStoppedCompany(command: String) throws {
+        try self.run("on dark", "off dark --company globex")
+        try self.admin.run("flag \(command)")
+        #expect(try self.gets("--company globex"))
+        #expect(
+            try self.run("off dark", "on dark").contains("except company Globex; always user u")
+        )
+    }
+
+    @Test(arguments: [
+        ("", "everybody"), ("--target-plans PREMIUM", "users where plan in PREMIUM"),
+        ("--rollout 25", "25 % of users"), ("--rule os=ios", "users where os in ios"),
+        ("--target on=luis --target-plans PREMIUM", "user luis"),
+    ])
+    func aFlagThatIsCreatedOnHasTheUsersOfTheSwitch(options: String, who: String) throws {
+        let answer = try self.admin.command("flag create one --on -o table \(options)")
+        #expect(answer.output.hasSuffix("\nwho gets it: \(who)\n"))
+        #expect(answer.error.contains("is 0 %") == (who == "user luis"))
+        try self.admin.run("flag create two \(options)")
+        #expect(try self.run("on two") == "two is on for \(who) in production (was: nobody)")
+    }
+
+    @Test func anUndoAfterAnApprovalSaysHowToStopTheRelease() throws {
+        try self.admin.run("release start dark --turn-on --steps 20%:manual,60%:manual,100%")
+        try self.admin.run("release approve dark")
+        #expect(try self.admin.command("undo", status: 1).error.contains("abort the release"))
+    }
+
+    @Test func aSpanishNameOfAFieldIsAnotherAttribute() throws {
+        let answer = try self.admin.command("flag on dark --if rol=AGENT")
+        #expect(answer.error.contains("reads the attribute rol, not the field role"))
+    }
+
+    @Test func aTesterOfAFlagThatIsOffEndsItsGroupsWithAWarning() throws {
+        try self.run("on dark 25% --plan PREMIUM", "off dark")
+        let answer = try self.admin.command("flag on dark --user ana")
+        #expect(
+            answer.error.contains(
+                "earlier groups of flag dark: 25 % of users where plan in PREMIUM"
+            )
+        )
+        try self.run("off dark")
+        #expect(try self.admin.command("flag on dark --user ana").error.isEmpty)
+    }
+
+    @Test func theRefusalNamesAllWhomItsCommandBringsBack() throws {
+        try self.run("on dark --company globex", "on dark 25%", "off dark")
+        #expect(try self.refusal("on dark --user ana").contains("25 % of users; company Globex"))
+    }
+
+    @Test func anUndoNamesTheExceptionsThatStay() throws {
+        try self.run("on dark", "off dark --company globex", "on dark 50%")
+        #expect(try self.admin.run("undo")["summary"].string.contains("except company Globex"))
+    }
+}
