@@ -201,4 +201,56 @@ struct SwitchTests {
         _ = try self.panel.act("flag-create", form)
         #expect(try self.admin.run("evaluate live --user u")["value"] == true)
     }
+
+    @Test(arguments: ["rol = AGENT", "Región = MX", "empresa = globex", "Plan = A"])
+    func aConditionOnAMisnamedFieldIsRefused(condition: String) throws {
+        try self.admin.run("flag on dark")
+        let review = { (condition: String) in
+            let form = ["switch": "off dark", "who": "some", "condition": condition]
+            return try self.panel.visit("\(Visitor.home)/do/flag-switch", form).text
+        }
+        #expect(try review(condition).contains("is not the field"))
+        #expect(try review("\"" + condition.replacing(" =", with: "\" =")).contains("will be off"))
+    }
+
+    @Test(arguments: [["regions": "CL"], ["segments": "beta"]])
+    func aSampleWithoutTheAffectedUsersGivesNoEstimate(group: [String: String]) throws {
+        try self.admin.run("segment add beta a b c")
+        try self.admin.run("company put globex --region MX")
+        try self.admin.run("flag on dark --segment beta")
+        try self.admin.run("flag on dark --everybody")
+        let form = group.merging(["switch": "off dark", "who": "some"]) { $1 }
+        let review = try self.panel.visit("\(Visitor.home)/do/flag-switch", form).text
+        #expect(review.contains("No estimate") && !review.contains("nobody in the sample"))
+    }
+
+    @Test func thePlaygroundSaysWhyAGroupWasTurnedOff() throws {
+        try self.admin.run("flag on dark")
+        try self.admin.run("flag off dark --plan A --region CL --reason taxes")
+        let explains = try ["CL", "MX"].map {
+            try self.panel.visit("\(Visitor.home)/playground?flag=dark&user=u&plan=A&region=\($0)")
+                .text.contains("taxes")
+        }
+        #expect(explains == [true, false])
+    }
+
+    @Test func anApprovalIsTitledWithItsAct() throws {
+        try self.admin.requireApproval()
+        let dan = try self.admin.addMember("dan", role: "developer")
+        let id = try #require(dan.run("flag on dark --company globex --propose")["id"].int)
+        let review = try self.admin.addMember("luis").visitor().visit(
+            "\(Visitor.home)/do/proposal-decide",
+            ["proposal": "\(id)", "approve": "yes"]
+        )
+        #expect(review.text.contains("Approve: Turn on dark for company Globex"))
+    }
+
+    @Test func aReviewSaysOnceWhoGetsAFlagBack() throws {
+        for command in ["on dark --company globex", "on dark --user ana", "off dark"] {
+            try self.admin.run("flag \(command)")
+        }
+        let review = try self.panel.visit("\(Visitor.home)/do/flag-switch", ["switch": "on dark"])
+        let parts = review.text.split(separator: "<summary>Details", maxSplits: 1)
+        #expect(parts.map { $0.contains("goes live") } == [false, true])
+    }
 }

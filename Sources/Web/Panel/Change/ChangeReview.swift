@@ -128,12 +128,20 @@ struct ChangeReview: PanelView {
         let reach = ReachView(context: self.context).effect(of: self.run, self.previews)
         // A long difference would push the affected users out of view.
         let isLong = self.difference.text.utf8.count > PanelLimits.differenceLettersMax
+        // A sentence about the result says who gets its flag.
+        let said = self.run.plan.summary == nil ? nil : self.change.flag?.rawValue
         let notes = self.consequences(
             self.run.plan.impact,
             isProposed: self.run.needsApproval,
-            isScheduled: self.run.plan.at != nil,
-            omittingGainOf: self.run.plan.summary == nil ? nil : self.change.flag
-        )
+            isScheduled: self.run.plan.at != nil
+        ) { $0.flag != said || ![.gain, .targeting, .unchanged].contains($0.kind) }
+        let targeting = self.consequences(
+            self.run.plan.impact,
+            isProposed: false,
+            isScheduled: false
+        ) {
+            $0.flag == said && $0.kind == .targeting
+        }
         let result = self.run.plan.summary.map {
             "\(if: self.run.plan.at != nil && notes.text.isEmpty, self.atScheduledTime)<p data-result><b>\($0.text(in: self.format.language)).</b></p>"
                 as HTML
@@ -142,7 +150,7 @@ struct ChangeReview: PanelView {
         // A sentence about the result says what the fields would.
         let (shown, folded): ([HTML], HTML) =
             result != nil
-            ? ([reach], "\(self.difference)\(advice)")
+            ? ([reach], "\(self.difference)\(targeting)\(advice)")
             : (isLong ? [reach, self.difference] : [self.difference, reach], advice)
         return """
             \(result ?? "")\(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")\(self.change.preface)
@@ -183,17 +191,15 @@ extension PanelView {
     }
 
     /// The sentences about who gains and loses a flag, and when.
-    ///
-    /// - Parameter said: a flag of which another sentence says who gets it.
     func consequences(
         _ impact: ChangeImpact,
         isProposed: Bool,
         isScheduled: Bool,
-        omittingGainOf said: FlagKey? = nil
+        where isShown: (ChangeImpact.Note) -> Bool = { _ in true }
     ) -> HTML {
-        let notes = (isProposed && !isScheduled ? impact.onceApproved : impact).notes.filter {
-            $0.flag != said?.rawValue || ![.gain, .unchanged].contains($0.kind)
-        }
+        let notes = (isProposed && !isScheduled ? impact.onceApproved : impact).notes.filter(
+            isShown
+        )
         let lines = notes.map { note -> HTML in
             let text = self.clusterMessage(note.text)
             let isWarning = [.loss, .pending, .targeting].contains(note.kind)

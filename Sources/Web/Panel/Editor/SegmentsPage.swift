@@ -89,7 +89,7 @@ struct SegmentsPage: PanelPage {
     }
 
     private var editor: HTML {
-        var segment = self.chosen?.definition ?? SegmentDefinition(key: "", attribute: "company")
+        var segment = self.chosen?.definition ?? SegmentDefinition(key: "")
         let members = self.members(of: segment)
         let isLong = segment.included.count > PanelLimits.editedMembersMax && self.hasChangeSets
         if isLong { segment.included = [] }

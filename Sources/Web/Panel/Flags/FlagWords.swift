@@ -178,13 +178,7 @@ struct FlagWords: PanelView {
 
     /// The name of a context's attribute within a sentence.
     func attribute(_ name: String) -> String {
-        switch name {
-        case Flag.targetingKeyName: self.say("user", "usuario")
-        case "company": self.say("company", "empresa")
-        case "role": self.say("role", "rol")
-        case "region": self.say("region", "región")
-        default: name
-        }
+        Phrase.noun(name).text(in: self.format.language)
     }
 
     /// Conditions that must all hold, as a sentence.

@@ -52,6 +52,24 @@ struct RecipientFields: PanelView {
         }.filter { !$0.isEmpty }
     }
 
+    /// A typed condition; the panel shows fields with Spanish names, so an attribute of such a name needs quotes.
+    private func condition(_ typed: String) throws -> [Clause] {
+        let clauses = try self.reading("condition") { try [Clause](text: typed) }
+        // The button of a row sends the condition that is stored.
+        guard !self.form.has("group"), !self.form.has("exception") else { return clauses }
+        for name in clauses.map(\.attribute) where !typed.contains("\"\(name)\"") {
+            guard let field = Phrase.field(resembling: name) else { continue }
+            throw InputError(
+                self.say(
+                    "\(name) is not the field \(field). Write \(field), or put the name of your own attribute in double quotes.",
+                    "\(name) no es el campo \(field). Escribe \(field), o pon el nombre de tu propio atributo entre comillas dobles."
+                ),
+                field: "condition"
+            )
+        }
+        return clauses
+    }
+
     private mutating func readSome() async throws {
         var request = self.request
         (request.users, request.companies) = (self.list("users"), self.list("companies"))
@@ -59,7 +77,7 @@ struct RecipientFields: PanelView {
         request.regions = self.list("regions").map { self.directory.id(for: $0, .region) }
         let (segments, typed) = (self.list("segments").map(Value.string), self.form["condition"])
         var clauses = segments.isEmpty ? [] : [Clause(attribute: "", .segment, segments)]
-        if !typed.isEmpty { clauses += try self.reading("condition") { try [Clause](text: typed) } }
+        if !typed.isEmpty { clauses += try self.condition(typed) }
         request.condition = clauses.isEmpty ? "" : clauses.text
         if !self.form["rollout"].isEmpty {
             request.rollout = try self.reading("rollout") {
@@ -99,8 +117,8 @@ struct RecipientFields: PanelView {
             else { throw status }
             throw InputError(
                 self.say(
-                    "The flag would also come on for \(others). Turn it on as before first, or take it from all others.",
-                    "El flag también se encendería para \(others). Enciéndelo primero como antes, o quítaselo a los demás."
+                    "The flag still has users: \(others). Turn it on as before first, or take it from all others.",
+                    "El flag aún tiene usuarios: \(others). Enciéndelo primero como antes, o quítaselo a los demás."
                 ),
                 field: "only"
             )

@@ -41,14 +41,13 @@ struct RecipientList: PanelView {
             """
     }
 
-    /// The exceptions that list a user, their company or their plan, each with its origin.
-    func exceptions(of user: EvaluationContext) -> HTML {
+    /// The exceptions that list a user or are the rule that has decided for them, each with its origin.
+    func exceptions(of user: EvaluationContext, decidedBy rule: Rule?) -> HTML {
         let own = self.rows.indices.filter { index in
             let condition = self.rows[index].group.condition
+            let listed = condition.listedField.flatMap { user[$0] }
             return self.changes[index] != nil
-                && condition.listedField.flatMap { user[$0] }.map {
-                    condition[0].values.contains($0)
-                } == true
+                && (listed.map { condition[0].values.contains($0) } ?? (condition == rule?.clauses))
         }
         return "\(each: own, { "<p>\(self.line($0))</p>" })"
     }

@@ -45,7 +45,11 @@ struct ExplanationView: PanelView {
             self.answer = (flag, response.evaluation, steps)
             self.reason = response.explanation?.reason(show: context.format.moment)
             if request.time == nil, !flag.givesFeature(response.evaluation.value) {
-                self.exceptions = await RecipientList(context, flag: flag).exceptions(of: user.user)
+                let last = response.explanation?.steps.last?.inputs.first { $0.name == "rule" }
+                self.exceptions = await RecipientList(context, flag: flag).exceptions(
+                    of: user.user,
+                    decidedBy: flag.targeting.rules.first { .string($0.id) == last?.value }
+                )
             }
             self.hints = response.explanation?.hints ?? []
         } catch {

@@ -64,7 +64,13 @@ struct StepWords: PanelView {
     }
 
     private func text(_ name: String, as field: String? = nil) -> String {
-        let texts = FieldWords(context: self.context).texts(field ?? name, self.input(name))
+        var texts = FieldWords(context: self.context).texts(field ?? name, self.input(name))
+        // An explanation cuts a long list, and ends it with the number of the others, in English.
+        if texts.count > Explanation.listedMax,
+            let rest = Int(texts[texts.count - 1].filter(\.isNumber))
+        {
+            texts[texts.count - 1] = self.more(rest)
+        }
         return texts.isEmpty ? self.say("none", "sin valor") : texts.joined(separator: ", ")
     }
 
@@ -139,8 +145,8 @@ struct StepWords: PanelView {
                 "El flag nombra a \(value) individualmente."
             ),
             self.say(
-                "Remove \(value) from the individual users.",
-                "Quita a \(value) de los usuarios individuales."
+                "Remove \(value) from that list.",
+                "Quita a \(value) de esa lista."
             )
         )
     }

@@ -127,7 +127,7 @@ struct ReachView: PanelView {
         }
         return """
             <div class="affected"><h3>\(self.say("Affected users", "Usuarios afectados"))</h3>
-            \(each: keys.prefix(Self.flagsMax), { self.effect(on: $0, before, run.after, isNamed: isNamed) })
+            \(each: keys.prefix(Self.flagsMax), { self.effect(on: $0, of: run, isNamed: isNamed) })
             \(if: keys.count > Self.flagsMax, "<p>\(self.more(keys.count - Self.flagsMax))</p>")
             <small>\(self.say(
                 "Estimated from a sample. It omits named users.",
@@ -159,27 +159,37 @@ struct ReachView: PanelView {
         return "<p class=\"assumed\">\(PanelIcon.warn.html(class: "i warn")) \(text)</p>"
     }
 
-    private func effect(
-        on key: FlagKey,
-        _ before: CallerView,
-        _ after: CallerView,
-        isNamed: Bool
-    ) -> HTML {
+    private func effect(on key: FlagKey, of run: PlanView, isNamed: Bool) -> HTML {
+        let (before, after) = (run.before, run.after)
         guard let old = before.flag(self.environment, key),
             let new = after.flag(self.environment, key),
             let change = before.reachChange(of: key, in: self.environment, until: after)
         else { return "" }
+        let sentence = { (text: String) -> HTML in
+            "<p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\(text)</p>"
+        }
         guard change.unknownAttributes.isEmpty else {
-            return
-                "<p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\(self.noEstimate(change.unknownAttributes))</p>"
+            return sentence(self.noEstimate(change.unknownAttributes))
         }
         let (had, has) = (
             self.listedUsers(of: old, in: before), self.listedUsers(of: new, in: after)
         )
         guard max(had, has) < Self.longListMin, had == has || !change.isEmpty else {
-            let now = " (\(self.say("now", "ahora")): \(self.format.whole(had)))"
-            return
-                "<p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\(self.listSize(has))\(had == has ? "" : now).</p>"
+            return sentence(
+                had == has
+                    ? "\(self.say("No estimate.", "Sin estimación.")) \(self.listSize(has))."
+                    : "\(self.listSize(has)) (\(self.say("now", "ahora")): \(self.format.whole(had)))."
+            )
+        }
+        if change.isEmpty,
+            run.plan.impact.impacts.contains(where: { $0.flag == key && $0.from == nil })
+        {
+            return sentence(
+                self.say(
+                    "No estimate: the sample has none of the users whose result changes.",
+                    "Sin estimación: la muestra no tiene a ninguno de los usuarios cuyo resultado cambia."
+                )
+            )
         }
         let (gain, loss, other) = (change.gain, change.loss, change.other)
         let examples = change.examples.prefix(isNamed ? 0 : 3).map { user, before, after -> HTML in

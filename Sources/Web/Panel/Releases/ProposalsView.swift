@@ -251,7 +251,8 @@ struct ProposalDecideAction: PanelAction {
             form.has("approve")
             ? self.consequences(of: proposal, view) : view.difference(proposal)
         return PanelChange(
-            title: verb + self.say(" the change of ", " el cambio de ")
+            title: self.changeSet(of: proposal)?.headline.map { "\(verb): \($0)" }
+                ?? verb + self.say(" the change of ", " el cambio de ")
                 + self.subject(of: proposal),
             verb: self.here(verb, verb),
             writes: [WriteRequest(command: .tenancy(command))],
