@@ -218,7 +218,10 @@ package struct SwitchRun {
 
     private mutating func note(_ flag: Flag?) {
         guard let flag else { return }
-        let rules = flag.targeting.rules.map { "\n    \($0.text)" }.joined()
+        let lists =
+            flag.targeting.overrides.map(\.document) + flag.targeting.targets.map(\.document)
+        let rules = (lists.map(\.json) + flag.targeting.rules.map(\.text)).map { "\n    \($0)" }
+            .joined()
         self.script.append(
             "flag: \(flag.rollout) % of \(flag.audience.clauses.text) \(flag.targeting.weights.formula)\(rules)"
         )
