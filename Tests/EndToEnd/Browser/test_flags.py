@@ -177,6 +177,7 @@ def test_the_editor_keeps_hashings_and_lenient_clauses(tenant, reader):
 
 def test_a_segment_and_an_override_show_in_the_playground(tenant, reader):
     ana = reader(tenant.name).open("segments?new=1")
+    ana.main.locator("input[name=attribute]").fill("company")
     ana.main.get_by_label("Key").fill("pilots")
     ana.main.locator(".chips input").first.fill("globex")
     ana.press("Review and save")

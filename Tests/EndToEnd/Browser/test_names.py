@@ -21,6 +21,7 @@ def customers(tenant):
 
 def test_members_are_picked_typed_and_corrected(customers, reader):
     ana = reader(customers.name).open("segments?new=1")
+    ana.main.locator("input[name=attribute]").fill("company")
     ana.main.get_by_label("Key").fill("pilots")
     members = ana.main.get_by_role("combobox", name="Members", exact=True)
     members.fill("c")
