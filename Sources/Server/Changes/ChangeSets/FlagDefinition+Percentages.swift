@@ -1,4 +1,5 @@
 internal import Advice
+internal import BanderaReleases
 internal import Declarative
 internal import Flags
 
@@ -8,7 +9,11 @@ extension FlagDefinition {
     func fieldsWithPercentages(over target: FlagDefinition) -> [Flag.Field] {
         let hasHashedWeights = [self, target].contains { !$0.targeting.weightsHashing.isEmpty }
         let movesWeights = hasHashedWeights && self.targeting.weights != target.targeting.weights
-        var fields: [Flag.Field] = self.rulesKeepPercentages(of: target) ? [] : [.rules]
+        let keepsPercentages =
+            self.rulesKeepPercentages(of: target)
+            || self.audience != target.audience
+                && self.withOpenAudience.rulesKeepPercentages(of: target.withOpenAudience)
+        var fields: [Flag.Field] = keepsPercentages ? [] : [.rules]
         if movesWeights { fields.append(.weights) }
         // If rules or weights serve the percentage, the on variation of an import is arbitrary.
         if !fields.isEmpty, self.onVariation != target.onVariation { fields.append(.onVariation) }
@@ -23,6 +28,13 @@ extension FlagDefinition {
             contentsOf: target.targeting.rules.filter(\.isRolloutFallback),
             at: place ?? self.targeting.rules.count
         )
+    }
+
+    /// The same flag after the switch has moved its audience into its rules.
+    private var withOpenAudience: FlagDefinition {
+        var groups = FlagGroups(Flag(unstored: self))
+        groups.openAudience()
+        return groups.stored().definition
     }
 
     private func rulesKeepPercentages(of target: FlagDefinition) -> Bool {

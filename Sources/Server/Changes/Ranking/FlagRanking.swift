@@ -92,6 +92,31 @@ struct FlagRanking {
         return passed.filter { goesFirst($0) && $0.opposes(row) }
     }
 
+    /// Whether another flag has its rows and groups, and differs only in orders that decide nothing.
+    func isRearranged(in other: Flag) -> Bool {
+        let ranking = FlagRanking(other)
+        let contents = [self, ranking].map { ranking in
+            let rows = ranking.rows
+            return (
+                Set(rows.flatMap { row in row.listings.map { $0 + [row.part.rawValue] } }),
+                Set(rows.compactMap(\.own?.rule)),
+                ranking.flag.targeting.overrides.filter(\.isLocked),
+                ranking.flag.audience
+            )
+        }
+        guard contents[0] == contents[1],
+            other.rules(withOwn: self.groups.ownRules) == self.flag.targeting.rules
+        else { return false }
+        let ranks = Ranks(self.rows)
+        let rows = ranking.rows.flatMap { row in row.parts { ranks.ids[Ranks.Entry($0, of: row)] } }
+        let positions = rows.map { ranks[$0] ?? 0 }
+        return rows.indices.allSatisfy { second in
+            !(0..<second).contains {
+                positions[$0] > positions[second] && rows[$0].conflicts(with: rows[second])
+            }
+        }
+    }
+
     /// The flag that serves its rows in their order.
     ///
     /// - Parameter keepsAudience: whether the flag's audience stays, and limits the lists that become rules.

@@ -90,6 +90,45 @@ struct RankedRow {
         return row
     }
 
+    /// Each ID of a list with its field and variation.
+    var listings: [[String]] { self.list?.values.map(self.listing) ?? [] }
+
+    func listing(_ id: String) -> [String] { [self.field ?? "", id, self.variation ?? ""] }
+
+    /// The same list in another form, whose IDs no override hides.
+    func stored(as form: Form, in flag: Flag) -> RankedRow {
+        guard let list = self.list else { return self }
+        var row = RankedRow(list, form, of: flag)
+        (row.isMoved, row.isNew) = (self.isMoved, self.isNew)
+        return row
+    }
+
+    /// The target that a copy hides.
+    func repeatedTarget(in flag: Flag) -> RankedRow? {
+        guard var list = self.list else { return nil }
+        if self.level == .user { list.attribute = "" }
+        var row = RankedRow(list, .target, of: flag, overridden: Set(list.values))
+        row.isNew = true
+        return row
+    }
+
+    /// Divides a list by a key of its IDs; the later parts can join the first again.
+    func parts<Key: Hashable>(by key: (String) -> Key) -> [RankedRow] {
+        guard let list = self.list else { return [self] }
+        var order: [Key] = []
+        var parts: [Key: Set<String>] = [:]
+        for id in list.values {
+            let key = key(id)
+            if parts[key] == nil { order.append(key) }
+            parts[key, default: []].insert(id)
+        }
+        return order.compactMap { parts[$0] }.enumerated().map { index, ids in
+            var part = self.keeping(ids.contains)
+            part.isNew = self.isNew || index > 0
+            return part
+        }
+    }
+
     /// Adds the IDs of another list.
     mutating func join(_ other: RankedRow) {
         let known = Set(self.list?.values ?? [])

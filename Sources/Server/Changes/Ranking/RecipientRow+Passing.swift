@@ -10,6 +10,12 @@ extension RecipientRow {
 }
 
 extension [RecipientRow] {
+    /// The rows that give a flag to a group for which another flag has no row in any form.
+    func groups(lackingIn flag: Flag) -> [RecipientRow] {
+        let known = Set(flag.recipientRows.map(\.group.condition.key))
+        return self.filter { !$0.isException && !known.contains($0.group.condition.key) }
+    }
+
     /// The rows of a flag that can give it to users of some exceptions.
     func passing(_ exceptions: [RecipientRow]) -> [RecipientRow] {
         var open = exceptions.map(\.group.condition)

@@ -107,10 +107,8 @@ struct SwitchWording {
 
     /// The warning about the shares that a flag had while it was off, and that naming users ends.
     func warnings(aboutGroupsLostIn wanted: Flag) -> [Phrase] {
-        let kept = Set(wanted.recipientRows.map(\.group.condition.key))
-        let lost = self.flag.recipientRows.filter {
-            !$0.isException && [.group, .rollout].contains($0.origin)
-                && !kept.contains($0.group.condition.key)
+        let lost = self.flag.recipientRows.groups(lackingIn: wanted).filter {
+            [.group, .rollout].contains($0.origin)
         }
         return lost.isEmpty ? [] : [.endsEarlierGroups(wanted.key, self.list(lost))]
     }
@@ -235,10 +233,8 @@ struct SwitchWording {
             return new.qualifying(self.comparing(sentence, with: .verbatim("\(was) %"), isLater))
         }
         // A wider share replaces the groups that it covers, which a later, lower one does not bring back.
-        let kept = Set(wanted.recipientRows.map(\.group.condition.key))
-        let absorbed = self.flag.recipientRows.filter {
-            !$0.isException && first.row.group.share < .all && first.row.group.covers($0.group)
-                && !kept.contains($0.group.condition.key)
+        let absorbed = self.flag.recipientRows.groups(lackingIn: wanted).filter {
+            first.row.group.share < .all && first.row.group.covers($0.group)
         }
         if hasLosses || !absorbed.isEmpty {
             let was = hasLosses ? old.who : self.list(absorbed)
