@@ -104,8 +104,7 @@ package struct SwitchLaws {
         }.flatMap { list in
             list.values.map {
                 Entry(
-                    attribute: ["", Flag.targetingKeyName].contains(list.attribute)
-                        ? "user" : list.attribute,
+                    attribute: Self.name(of: list.attribute),
                     ids: [$0],
                     members: self.crowd.members(list.attribute, in: [$0])
                 )
@@ -118,11 +117,15 @@ package struct SwitchLaws {
         return lists
             + rules.map {
                 Entry(
-                    attribute: $0.clauses.count == 1 ? $0.clauses[0].attribute : "",
+                    attribute: $0.clauses.count == 1 ? Self.name(of: $0.clauses[0].attribute) : "",
                     members: self.crowd.members($0.clauses),
                     isUnnamedRule: !$0.isNamed
                 )
             }
+    }
+
+    private static func name(of attribute: String) -> String {
+        ["", Flag.targetingKeyName].contains(attribute) ? "user" : attribute
     }
 
     private static func names(_ command: SwitchCommand, _ entry: Entry) -> Bool {

@@ -90,6 +90,7 @@ package struct SwitchRun {
         var again = self.world
         guard (try? again.run(command.request)) != nil, again.flag?.revision == after.revision
         else {
+            for flag in [before, after, again.flag] { self.note(flag) }
             return "law 5: the repetition was refused, or changed the flag"
         }
         guard self.choices.chance(30) else {
@@ -152,7 +153,7 @@ package struct SwitchRun {
                 .subtracting(named.joined())
         }
         try world.promote()
-        if world.flag != promoted {
+        if world.flag != promoted || !moved.isEmpty {
             for flag in [source, promoted, world.flag] { self.note(flag) }
         }
         let promotion =

@@ -5,12 +5,15 @@ import Testing
 struct SwitchRunTests {
     @Test func theSwitchKeepsItsLaws() throws {
         let world = try SwitchWorld()
-        // The last seeds reach rare forms: equal shares, needless clauses and rearranged rules.
-        let seeds =
-            Array(1...TestSize.count(3_000, small: 60)) + [
-                3_009, 3_853, 9_107, 9_446, 28_665, 32_151, 41_177, 41_421, 51_890, 52_291, 52_469,
-                54_756, 60_271,
-            ]
+        // Equal shares, needless clauses, rearranged rules, and lists that are stored as rules.
+        let rareForms = [
+            3_009, 3_853, 9_107, 9_446, 28_665, 32_151, 41_177, 41_421, 45_121, 51_890, 52_291,
+            52_469, 54_756, 60_271, 112_891,
+        ]
+        let rarePromotions = [
+            5_394, 8_116, 9_019, 24_337, 28_228, 41_449, 42_924, 45_039, 47_316, 110_437,
+        ]
+        let seeds = Array(1...TestSize.count(3_000, small: 60)) + rareForms + rarePromotions
         let runs = try seeds.map {
             try SwitchRun(seed: UInt64($0), in: world)
         }

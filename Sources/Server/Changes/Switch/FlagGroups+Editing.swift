@@ -151,7 +151,8 @@ extension FlagGroups {
         guard !old.condition.isEmpty || old.share == .none else { return }
         let isKept = old.share > .none && (old == added || !added.covers(old))
         let all = (isKept ? [old] : []) + self.others.filter { $0.share > .none }
-        let wider = all + self.ownRules.map(self.group).filter { $0.share == .all }
+        let whole = self.ownRules.filter { !$0.isMovedList }.map(self.group)
+        let wider = all + whole.filter { $0.share == .all }
         let open = all.filter { group in !wider.contains { $0.covers(group) && !group.covers($0) } }
         let candidates = open.filter {
             $0.share < .all
