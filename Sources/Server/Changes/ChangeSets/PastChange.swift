@@ -52,11 +52,7 @@ struct PastChange {
         var changes: [PastChange] = []
         var positions: [ChangedObject: Int] = [:]
         let revisions = try self.revisions(of: id, in: organization, ledger)
-        var selection = AuditSelection(
-            organization: organization,
-            after: HistoryRowID(firstOf: revisions.lowerBound).rawValue - 1
-        )
-        selection.before = HistoryRowID(after: revisions.upperBound).rawValue
+        var selection = Self.rows(of: "", in: revisions, of: organization)
         while true {
             let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
             for row in page.rows {
@@ -79,13 +75,9 @@ struct PastChange {
         in organization: String,
         _ ledger: Ledger
     ) throws(Status) -> (before: ReleasePlan, after: ReleasePlan)? {
-        var selection = AuditSelection(
-            organization: organization,
-            kind: ObjectHistoryRow.Kind.release.rawValue,
-            subject: id.description
-        )
-        selection.after = HistoryRowID(firstOf: self.revisions.lowerBound).rawValue - 1
-        selection.before = HistoryRowID(after: self.revisions.upperBound).rawValue
+        let kind = ObjectHistoryRow.Kind.release.rawValue
+        var selection = Self.rows(of: kind, in: self.revisions, of: organization)
+        selection.subject = id.description
         let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
         func plan(_ json: String?) -> ReleasePlan? {
             json.flatMap { try? Self.members($0)["plan"] }.flatMap {
@@ -104,23 +96,20 @@ struct PastChange {
         in organization: String,
         _ ledger: Ledger
     ) throws(Status) -> Bool {
-        let selection = Self.rows(
-            of: ObjectHistoryRow.Kind.release.rawValue,
-            at: revision,
-            in: organization
-        )
+        let kind = ObjectHistoryRow.Kind.release.rawValue
+        let selection = Self.rows(of: kind, in: revision...revision, of: organization)
         return try !Status.reading { () throws(LedgerError) in try ledger.audit(selection) }.rows
             .isEmpty
     }
 
     private static func rows(
         of kind: String,
-        at revision: Revision,
-        in organization: String
+        in revisions: ClosedRange<Revision>,
+        of organization: String
     ) -> AuditSelection {
         var selection = AuditSelection(organization: organization, kind: kind)
-        selection.after = HistoryRowID(firstOf: revision).rawValue - 1
-        selection.before = HistoryRowID(after: revision).rawValue
+        selection.after = HistoryRowID(firstOf: revisions.lowerBound).rawValue - 1
+        selection.before = HistoryRowID(after: revisions.upperBound).rawValue
         return selection
     }
 
@@ -148,7 +137,10 @@ struct PastChange {
         in organization: String,
         _ ledger: Ledger
     ) throws(Status) -> ChangeSet? {
-        try Self.set(Self.rows(of: ChangeSet.kind, at: revision, in: organization), ledger)
+        try Self.set(
+            Self.rows(of: ChangeSet.kind, in: revision...revision, of: organization),
+            ledger
+        )
     }
 
     private static func set(
