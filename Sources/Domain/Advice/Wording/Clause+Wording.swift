@@ -22,9 +22,14 @@ extension Clause {
                 PositionRange(value)?.formula ?? value.json
             }
         }
+        // An adjective follows its noun without a verb.
+        let isAdjective = ["menor", "mayor", "igual", "anterior", "posterior"].contains {
+            comparison.hasPrefix("es \($0)")
+        }
         let spanish = [
             isSegment ? "segmento" : Phrase.noun(self.attribute).text(in: .spanish),
-            comparison == "es" ? "" : "que \(comparison)", values,
+            comparison == "es" || isAdjective
+                ? String(comparison.dropFirst("es ".count)) : "que \(comparison)", values,
             self.ignoresCase ? "(sin distinguir mayúsculas)" : "",
         ]
         return Phrase(

@@ -108,14 +108,18 @@ struct Mutation: Sendable {
         return answer
     }
 
-    /// Who gets the flag now, if it is new and on, or if a rollout or an override has changed more than one of its stored fields.
+    /// Whether the stored fields that it has changed do not say who gets the flag.
+    private func needsRecipients(_ made: [Difference]) -> Bool {
+        guard let change = made.first(where: { $0.kind == "flag" }) else { return false }
+        if case .createFlag(_, let flag) = self.command { return flag.enabled }
+        return self.action == "override" || self.action == "rollout" && change.entries.count > 1
+    }
+
+    /// Who gets the flag now, if it is on.
     private func recipients(after made: [Difference], in session: ClusterSession) async -> String? {
-        guard ["create", "rollout", "override"].contains(self.action), let environment,
-            made.contains(where: {
-                $0.kind == "flag" && ($0.entries.count > 1 || self.action == "create")
-            }),
+        guard self.needsRecipients(made), let environment,
             let flag = try? await session.client.getFlag(FlagKey(self.name), in: environment).flag,
-            flag.isServing || self.action != "create"
+            flag.isServing || self.action == "rollout"
         else { return nil }
         return try? await FlagSurroundings(of: [flag], in: environment, session).recipients(
             of: flag
