@@ -3,8 +3,10 @@ internal import BanderaValues
 /// The way in which a cell shows its number, as far as that changes the meaning.
 enum NumberFormat: Equatable {
     case plain
-    /// With zeros in front, as for `00123`.
-    case padded(Int)
+    /// Digits between fixed texts, as for `00123`, `C-0012` or `12-345`; `nil` stands for a digit.
+    case code([Character?])
+    /// A fixed text before the text of the cell.
+    case prefixed(String)
     case date
 
     /// - Parameter code: the pattern of a format that the workbook defines itself.
@@ -15,8 +17,9 @@ enum NumberFormat: Equatable {
                 ? .date : .plain
             return
         }
-        if code.allSatisfy({ $0 == "0" }), code.count <= 64 {
-            self = .padded(code.count)
+        if let places = Self.places(in: code) {
+            let prefix = String(places.compactMap(\.self))
+            self = code.hasSuffix("@") && !code.contains(";") ? .prefixed(prefix) : .code(places)
             return
         }
         var (end, isEscaped): (Character?, Bool) = (nil, false)
@@ -49,8 +52,45 @@ enum NumberFormat: Equatable {
                 ? "\(number / 1e15)E+15" : "\(number)".uppercased()
         }
         guard let whole = Int64(exactly: number) else { return Self.decimal(number) }
-        guard case .padded(let width) = self, whole >= 0 else { return String(whole) }
-        return String(repeating: "0", count: max(0, width - String(whole).count)) + String(whole)
+        guard case .code(let places) = self, whole >= 0 else { return String(whole) }
+        var digits = String(whole)[...]
+        let first = places.firstIndex(of: nil)
+        let reversed = places.indices.reversed().map { index in
+            if let literal = places[index] { return String(literal) }
+            // The first place takes the digits that have no other.
+            if index == first, !digits.isEmpty { return String(digits) }
+            return String(digits.popLast() ?? "0")
+        }
+        return reversed.reversed().joined()
+    }
+
+    /// The places of a pattern that shows a code; `nil` for an amount, whose sign or unit is no part of it.
+    private static func places(in pattern: String) -> [Character?]? {
+        guard pattern.count <= 64 else { return nil }
+        var rest = pattern[...]
+        var places: [Character?] = []
+        while let letter = rest.popFirst() {
+            switch letter {
+            case ";": rest = ""
+            // A locale or a color; a currency has its sign after the dollar.
+            case "[" where !rest.hasPrefix("$") || rest.hasPrefix("$-"):
+                rest = rest.drop { $0 != "]" }.dropFirst()
+            case "0", "#", "@": places.append(nil)
+            case "G" where rest.hasPrefix("eneral"):
+                rest.removeFirst("eneral".count)
+                places.append(nil)
+            case "\"":
+                places += rest.prefix { $0 != "\"" }.map(Optional.some)
+                rest = rest.drop { $0 != "\"" }.dropFirst()
+            case "\\": places += rest.popFirst().map { [$0] } ?? []
+            case "-": places.append(letter)
+            default: return nil
+            }
+        }
+        let literals = places.compactMap(\.self)
+        let isCode = literals.allSatisfy { $0.isLetter || $0.isNumber || "-_/#".contains($0) }
+        let isPadded = !pattern.contains("#") || places.count { $0 == nil } == 1
+        return isCode && isPadded && places.last == .some(nil) ? places : nil
     }
 
     /// The 15 digits that a spreadsheet shows, without the noise of binary fractions.

@@ -1,5 +1,5 @@
-/// Reads Excel workbooks (`.xlsx`, Office Open XML).
-package enum Workbook {
+/// Reads an Excel workbook (`.xlsx`, Office Open XML), sheet by sheet.
+package struct Workbook {
     /// Why a file cannot be read.
     package enum Failure: Error, Equatable {
         case damaged
@@ -17,25 +17,35 @@ package enum Workbook {
     /// Whether bytes start as a ZIP file does.
     package static func marks(_ bytes: [UInt8]) -> Bool { bytes.starts(with: [0x50, 0x4B, 3, 4]) }
 
-    /// The first visible sheet that is not empty, as CSV of at most `bytesMax` bytes; its rows keep their numbers.
-    ///
-    /// - Parameter skipped: the number of such sheets to pass over.
-    package static func csv(
-        _ bytes: [UInt8],
-        bytesMax: Int,
-        skipping skipped: Int = 0
-    ) throws(Failure) -> [UInt8] {
-        let archive = try ZipArchive(bytes)
-        guard archive.contains("xl/workbook.xml") else { throw .otherFormat }
-        let contents = try WorkbookContents(archive)
-        var skipped = skipped
-        for sheet in contents.sheets {
-            let reader = WorksheetReader(contents, bytesMax: bytesMax)
-            try archive.parse(sheet, reader.take)
-            guard !reader.csv.isEmpty else { continue }
-            if skipped == 0 { return reader.csv }
-            skipped -= 1
+    /// The visible rows of a sheet.
+    package struct Worksheet {
+        package let name: String
+        /// Its rows keep their numbers.
+        package let csv: [UInt8]
+        /// The number of filled rows that a filter, an outline or a person has hidden.
+        package let hiddenRows: Int
+    }
+
+    private let archive: ZipArchive
+    private let contents: WorkbookContents
+    private var unread: ArraySlice<WorkbookContents.Tab>
+
+    package init(_ bytes: [UInt8]) throws(Failure) {
+        self.archive = try ZipArchive(bytes)
+        guard self.archive.contains("xl/workbook.xml") else { throw .otherFormat }
+        self.contents = try WorkbookContents(self.archive)
+        let tabs = self.contents.tabs
+        self.unread = (tabs.filter(\.isOpen) + tabs.filter { !$0.isOpen })[...]
+    }
+
+    /// The next visible sheet that is not empty, with at most `bytesMax` bytes; the one that was open comes first.
+    package mutating func nextSheet(bytesMax: Int) throws(Failure) -> Worksheet? {
+        while let tab = self.unread.popFirst() {
+            let reader = WorksheetReader(self.contents, bytesMax: bytesMax)
+            try self.archive.parse(tab.entry, reader.take)
+            guard !reader.csv.isEmpty || reader.hiddenRows > 0 else { continue }
+            return Worksheet(name: tab.name, csv: reader.csv, hiddenRows: reader.hiddenRows)
         }
-        return []
+        return nil
     }
 }

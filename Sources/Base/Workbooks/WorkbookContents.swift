@@ -3,8 +3,15 @@ final class WorkbookContents {
     private static let entriesMax = 4_000_000
     private static let sheetsMax = 1_000
 
-    /// The entries of the visible sheets, in order.
-    private(set) var sheets: [String] = []
+    /// A visible sheet.
+    struct Tab {
+        let name: String
+        let entry: String
+        /// Whether it was in front when the workbook was saved.
+        let isOpen: Bool
+    }
+
+    private(set) var tabs: [Tab] = []
     private(set) var strings: [String] = []
     /// By the index of a cell's style.
     private(set) var formats: [NumberFormat] = []
@@ -26,13 +33,20 @@ final class WorkbookContents {
             }
             guard byID.count + byType.count <= Self.sheetsMax else { throw .tooLarge }
         }
+        var openTab: Int?
+        var position = 0
         try archive.parse("xl/workbook.xml") { event in
             switch event {
-            case .start("sheet", let attributes)
-            where [nil, "visible"].contains(attributes["state"]):
-                if let entry = byID.removeValue(forKey: attributes["id"] ?? "") {
-                    self.sheets.append(entry)
-                }
+            case .start("workbookView", let attributes) where openTab == nil:
+                openTab = Int(attributes["activeTab"] ?? "") ?? 0
+            case .start("sheet", let attributes):
+                defer { position += 1 }
+                guard [nil, "visible"].contains(attributes["state"]),
+                    let entry = byID.removeValue(forKey: attributes["id"] ?? "")
+                else { return }
+                self.tabs.append(
+                    Tab(name: attributes["name"] ?? "", entry: entry, isOpen: position == openTab)
+                )
             case .start("workbookPr", let attributes)
             where ["1", "true"].contains(attributes["date1904"]):
                 self.epoch = 24_107

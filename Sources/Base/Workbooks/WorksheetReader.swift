@@ -1,6 +1,10 @@
-/// Writes the cells of a sheet as CSV; a formula counts as its last result.
+/// Writes the visible rows of a sheet as CSV; a formula counts as its last result.
 final class WorksheetReader {
     private(set) var csv: [UInt8] = []
+    /// The number of hidden rows that are not empty.
+    private(set) var hiddenRows = 0
+    private var isHidden = false
+    private var lastHiddenRow = 0
     private let contents: WorkbookContents
     private let bytesMax: Int
     /// The place of the cell that is being read, and that of the last one written; both count from 1.
@@ -17,6 +21,7 @@ final class WorksheetReader {
         switch event {
         case .start("row", let attributes):
             (self.row, self.column) = (Int(attributes["r"] ?? "") ?? self.row + 1, 0)
+            self.isHidden = ["1", "true"].contains(attributes["hidden"])
             guard self.row <= Workbook.rowsMax else { throw .damaged }
         case .start("c", let attributes):
             let letters = attributes["r"]?.utf8.prefix(4).prefix { (65...90).contains($0) }
@@ -25,9 +30,17 @@ final class WorksheetReader {
             (self.value, self.formula) = ("", "")
         case .end("v", let text): self.value = text
         case .end("f", let text): self.formula = "=\(text)"
-        case .end("c", _): try self.write(try self.text())
+        case .end("c", _):
+            var text = try self.text()
+            if case .prefixed(let prefix) = self.format, !text.isEmpty { text = prefix + text }
+            try self.write(text)
         default: self.inline.take(event)
         }
+    }
+
+    private var format: NumberFormat {
+        self.contents.formats.indices.contains(self.style)
+            ? self.contents.formats[self.style] : .plain
     }
 
     private func text() throws(Workbook.Failure) -> String {
@@ -41,16 +54,18 @@ final class WorksheetReader {
             }
             return self.contents.strings[index]
         case "b": return self.value == "0" ? "false" : "true"
-        case "n":
-            let formats = self.contents.formats
-            let format = formats.indices.contains(self.style) ? formats[self.style] : .plain
-            return format.text(of: self.value, epoch: self.contents.epoch)
+        case "n": return self.format.text(of: self.value, epoch: self.contents.epoch)
         default: return self.value
         }
     }
 
     private func write(_ text: String) throws(Workbook.Failure) {
         guard !text.isEmpty else { return }
+        guard !self.isHidden else {
+            if self.row != self.lastHiddenRow { self.hiddenRows += 1 }
+            self.lastHiddenRow = self.row
+            return
+        }
         let isInOrder =
             self.csv.isEmpty
             ? (self.row, self.column) >= self.written : (self.row, self.column) > self.written

@@ -29,7 +29,7 @@ package struct AttributeColumn: Sendable {
         wasNumber: Bool = false,
         isVersion: Bool = false
     ) {
-        let cells = cells.filter { !$0.isEmpty }
+        let cells = cells.filter { !$0.isEmpty && !SheetValue.isNull($0) }
         // A cell that cannot be read counts as a number, and is reported with its row.
         let values = cells.map {
             (try? SheetValue.value($0, decimalSign: decimalSign)) ?? .number(0)

@@ -39,7 +39,7 @@ package struct CompanyExport: Sendable {
         let isDoubtful =
             name == "id"
             && texts.contains {
-                CompanyRowReader.isTotal($0) || (try? CompanyRowReader.id($0)) == nil
+                CompanyRowReader.isTotal($0) || (try? SheetValue.id($0)) != $0
             }
         return (isDoubtful ? "id:text" : name, texts)
     }

@@ -2,30 +2,33 @@ internal import Flags
 
 /// Reads the cells of a company's row, and collects what is wrong with them.
 struct CompanyRowReader {
-    let decimalSign: DecimalSign?
     var id = ""
     var changes = CompanyChanges()
     private(set) var problems: [SheetProblem] = []
     private var mayBeTotal = false
 
-    init(decimalSign: DecimalSign?) { self.decimalSign = decimalSign }
-
     mutating func report(_ phrase: Phrase) {
         self.problems.append(SheetProblem(phrase))
     }
 
-    mutating func read(_ cell: String, _ heading: Sheet.Heading, _ column: AttributeColumn) {
+    mutating func read(
+        _ cell: String,
+        _ heading: Sheet.Heading,
+        _ column: AttributeColumn,
+        _ decimalSign: DecimalSign?
+    ) {
+        guard !SheetValue.isNull(cell) || column.kind == .exactText else { return }
         do throws(SheetProblem) {
             switch heading.column {
             case "id":
-                self.id = try column.kind == .text ? Self.id(cell) : Self.text(cell, column)
+                self.id = try column.kind == .text ? SheetValue.id(cell) : Self.text(cell, column)
                 self.mayBeTotal = column.kind == .text && Self.isTotal(self.id)
             case "name": self.changes.name = try Self.text(cell, column)
             case "plan": self.changes.plan = try Self.text(cell, column)
             case "region": self.changes.region = try Self.text(cell, column)
             default:
                 guard !heading.text.isEmpty else { return }
-                let value = try column.value(cell, self.decimalSign)
+                let value = try column.value(cell, decimalSign)
                 self.changes.attributes.append(Value.Field(name: heading.name, value: value))
             }
         } catch {
@@ -63,14 +66,5 @@ struct CompanyRowReader {
     /// Reads the cell of a field.
     static func text(_ cell: String, _ column: AttributeColumn) throws(SheetProblem) -> String {
         try column.kind == .json ? column.value(cell, nil).description : SheetValue.text(cell)
-    }
-
-    /// Reads an ID that the spreadsheet must not have changed.
-    static func id(_ cell: String) throws(SheetProblem) -> String {
-        let id = try SheetValue.text(cell)
-        guard !SheetValue.isScientific(id), !SheetValue.isFormattedNumber(id) else {
-            throw SheetProblem(.idFormatted(id))
-        }
-        return id
     }
 }

@@ -25,6 +25,9 @@ package struct CompanySheet: Sendable {
     /// The headings of the table.
     package var headings: [Sheet.Heading] { self.source.sheet.headings }
 
+    /// Where the table is in its file.
+    package var origin: SheetSource.Origin { self.source.sheet.origin }
+
     private static let noRows = SheetProblem(.noRows)
     private static let unmatchedColumns = SheetProblem(.unmatchedColumns)
 
@@ -117,16 +120,23 @@ package struct CompanySheet: Sendable {
                 column: use.isField ? use.rawValue : nil
             )
         }
+        let signs = uses.indices.map { index in
+            decimalSign ?? DecimalSign(shownBy: sheet.rows.lazy.map { $0.cells[index] })
+        }
         let columns = uses.indices.map {
-            self.column($0, known: known[SheetColumn.folded(headings[$0].name)])
+            self.column(
+                $0,
+                decimalSign: signs[$0],
+                known: known[SheetColumn.folded(headings[$0].name)]
+            )
         }
         self.types = zip(headings, columns).map { $0.text.isEmpty ? nil : $1 }
         self.attributes = headings.filter { $0.column == nil && !$0.text.isEmpty }.map(\.name)
         var rows: [String: Int] = [:]
         for row in sheet.rows where self.problems.count < SheetLimits.problemsMax {
-            var reader = CompanyRowReader(decimalSign: decimalSign)
+            var reader = CompanyRowReader()
             for (index, cell) in row.cells.enumerated() where !cell.isEmpty {
-                reader.read(cell, headings[index], columns[index])
+                reader.read(cell, headings[index], columns[index], signs[index])
             }
             reader.finish(isLast: row == sheet.rows.last)
             if !reader.id.isEmpty, let first = rows.updateValue(row.number, forKey: reader.id) {
@@ -139,8 +149,12 @@ package struct CompanySheet: Sendable {
     }
 
     /// The type of a column: the one that was chosen, that companies have, or that its cells suggest.
-    private func column(_ index: Int, known: Set<Value.Kind?>?) -> AttributeColumn {
-        let (sheet, uses, decimalSign) = self.source
+    private func column(
+        _ index: Int,
+        decimalSign: DecimalSign?,
+        known: Set<Value.Kind?>?
+    ) -> AttributeColumn {
+        let (sheet, uses, _) = self.source
         let heading = ColumnHeading(sheet.headings[index].text)
         let stated = heading.type
         switch uses[index].isField ? stated ?? uses[index] : uses[index] {

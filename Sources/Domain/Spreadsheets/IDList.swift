@@ -6,6 +6,11 @@ package struct IDList: Equatable, Sendable {
     package private(set) var ids: [String] = []
     /// The heading of their column; empty if it has none.
     package private(set) var heading = ""
+    package private(set) var origin: SheetSource.Origin
+    /// Whether names with blanks can stand for the values.
+    private let takesNames: Bool
+    /// Whether the values name users, companies or other things, and are no versions or amounts.
+    private let areIdentifiers: Bool
 
     /// The usual headings of the values of an attribute; an earlier one is preferred.
     private static func headings(for attribute: String) -> [String] {
@@ -18,7 +23,8 @@ package struct IDList: Equatable, Sendable {
             ]
             let others = [
                 "uid", "uuid", "customer id", "id cliente", "user", "username", "usuario",
-                "customer", "cliente", "account", "cuenta",
+                "customer", "cliente", "account", "cuenta", "account id", "client id", "member id",
+                "person id", "distinct id", "external id",
             ]
             return own + general + others + mail
         case "company": return CompanySheet.columns.prefix(2).flatMap { $0.aliases + [$0.name] }
@@ -43,22 +49,52 @@ package struct IDList: Equatable, Sendable {
     ///   - attribute: the attribute of contexts that the IDs are values of.
     package init(_ bytes: [UInt8], column: String = "", attribute: String = "") throws(SheetProblem)
     {
-        let text = try SheetText.utf8(bytes)
-        if let first = text.first(where: { $0 > 0x20 }), "[{".utf8.contains(first),
-            let document = try? JSONReader.value(text)
+        let names = column.isEmpty ? Self.headings(for: attribute) : [column]
+        // A cover sheet would pass for a list.
+        let source = try SheetSource(bytes, passesCover: false) { text in
+            guard let rows = try? Self.rows(of: text, names) else { return true }
+            return Self.header(in: rows, names, isNamed: !column.isEmpty) != nil
+        }
+        self.origin = source.origin
+        self.takesNames = ["company", "plan"].contains(attribute)
+        self.areIdentifiers =
+            ["", Flag.targetingKeyName, "company"].contains(attribute) || Self.endsInID(attribute)
+        if let first = source.text.first(where: { $0 > 0x20 }), "[{".utf8.contains(first),
+            let document = try? JSONReader.value(source.text)
         {
             try self.read(document)
         } else {
-            let names = column.isEmpty ? Self.headings(for: attribute) : [column]
-            let rows = try Self.rows(of: text)
-            if try !self.readColumn(of: rows, names, isNamed: !column.isEmpty) {
-                guard column.isEmpty else { throw SheetProblem(.noColumn(column)) }
-                // A cover sheet would pass for a list.
-                guard !SheetText.hasOtherSheets(bytes) else { throw SheetProblem(.whichSheet) }
-                try self.readAll(rows)
+            let rows = try Self.rows(of: Self.withoutBrackets(source.text), names)
+            if let record = rows.first?.cells.first, record.isOfRecord {
+                throw SheetProblem(.linesAreRecords(record.prefix(40)))
+            }
+            if let header = Self.header(in: rows, names, isNamed: !column.isEmpty) {
+                try self.readColumn(header.column, of: rows[header.row...])
+            } else if !column.isEmpty {
+                throw SheetProblem(.noColumn(column))
+            } else {
+                try self.readAll(rows, startsWithHeader: source.startsWithHeader)
             }
         }
-        guard !self.ids.isEmpty else { throw SheetProblem(.noIDs) }
+        guard !self.ids.isEmpty else { throw SheetProblem(self.origin.warning ?? .noIDs) }
+    }
+
+    /// Whether a name ends with the word ID, as `distinct_id` and `accountId` do.
+    private static func endsInID(_ name: String) -> Bool {
+        ["_id", "-id", " id", ".id"].contains(where: name.lowercased().hasSuffix)
+            || ["Id", "ID"].contains(where: name.hasSuffix)
+                && name.dropLast(2).allSatisfy(\.isLetter)
+                && name.dropLast(2).last?.isLowercase == true
+    }
+
+    /// A list from a query or a program, such as `('ana', 'luis')`, without its brackets.
+    private static func withoutBrackets(_ text: [UInt8]) -> [UInt8] {
+        guard let first = text.firstIndex(where: { $0 > 0x20 }),
+            let last = text.lastIndex(where: { $0 > 0x20 }),
+            ["()", "[]"].contains(where: { $0.utf8.elementsEqual([text[first], text[last]]) }),
+            !text[(first + 1)..<last].contains(text[first])
+        else { return text }
+        return Array(text[..<first] + text[(first + 1)..<last])
     }
 
     private mutating func read(_ document: Value) throws(SheetProblem) {
@@ -76,20 +112,28 @@ package struct IDList: Equatable, Sendable {
         }
     }
 
-    /// The rows that are not empty, by the separator that the most rows have.
-    private static func rows(of text: [UInt8]) throws(SheetProblem) -> [SheetRow] {
+    /// The rows that are neither empty nor comments, by the separator that the most rows have.
+    ///
+    /// - Parameter names: headings, with which a comment is a header.
+    private static func rows(of text: [UInt8], _ names: [String]) throws(SheetProblem) -> [SheetRow]
+    {
         var (separator, start) = Sheet.separator(of: text, [SheetColumn("")])
         if start == 0 {
             var best = 0
-            // IDs such as auth0|123 contain a bar.
-            for candidate in Sheet.separators where candidate != UInt8(ascii: "|") {
-                var (reader, count) = (
-                    SheetRowReader(text, separator: candidate, columnsMax: SheetLimits.rowsMax), 0
+            for candidate in Sheet.separators {
+                var reader = SheetRowReader(
+                    text,
+                    separator: candidate,
+                    columnsMax: SheetLimits.rowsMax
                 )
+                var divided: [SheetRow] = []
                 while let row = try? reader.next(), row.number <= SheetLimits.headerRowsMax {
-                    if row.cells.count > 1 { count += 1 }
+                    if row.cells.count > 1, !row.isComment { divided.append(row) }
                 }
-                if count > best { (separator, best) = (candidate, count) }
+                guard candidate != UInt8(ascii: "|") || Self.areColumns(divided, names) else {
+                    continue
+                }
+                if divided.count > best { (separator, best) = (candidate, divided.count) }
             }
         }
         var reader = SheetRowReader(
@@ -100,7 +144,9 @@ package struct IDList: Equatable, Sendable {
         )
         var (rows, cells): ([SheetRow], Int) = ([], 0)
         while let row = try reader.next() {
-            guard !row.isEmpty else { continue }
+            guard !row.isEmpty,
+                !row.isComment || rows.isEmpty && Self.column(in: row, names) != nil
+            else { continue }
             cells += row.cells.count
             guard rows.count < SheetLimits.rowsMax + SheetLimits.headerRowsMax else {
                 throw SheetProblem(.tooManyRows(SheetLimits.rowsMax))
@@ -108,9 +154,16 @@ package struct IDList: Equatable, Sendable {
             guard cells <= SheetLimits.listCellsMax else {
                 throw SheetProblem(.tooManyCells(SheetLimits.listCellsMax))
             }
-            rows.append(row)
+            rows.append(SheetRow(number: row.number, cells: row.cells.map(\.withoutComment)))
         }
         return rows
+    }
+
+    /// Whether the bars in some rows separate columns; IDs such as `auth0|123` have one of a few prefixes, and no blank.
+    private static func areColumns(_ rows: [SheetRow], _ names: [String]) -> Bool {
+        rows.first.flatMap { Self.column(in: $0, names) } != nil
+            || rows.contains { $0.cells.contains { $0.contains(" ") } }
+            || rows.count > 3 && Set(rows.map { $0.cells[0] }).count == rows.count
     }
 
     private static func filled(_ row: SheetRow) -> [String] { row.cells.filter { !$0.isEmpty } }
@@ -121,12 +174,20 @@ package struct IDList: Equatable, Sendable {
             ? rows.prefix { Self.filled($0)[0].contains(" ") }.count : nil
     }
 
-    /// Reads the column with one of some headings; `false` if there is none.
-    private mutating func readColumn(
-        of rows: [SheetRow],
+    /// The position of the first of some headings that a row has.
+    private static func column(in row: SheetRow, _ names: [String]) -> Int? {
+        let folded = row.cells.map(SheetColumn.folded)
+        return names.lazy.map(SheetColumn.folded).flatMap { [$0, $0 + "s"] }.compactMap(
+            folded.firstIndex
+        ).first
+    }
+
+    /// The position of the cell with one of some headings.
+    private static func header(
+        in rows: [SheetRow],
         _ names: [String],
         isNamed: Bool
-    ) throws(SheetProblem) -> Bool {
+    ) -> (row: Int, column: Int)? {
         // In a plain list, `user` can be an ID: there, only a title can be above a heading.
         let titles = Self.titles(of: rows)
         for (index, row) in rows.prefix(SheetLimits.headerRowsMax).enumerated() {
@@ -134,53 +195,83 @@ package struct IDList: Equatable, Sendable {
                 index <= titles ?? .max || row.number > rows[index - 1].number + 1 && index == 1
                     || isNamed
             else { break }
-            let folded = row.cells.map(SheetColumn.folded)
-            let found = names.lazy.map(SheetColumn.folded).flatMap { [$0, $0 + "s"] }.compactMap(
-                folded.firstIndex
-            ).first
-            guard let column = found, titles != nil || Self.filled(row).count > 1 || isNamed else {
-                continue
+            if let column = Self.column(in: row, names),
+                titles != nil || Self.filled(row).count > 1 || column > 0 || isNamed
+            {
+                return (index, column)
             }
-            self.heading = row.cells[column]
-            for row in rows[(index + 1)...] {
-                try self.add(row.cells.dropFirst(column).prefix(1), of: row)
-            }
-            if let last = self.ids.last, CompanyRowReader.isTotal(last) {
-                throw SheetProblem(.rowIsTotal(last), row: rows.last?.number)
-            }
-            return true
         }
-        return false
+        return nil
+    }
+
+    /// Reads a column; the first row is the header.
+    private mutating func readColumn(
+        _ column: Int,
+        of rows: ArraySlice<SheetRow>
+    ) throws(SheetProblem) {
+        self.heading = rows.first?.cells[column] ?? ""
+        for row in rows.dropFirst() { try self.add(row.cells.dropFirst(column).prefix(1), of: row) }
+        if let last = self.ids.last, CompanyRowReader.isTotal(last) {
+            throw SheetProblem(.rowIsTotal(last), row: rows.last?.number)
+        }
     }
 
     /// Reads one column or one row without a known heading.
-    private mutating func readAll(_ rows: [SheetRow]) throws(SheetProblem) {
-        let (filled, count) = (Self.filled, Self.titles(of: rows))
-        let (isOneColumn, titles) = (count != nil, count ?? 0)
-        guard isOneColumn || rows.count == 1 else {
+    private mutating func readAll(_ rows: [SheetRow], startsWithHeader: Bool) throws(SheetProblem) {
+        let count = Self.titles(of: rows)
+        guard count != nil || rows.count == 1 && !startsWithHeader else {
             let widest =
-                rows.prefix(SheetLimits.headerRowsMax).map(filled).max { $0.count < $1.count } ?? []
+                rows.prefix(SheetLimits.headerRowsMax).map(Self.filled).max { $0.count < $1.count }
+                ?? []
             let names = widest.prefix(12).map { "'\($0.prefix(40))'" }
             throw SheetProblem(.whichColumn(names.joined(separator: ", ")))
         }
+        let cells = count == nil ? [] : rows.map { Self.filled($0)[0] }
+        var titles = count ?? 0
         // Words above IDs without any blank are their heading.
-        let hasHeading =
-            isOneColumn && titles > 0 && titles < rows.count && titles <= 3
-            && rows[titles...].allSatisfy { !filled($0)[0].contains(" ") }
-            && rows.count > 2 * titles
-        if hasHeading { self.heading = filled(rows[titles - 1])[0] }
-        for row in rows.dropFirst(hasHeading ? titles : 0) { try self.add(row.cells[...], of: row) }
+        if self.takesNames || titles > 3 || rows.count <= 2 * titles
+            || cells.dropFirst(titles).contains(where: { $0.contains(" ") })
+        {
+            titles = 0
+        }
+        if cells.count > titles + 1, Self.endsInID(cells[titles]), !Self.endsInID(cells[titles + 1])
+        {
+            titles += 1
+        }
+        if startsWithHeader, !cells.isEmpty { titles = 1 }
+        if titles > 0 { self.heading = cells[titles - 1] }
+        for row in rows.dropFirst(titles) { try self.add(row.cells[...], of: row) }
     }
 
     private mutating func add(_ cells: ArraySlice<String>, of row: SheetRow) throws(SheetProblem) {
-        for cell in cells where !cell.isEmpty {
+        for cell in cells where !cell.isEmpty && !SheetValue.isNull(cell) {
             do throws(SheetProblem) {
-                let id = try SheetValue.text(cell)
-                guard !SheetValue.isScientific(id) else { throw SheetProblem(.idFormatted(id)) }
-                self.ids.append(id)
+                self.ids.append(try SheetValue.id(cell, isExact: !self.areIdentifiers))
             } catch {
                 throw error.at(row: row.number)
             }
         }
+    }
+}
+
+extension SheetRow {
+    fileprivate var isComment: Bool {
+        ["# ", "-- ", "```"].contains { self.cells.first?.hasPrefix($0) == true }
+    }
+}
+
+extension String {
+    /// The ID before a comment, as in `ana  # left`; `Store # 5` is a name.
+    fileprivate var withoutComment: String {
+        guard self.utf8.contains(UInt8(ascii: "#")) else { return self }
+        let words = self.split(whereSeparator: \.isWhitespace)
+        let hasComment = words.count > 2 && words[1] == "#" && words[2].first?.isDigit == false
+        return hasComment ? String(words[0]) : self
+    }
+
+    /// Whether it is the first line of a database client that prints each field on its own.
+    fileprivate var isOfRecord: Bool {
+        self.hasPrefix("-[ RECORD") || self.hasPrefix("*****")
+            || self.split(separator: " ").dropFirst().first == "="
     }
 }

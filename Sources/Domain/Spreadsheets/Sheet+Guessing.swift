@@ -6,15 +6,16 @@ extension Sheet {
         _ bytes: [UInt8],
         columns: [SheetColumn]
     ) throws(SheetProblem) -> Sheet {
+        let source = try self.source(bytes, columns: columns)
         do {
-            return try Sheet(bytes, columns: columns)
+            return try Sheet(source, columns: columns)
         } catch {
-            guard error.row == nil, let first = self.widestRow(try SheetText.utf8(bytes)).first
+            guard error.row == nil, let first = self.widestRow(source.text).first
             else { throw error }
             let anchor = columns.first { $0.isNamed(first) } ?? SheetColumn("", first)
-            if let sheet = try? Sheet(bytes, columns: [anchor] + columns) { return sheet }
+            if let sheet = try? Sheet(source, columns: [anchor] + columns) { return sheet }
             // In `Company;Name`, both headings can mean the name, so the first is the ID.
-            return try Sheet(bytes, columns: [SheetColumn(columns[0].name, first)] + columns)
+            return try Sheet(source, columns: [SheetColumn(columns[0].name, first)] + columns)
         }
     }
 

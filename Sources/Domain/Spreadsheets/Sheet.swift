@@ -1,5 +1,4 @@
 internal import Flags
-internal import Workbooks
 
 /// A table that people saved from a spreadsheet, as text or as a workbook.
 ///
@@ -26,16 +25,33 @@ package struct Sheet: Sendable {
     package let headings: [Heading]
     /// Each with a cell for every heading.
     package private(set) var rows: [SheetRow]
+    package let origin: SheetSource.Origin
+
     /// The sign before decimals, if the format of the file settles it.
-    let decimalSign: DecimalSign?
+    var decimalSign: DecimalSign? { self.origin.sheet == nil ? nil : .point }
 
     static let separators = Array(",;\t|".utf8)
 
     /// Reads a file whose header has the first one of `columns`.
     package init(_ bytes: [UInt8], columns: [SheetColumn]) throws(SheetProblem) {
-        let text = try SheetText.utf8(bytes)
-        let (separator, start) = Self.separator(of: text, columns)
-        var reader = SheetRowReader(text, separator: separator, from: start)
+        try self.init(try Self.source(bytes, columns: columns), columns: columns)
+    }
+
+    /// The text of a file, or of its sheet that has the first one of `columns`.
+    static func source(_ bytes: [UInt8], columns: [SheetColumn]) throws(SheetProblem) -> SheetSource
+    {
+        try SheetSource(bytes, passesCover: true) { text in
+            var reader = SheetRowReader(text, separator: UInt8(ascii: ","))
+            while let row = try? reader.next(), row.number <= SheetLimits.headerRowsMax {
+                if row.cells.contains(where: columns[0].isNamed) { return true }
+            }
+            return false
+        }
+    }
+
+    init(_ source: SheetSource, columns: [SheetColumn]) throws(SheetProblem) {
+        let (separator, start) = Self.separator(of: source.text, columns)
+        var reader = SheetRowReader(source.text, separator: separator, from: start)
         var headings: [Heading]?
         var rows: [SheetRow] = []
         var omitted = 0
@@ -59,7 +75,7 @@ package struct Sheet: Sendable {
             let names = ([columns[0].name] + columns[0].aliases).joined(separator: ", ")
             throw SheetProblem(.noHeader(columns[0].name, names))
         }
-        self.decimalSign = Workbook.marks(bytes) ? .point : nil
+        self.origin = source.origin
         self.headings = headings
         self.rows = rows
     }

@@ -88,6 +88,19 @@ struct SheetNumber {
     }
 }
 
+extension DecimalSign {
+    /// The sign that the numbers of a column prove, as `1,250.50` and `1,000,000` do; `nil` unless they agree.
+    init?(shownBy cells: some Sequence<String>) {
+        var shown: Set<DecimalSign> = []
+        for cell in cells where cell.utf8.count(where: ".,".utf8.contains) > 1 {
+            guard let number = SheetNumber(cell) else { continue }
+            shown.formUnion(Self.allCases.filter { (try? number.value($0)) != nil })
+        }
+        guard shown.count == 1, let sign = shown.first else { return nil }
+        self = sign
+    }
+}
+
 extension Character {
     var isDigit: Bool { self.isASCII && self.isNumber }
 }

@@ -1,14 +1,9 @@
 internal import Flags
-internal import Workbooks
 
 /// The text of a file that a spreadsheet saved.
 enum SheetText {
-    /// The UTF-8 of a file in UTF-8, UTF-16 or Windows-1252, or the CSV of a workbook.
+    /// The UTF-8 of a file in UTF-8, UTF-16 or Windows-1252.
     static func utf8(_ bytes: [UInt8]) throws(SheetProblem) -> [UInt8] {
-        guard bytes.count <= SheetLimits.bytesMax else {
-            throw SheetProblem(.fileTooLarge(SheetLimits.bytesMax >> 20))
-        }
-        guard !Workbook.marks(bytes) else { return try self.csv(ofWorkbook: bytes) }
         guard !bytes.starts(with: [0xD0, 0xCF, 0x11]) else { throw SheetProblem(.otherWorkbook) }
         let text = SavedText.utf8(bytes)
         // A text has no zero bytes, unless its encoding was not recognised.
@@ -18,27 +13,6 @@ enum SheetText {
             throw SheetProblem(.fileIsNotText)
         }
         return try self.windows1252(bytes)
-    }
-
-    /// Whether a file is a workbook with more than one filled sheet.
-    static func hasOtherSheets(_ bytes: [UInt8]) -> Bool {
-        Workbook.marks(bytes)
-            && (try? Workbook.csv(bytes, bytesMax: SheetLimits.bytesMax, skipping: 1)) != []
-    }
-
-    private static func csv(ofWorkbook bytes: [UInt8]) throws(SheetProblem) -> [UInt8] {
-        do {
-            return try Workbook.csv(bytes, bytesMax: SheetLimits.bytesMax)
-        } catch {
-            switch error {
-            case .damaged: throw SheetProblem(.workbookDamaged)
-            case .otherFormat: throw SheetProblem(.otherWorkbook)
-            case .tooLarge:
-                throw SheetProblem(
-                    .workbookTooLarge(Workbook.unpackedBytesMax >> 20, SheetLimits.bytesMax >> 20)
-                )
-            }
-        }
     }
 
     private static func windows1252(_ bytes: [UInt8]) throws(SheetProblem) -> [UInt8] {

@@ -41,6 +41,25 @@ package enum SheetValue {
         return self.unguarded(cell)
     }
 
+    /// The ID in a cell, without the quotes of a query; refuses one that a spreadsheet has changed.
+    ///
+    /// - Parameter isExact: whether it can be a number with separators, as a version is.
+    static func id(_ cell: String, isExact: Bool = false) throws(SheetProblem) -> String {
+        var id = try self.text(cell)
+        guard !cell.hasPrefix("=") else { return id }
+        if id.count > 2, ["''", "‘’", "“”", "``"].contains("\(id.prefix(1))\(id.suffix(1))") {
+            id = String(id.dropFirst().dropLast())
+        }
+        let isAddress = id.utf8.count { $0 == UInt8(ascii: ".") } == 3
+        guard !self.isScientific(id), isExact || isAddress || !self.isFormattedNumber(id) else {
+            throw SheetProblem(.idFormatted(id))
+        }
+        return id
+    }
+
+    /// Whether a cell is a database's mark for a missing value.
+    static func isNull(_ cell: String) -> Bool { cell == "NULL" || cell == "\\N" }
+
     /// The cell without the apostrophe that keeps a spreadsheet from running it as a formula.
     static func unguarded(_ cell: String) -> String {
         let isGuarded =

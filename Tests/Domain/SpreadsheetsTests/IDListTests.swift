@@ -16,10 +16,39 @@ struct IDListTests {
         "ana\nluis", "\u{FEFF}ana\r\n\r\n luis \r\n", "ana, luis", "ana;luis\n", "ID\nana\nluis",
         "Name,User ID\nAna,ana\nLuis,luis", "Beta testers\n\nplan;id\nFREE;ana\n;\nPRO;luis",
         "email\tid\na@acme.com\tana\nl@acme.com\tluis", #"["ana", "luis"]"#,
-        #"{"ids": ["ana", "luis"]}"#,
+        #"{"ids": ["ana", "luis"]}"#, "'ana',\n'luis'", "('ana', 'luis')", "['ana', 'luis']\n",
+        "“ana”\n“luis”", "# beta, first wave\nana\n# later\nluis", "# id,plan\nana,A\nluis,B",
+        "ana  # left\nluis", "```\nana\nluis\n```", "-- pilots\nana\nNULL\nluis",
+        ",user_id\n0,ana\n1,luis",
+        "id|name\nana|Ana\nluis|Luis",
+        "┌──────┐\n│ who  │\n├──────┤\n│ ana  │\n│ luis │\n└──────┘\n",
+        "SET\n who\n-----\n ana\n luis\n", "distinct_id\nana\nluis", "tenantId\nana\nluis",
+        "account_id,email\nana,a@x\nluis,l@x",
     ])
     func everyFormGivesTheSameIDs(text: String) throws {
         #expect(try self.ids(text) == ["ana", "luis"])
+    }
+
+    @Test(arguments: [
+        " login \n-------\n a|1\n b\n(2 rows)\n\n", "id\na|1\nb\n(2 filas)\nTime: 0.3 ms\n",
+        "db=> select * from t;\n name | id  \n------+-----\n Ana  | a|1\n      | b\n(2 rows)\n",
+        "+-----+\r\n| who |\r\n+-----+\r\n| a|1 |\r\n| b   |\r\n+-----+\r\n2 rows in set (0.00 sec)\r\n",
+        "name    id\n------- ---\nAna Paz a|1\nLuis    b\n\n(2 rows affected)\n",
+        "| name | id |\n|---|:--|\n| Ana | a|1 |\n|Luis|b|\n",
+    ])
+    func aPrintedTableLosesItsFrame(text: String) throws {
+        #expect(try self.ids(text) == ["a|1", "b"])
+    }
+
+    @Test func onlyAnIDThatWasFormattedIsRefused() throws {
+        #expect(try self.ids("2.0\n2.1", of: "version") == ["2.0", "2.1"])
+        #expect(try self.ids("10.100.200.123\n=\"1.0\"") == ["10.100.200.123", "1.0"])
+    }
+
+    @Test func theNameOfACompanyIsNoTitle() throws {
+        #expect(
+            try self.ids("Store # 5\nbank\nshop", of: "company") == ["Store # 5", "bank", "shop"]
+        )
     }
 
     @Test func theAttributeOrANameChoosesTheColumn() throws {
@@ -35,7 +64,11 @@ struct IDListTests {
     @Test(arguments: [
         ("ID\n", "no IDs"), ("a,b\nc,d", "the columns 'a', 'b'"), ("id\n1.23457E+17", "row 2"),
         ("id,n\na,1\nTotal,1", "sum of the rows"), ("[1.5]", "JSON must be"),
-        ("PK\u{3}\u{4}rest", "damaged"),
+        ("PK\u{3}\u{4}rest", "damaged"), ("user_id,n\n1001.0,a", "'1001.0' is a number"),
+        ("id;n\n1.001;a", "'1.001' is a number"), (" id \n----\n(0 rows)", "no IDs"),
+        ("id\n---\na\n1E+05", "row 4"), ("ana|Ana Paz\nluis|Luis", "the columns 'ana'"),
+        ("id = ana\n\nid = luis", "part of a record"),
+        ("-[ RECORD 1 ]\nid | ana\n-[ RECORD 2 ]\nid | luis", "part of a record"),
     ])
     func aProblemNamesItsCause(text: String, cause: String) {
         let problem = #expect(throws: SheetProblem.self) { try self.ids(text) }

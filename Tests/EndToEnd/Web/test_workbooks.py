@@ -37,13 +37,41 @@ def test_cells_are_read_as_they_are_shown(organization):
     hidden.sheet_state = "hidden"
     book.create_sheet("empty", 0)
     answer = add(organization, saved(book), "shown")
-    assert answer.json()["summary"] == "the new segment shown has 4 IDs: 4 added (column 'ID')"
-    segment = bandera("segment", "get", "shown", "-e", f"{organization.name}/production")
-    assert segment["included"] == ['a,"ñ"', "123456789012", "00007", "1.5"]
+    assert answer.json()["summary"] == """the new segment shown has 4 IDs: 4 added (sheet 'Sheet', column 'ID': a,"ñ" … 1.5)"""
+    assert included(organization, "shown") == ['a,"ñ"', "123456789012", "00007", "1.5"]
+
+
+def included(organization, key):
+    return bandera("segment", "get", key, "-e", f"{organization.name}/production")["included"]
+
+
+def test_only_the_visible_rows_of_the_open_sheet_count(organization):
+    book = workbook(["ID"], ["everybody"])
+    pilot = book.create_sheet("Pilot")
+    for row in (["ID", "Beta"], ["ana", "yes"], ["luis", "no"], ["eva", "yes"]):
+        pilot.append(row)
+    pilot.row_dimensions[3].hidden = True
+    book.active = pilot
+    answer = add(organization, saved(book), "pilot").json()
+    assert "(sheet 'Pilot', column 'ID': ana, eva)" in answer["summary"]
+    assert any("hidden rows were left out: 1" in warning for warning in answer["warnings"])
+    assert included(organization, "pilot") == ["ana", "eva"]
+
+
+def test_a_code_keeps_the_text_of_its_format(organization):
+    shown = {'"C-"0000': "C-1234", r"00\-000": "01-234", '"U"General': "U1234", "#,##0": "1234", '0" kg"': "1234", '"$"0': "1234"}
+    shown |= {"[$-409]00000": "01234", "00000;-00000": "01234", '"u-"@': "u-1234", "[$€-407]0": "1234"}
+    for pattern, text in shown.items():
+        book, key = workbook(["ID"], [1234]), new_name()
+        book.active["A2"].number_format = pattern
+        add(organization, saved(book), key)
+        assert included(organization, key) == [text]
 
 
 def test_companies_come_from_a_workbook(organization, tmp_path):
-    workbook(["ID", "Name", "seats", "since"], ["globex", "Globex, S.A.", 40, date(2024, 3, 9)]).save(tmp_path / "companies.xlsx")
+    book = workbook(["ID", "Name", "seats", "since"], ["globex", "Globex, S.A.", 40, date(2024, 3, 9)])
+    book.create_sheet("cover", 0).append(["Exported on Monday"])
+    book.save(tmp_path / "companies.xlsx")
     bandera("company", "import", tmp_path / "companies.xlsx", "--organization", organization.name)
     (company,) = bandera("company", "list", "--organization", organization.name)["companies"]
     assert (company["name"], company["attributes"]) == ("Globex, S.A.", {"seats": 40, "since": "2024-03-09"})

@@ -165,9 +165,19 @@ extension Phrase {
     )
     static let whichSheet = Phrase(
         en:
-            "the workbook has several sheets, and the first has no column named ID: move the list to the front, and give it that heading",
+            "the workbook has several sheets, and the open one, '{0}', has no column named ID: open the sheet with the list, give it that heading, and save",
         es:
-            "el libro tiene varias hojas y la primera no tiene una columna llamada ID: pon la lista al principio, con ese encabezado"
+            "el libro tiene varias hojas y la abierta, '{0}', no tiene una columna llamada ID: abre la hoja de la lista, ponle ese encabezado y guarda"
+    )
+    static let hiddenRowsLeftOut = Phrase(
+        en:
+            "hidden rows were left out: {0}; to include them, clear the filter or show them, and save",
+        es:
+            "se omitieron filas ocultas: {0}; para incluirlas, quita el filtro o muéstralas, y guarda"
+    )
+    static let linesAreRecords = Phrase(
+        en: "'{0}' is a part of a record, not an ID: export the result as a table or as CSV",
+        es: "'{0}' es parte de un registro, no un ID: exporta el resultado como tabla o como CSV"
     )
     static let noIDs = Phrase(en: "the file has no IDs", es: "el archivo no tiene ningún ID")
     static let idsAsJSON = Phrase(

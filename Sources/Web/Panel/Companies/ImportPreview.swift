@@ -24,8 +24,17 @@ struct ImportPreview: PanelView {
             <div class="importing" data-based-on="\(revision.description)">\(self.totals)
             \(each: self.found.problems.filter { $0.row == nil }, { .notice(.bad, "\(self.sentence(for: $0))") })
             \(if: self.found.hasTooManyProblems, .notice(.bad, tooMany))
-            \(self.plans)\(self.columns)\(self.rows)<p class="any">\(note)</p></div>
+            \(self.origin)\(self.plans)\(self.columns)\(self.rows)<p class="any">\(note)</p></div>
             """
+    }
+
+    /// The sheet of a workbook, and its hidden rows.
+    private var origin: HTML {
+        let origin = self.found.table.origin
+        guard let name = origin.sheet else { return "" }
+        let sheet = self.say("From the sheet “\(name)”.", "De la hoja “\(name)”.")
+        guard let warning = origin.warning else { return "<p class=\"any\">\(sheet)</p>" }
+        return .notice(.warn, "\(sheet) \(self.sentence(for: SheetProblem(warning)))")
     }
 
     /// The offer to create the plans that the organization lacks.

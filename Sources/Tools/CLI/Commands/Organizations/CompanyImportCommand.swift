@@ -139,8 +139,12 @@ struct CompanyImportCommand: AsyncParsableCommand {
         }
     }
 
-    /// Prints the type of each column, and the reasons to check it.
+    /// Prints the sheet and the type of each column, and the reasons to check them.
     private static func printTypes(of sheet: CompanySheet) {
+        if let name = sheet.origin.sheet {
+            StandardStreams.error("sheet: \(Table.printable(name))\n")
+        }
+        if let warning = sheet.origin.warning { StandardStreams.warn(warning.english) }
         let columns = zip(sheet.headings, sheet.types).compactMap { heading, type in
             type.map { (name: Table.printable(heading.name), type: $0) }
         }
