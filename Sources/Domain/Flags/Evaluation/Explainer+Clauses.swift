@@ -1,5 +1,7 @@
 /// Why a clause is not met.
 extension Explainer {
+    private static let innerSegmentsMax = 16
+
     /// Names the cause: the value is missing or of another kind, or it simply does not match.
     static func cause(
         of clause: Clause,
@@ -22,8 +24,10 @@ extension Explainer {
             return "the context has no \(Self.attribute(clause.attribute))"
         }
         if case .array = value { return "no element of the value matches" }
-        if clause.comparison == .isIn, Self.looksListed(value, in: clause.values) {
-            return "the value looks like one in the list, but its accents are encoded differently"
+        if clause.comparison == .isIn,
+            let difference = Self.difference(of: value, from: clause.values)
+        {
+            return "the value looks like one in the list, but its \(difference)"
         }
         if clause.comparison == .position { return Self.cause(ofPosition: value, clause) }
         let compared = clause.converted(attribute: value)
@@ -42,12 +46,23 @@ extension Explainer {
         return "the value is in no range: its position is \(percentages.joined(separator: ", "))"
     }
 
-    /// Whether a text that a list does not have looks like one that it has.
-    private static func looksListed(_ value: Value?, in list: some Sequence<Value>) -> Bool {
-        guard case .string(let text) = value, !text.utf8.allSatisfy({ $0 < 0x80 }) else {
-            return false
+    /// How a text that a list does not have differs from one that looks like it; `nil` without such a one.
+    static func difference(of value: Value?, from list: some Collection<Value>) -> String? {
+        guard case .string(let text) = value else { return nil }
+        if !text.utf8.allSatisfy({ $0 < 0x80 }),
+            list.contains(where: { $0.looksLike(.string(text)) })
+        {
+            return "accents are encoded differently"
         }
-        return list.contains { $0.looksLike(.string(text)) }
+        let lowercased = text.lowercased()
+        let hasOtherCase = list.contains {
+            // The cases of a Latin letter differ in one bit, which excludes most texts quickly.
+            guard case .string(let other) = $0,
+                other.utf8.elementsEqual(text.utf8, by: { $0 | 0x20 == $1 | 0x20 })
+            else { return false }
+            return other != text && other.lowercased() == lowercased
+        }
+        return hasOtherCase ? "letter case differs" : nil
     }
 
     /// Why a context is not in a segment.
@@ -63,9 +78,14 @@ extension Explainer {
         if let unit, compiled.excluded.contains(unit) {
             return "segment \(key) excludes this \(name)"
         }
-        let looksListed = Self.looksListed(unit, in: segment.included.lazy.map { .string($0) })
-        let difference = looksListed ? ", but one whose accents are encoded differently" : ""
-        var causes = ["segment \(key) does not list this \(name)\(difference)"]
+        // A long list is in the segments that its rules name.
+        var lists = [segment.included]
+        for inner in segment.segmentKeys.prefix(Self.innerSegmentsMax) {
+            lists.append(scope.compiledSegment(inner)?.segment.definition.included ?? [])
+        }
+        let difference = Self.difference(of: unit, from: lists.joined().lazy.map { .string($0) })
+        let hint = difference.map { ", but one whose \($0)" } ?? ""
+        var causes = ["segment \(key) does not list this \(name)\(hint)"]
         for (index, rule) in segment.rules.prefix(Self.listedMax).enumerated() {
             var effort = Effort()
             let unmet = compiled.rules[index].firstUnmet(context, in: scope, depth: 1, &effort)

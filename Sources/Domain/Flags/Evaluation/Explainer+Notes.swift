@@ -87,6 +87,10 @@ extension Explainer {
     func noteTarget(at index: Int, _ value: Value?, isListed: Bool) {
         let target = self.flag.targeting.targets[index]
         self.review.check(attribute: target.attribute)
+        let difference =
+            isListed
+            ? nil : Self.difference(of: value, from: target.values.lazy.map { .string($0) })
+        let missed = difference.map { "not listed, unlike one whose \($0)" } ?? "not listed"
         self.note(
             "target",
             [
@@ -94,7 +98,7 @@ extension Explainer {
                 ("value", value ?? .null),
                 ("values", Self.list(target.values)),
             ],
-            isListed ? "listed: serves \(target.variation)" : "not listed",
+            isListed ? "listed: serves \(target.variation)" : missed,
             isDecisive: isListed
         )
     }

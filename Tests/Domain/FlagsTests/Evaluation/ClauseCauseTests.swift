@@ -69,6 +69,17 @@ struct ClauseCauseTests {
                 + "the value does not match"
         ),
         (
+            Clause(attribute: "", .segment, [.string("beta")]),
+            EvaluationContext(targetingKey: "ANA"),
+            "segment beta does not list this targetingKey, but one whose letter case differs, "
+                + "its rule 1 fails at clause 1: the context has no plan"
+        ),
+        (
+            Clause(attribute: "plan", .isIn, [.string("Élite")]),
+            EvaluationContext(targetingKey: "ben", plan: "élite"),
+            "the value looks like one in the list, but its letter case differs"
+        ),
+        (
             Clause(attribute: "", .segment, [.string("gone")]),
             EvaluationContext(targetingKey: "ben"),
             "there is no segment gone"
