@@ -16,7 +16,7 @@ extension FlagStore {
         }
         var scan = try Refusal.checking { () throws(FlagsError) in try upload.validated() }
         let old = scans[scan.repository]
-        try Self.checkBase(stamp, .theScanOf(scan.repository), changedAt: old?.revision)
+        try Self.checkBase(stamp.basedOn, .theScanOf(scan.repository), changedAt: old?.revision)
         let countMax = CodeScanLimits.repositoriesPerEnvironmentMax
         guard old != nil || scans.count < countMax else {
             throw .tooMany(.scannedRepositories, countMax)
@@ -44,7 +44,7 @@ extension FlagStore {
         guard let scan = self.states[environment]?.codeScans[repository] else {
             throw .missing(.scanOf(repository), in: environment)
         }
-        try Self.checkBase(stamp, .theScanOf(repository), changedAt: scan.revision)
+        try Self.checkBase(stamp.basedOn, .theScanOf(repository), changedAt: scan.revision)
         self.setCodeScan(nil, of: repository, in: environment)
         return [.codeScanRemoved(scan)]
     }

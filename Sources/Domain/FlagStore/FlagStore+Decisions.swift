@@ -11,7 +11,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         let before = try self.proposal(id, in: environment)
-        try Self.checkBase(stamp, .proposal(id), changedAt: before.revision)
+        try Self.checkBase(stamp.basedOn, .proposal(id), changedAt: before.revision)
         switch before.state {
         case .open: break
         case .applied:

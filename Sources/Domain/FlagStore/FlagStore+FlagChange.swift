@@ -112,7 +112,7 @@ extension FlagStore.EnvironmentState {
                 throw Refusal(code: .illegalTransition, message: .flagArchived(key, environment))
             }
             try FlagStore.checkBase(
-                stamp,
+                stamp.basedOn,
                 .flag(key),
                 changedAt: before.revision,
                 by: before.updatedBy,

@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 extension FlagStore {
     /// A row of history about something that is not a flag.
@@ -55,14 +55,14 @@ extension FlagStore {
     /// Refuses a command that is based on an older state of `what`, or on one that is gone.
     ///
     /// `revision` is `nil` when there is no such thing.
-    static func checkBase(
-        _ stamp: CommandStamp,
+    package static func checkBase(
+        _ basedOn: Revision?,
         _ what: @autoclosure () -> Phrase,
         changedAt revision: Revision?,
         by who: String = "",
         at time: Timestamp? = nil
     ) throws(Refusal) {
-        guard let basedOn = stamp.basedOn else { return }
+        guard let basedOn else { return }
         guard let revision else {
             guard basedOn > .zero else { return }
             throw Refusal(code: .stale, message: .baseRemoved(what(), basedOn))

@@ -10,7 +10,7 @@ extension FlagStore {
             throw .noOrganization(organization)
         }
         let before = self.member(named: member.name, of: organization)
-        try Self.checkBase(stamp, .member(member.name), changedAt: before?.revision)
+        try Self.checkBase(stamp.basedOn, .member(member.name), changedAt: before?.revision)
         var after = member
         after.name = before?.name ?? member.name
         after.displayName =
@@ -60,7 +60,7 @@ extension FlagStore {
         guard let before = self.member(named: name, of: organization) else {
             throw .missing(.member(name), in: organization)
         }
-        try Self.checkBase(stamp, .member(name), changedAt: before.revision)
+        try Self.checkBase(stamp.basedOn, .member(name), changedAt: before.revision)
         let used = stamp.authority.organization == organization ? stamp.token : nil
         let held = self.holdings(of: before.name, in: organization, sparing: used)
         // Released levels record the name as it was entered.
@@ -86,7 +86,7 @@ extension FlagStore {
         guard let member = self.member(named: name, of: organization) else {
             throw .missing(.member(name), in: organization)
         }
-        try Self.checkBase(stamp, .member(name), changedAt: member.revision)
+        try Self.checkBase(stamp.basedOn, .member(name), changedAt: member.revision)
         let signIns = self.holdings(of: member.name, in: organization).signIns
         guard !signIns.isEmpty else { return [] }
         let row = self.history(

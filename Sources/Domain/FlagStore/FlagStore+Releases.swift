@@ -70,7 +70,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         let before = try self.runningRelease(of: key, in: environment)
-        try Self.checkBase(stamp, .releaseOf(key), changedAt: before.revision)
+        try Self.checkBase(stamp.basedOn, .releaseOf(key), changedAt: before.revision)
         if action == .resume, let flag = self.flag(environment, key)?.flag {
             try flag.checkServing()
         }

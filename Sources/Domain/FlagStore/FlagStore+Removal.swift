@@ -15,7 +15,7 @@ extension FlagStore {
             throw .missing(.flag(key), in: environment)
         }
         try Self.checkBase(
-            stamp,
+            stamp.basedOn,
             .flag(key),
             changedAt: flag.revision,
             by: flag.updatedBy,
@@ -64,7 +64,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard let before = self.states[id]?.environment else { throw .noEnvironment(id) }
-        try Self.checkBase(stamp, .environment(id), changedAt: before.revision)
+        try Self.checkBase(stamp.basedOn, .environment(id), changedAt: before.revision)
         for stored in self.flags(in: id, includeArchived: true) ?? [] {
             try self.checkOverrides(of: stored.flag, stamp.authority, in: id)
         }
@@ -154,7 +154,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard let before = self.tenants[id]?.organization else { throw .noOrganization(id) }
-        try Self.checkBase(stamp, .organization(id), changedAt: before.revision)
+        try Self.checkBase(stamp.basedOn, .organization(id), changedAt: before.revision)
         for environment in self.environments(of: id) { self.forget(environment.id) }
         for token in self.tokens.all(of: id) { self.tokens.remove(token) }
         if !before.branding.host.isEmpty { self.hosts[before.branding.host] = nil }

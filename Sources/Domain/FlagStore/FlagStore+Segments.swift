@@ -15,7 +15,7 @@ extension FlagStore {
         let key = definition.key
         let before = self.segment(environment, key)
         try Self.checkBase(
-            stamp,
+            stamp.basedOn,
             .segment(key),
             changedAt: before?.revision,
             by: before?.updatedBy ?? "",
@@ -78,7 +78,7 @@ extension FlagStore {
             throw .missing(.segment(key), in: environment)
         }
         try Self.checkBase(
-            stamp,
+            stamp.basedOn,
             .segment(key),
             changedAt: before.revision,
             by: before.updatedBy,

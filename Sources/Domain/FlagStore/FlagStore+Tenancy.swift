@@ -10,7 +10,7 @@ extension FlagStore {
         try Refusal.checking { () throws(FlagsError) in try organization.validate() }
         let id = organization.id
         let before = self.tenants[id]?.organization
-        try Self.checkBase(stamp, .organization(id), changedAt: before?.revision)
+        try Self.checkBase(stamp.basedOn, .organization(id), changedAt: before?.revision)
         var after = organization
         // Release 591e845 stores a placeholder like any other URL.
         if self.rules.resolvesLogoPlaceholders { try after.resolveLogo(from: before) }
@@ -66,7 +66,7 @@ extension FlagStore {
             throw .noOrganization(id.organization)
         }
         let before = self.states[id]?.environment
-        try Self.checkBase(stamp, .environment(id), changedAt: before?.revision)
+        try Self.checkBase(stamp.basedOn, .environment(id), changedAt: before?.revision)
         var after = environment.merged(into: before)
         guard !self.equality.holds(after, before) else { return [] }
         guard before != nil || count < countMax else {
@@ -100,7 +100,7 @@ extension FlagStore {
             throw .noOrganization(organization)
         }
         let before = plans[plan.id]
-        try Self.checkBase(stamp, .plan(plan.id), changedAt: before?.revision)
+        try Self.checkBase(stamp.basedOn, .plan(plan.id), changedAt: before?.revision)
         var after = plan
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
@@ -129,7 +129,7 @@ extension FlagStore {
         guard let before = self.tenants[organization]?.plans[id] else {
             throw .missing(.plan(id), in: organization)
         }
-        try Self.checkBase(stamp, .plan(id), changedAt: before.revision)
+        try Self.checkBase(stamp.basedOn, .plan(id), changedAt: before.revision)
         var users = 0
         for company in (self.tenants[organization]?.companies ?? [:]).values
         where company.plan == id { users += 1 }
@@ -159,7 +159,7 @@ extension FlagStore {
             throw .missing(.plan(company.plan), in: organization)
         }
         let before = self.tenants[organization]?.companies[company.id]
-        try Self.checkBase(stamp, .company(company.id), changedAt: before?.revision)
+        try Self.checkBase(stamp.basedOn, .company(company.id), changedAt: before?.revision)
         var after = company
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
@@ -185,7 +185,7 @@ extension FlagStore {
         guard let before = self.tenants[organization]?.companies[id] else {
             throw .missing(.company(id), in: organization)
         }
-        try Self.checkBase(stamp, .company(id), changedAt: before.revision)
+        try Self.checkBase(stamp.basedOn, .company(id), changedAt: before.revision)
         self.tenants[organization]?.companies[id] = nil
         let row = self.history(.company, id, of: organization, from: before, to: nil, stamp)
         return [.companyRemoved(organization, id), row]

@@ -92,7 +92,7 @@ extension FlagStore {
         guard let before = self.tokens[organization, id] else {
             throw .missing(.token(id), in: Self.owner(organization))
         }
-        try Self.checkBase(stamp, .token(id), changedAt: before.revision)
+        try Self.checkBase(stamp.basedOn, .token(id), changedAt: before.revision)
         guard before.revokedAt == nil else { return [] }
         let after = self.revoked(before, stamp)
         let row = self.history(

@@ -55,7 +55,7 @@ struct EditSegmentTests {
         let created = try self.admin.run("segment add beta ana luis")
         #expect(created["summary"] == "the new segment beta has 2 IDs: 2 added")
         let again = try self.admin.send("POST", "\(self.path)/add", ["ids": ["ana", "eva"]])
-        #expect(again["summary"] == "beta has 3 IDs: 1 added, 1 already there")
+        #expect(again["summary"] == "beta has 3 IDs: 1 added (ana, eva), 1 already there")
         let file = try self.admin.begin(
             "POST",
             "\(self.path)/remove",
@@ -64,7 +64,7 @@ struct EditSegmentTests {
         )
         #expect(
             try file.response().success()["summary"]
-                == "beta has 2 IDs: 1 removed (column 'id'), 1 not found"
+                == "beta has 2 IDs: 1 removed (column 'id': luis, omar), 1 not found"
         )
         _ = try self.admin.visitor().act("segment-list", ["key": "beta", "ids": "zoe\nana"])
         #expect(try self.included() == ["ana", "eva", "zoe"])

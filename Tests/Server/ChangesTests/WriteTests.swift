@@ -38,6 +38,31 @@ struct WriteTests {
         )
     }
 
+    @Test(
+        arguments: [
+            ("flags/pay/switch", ["on": true]), ("flags/pay/switch", ["on": false]),
+            ("segments/pay/add", ["ids": ["luis"]]), ("segments/pay/remove", ["ids": ["ana"]]),
+        ] as [(String, JSON)]
+    )
+    func theChangeSetOfOneObjectChecksItsRevision(path: String, body: JSON) throws {
+        let admin = try Acme.start()
+        try admin.run("flag create pay --on")
+        let last = try admin.run("segment add pay ana")["revision"].string
+        let statuses = try ["1", "999999", last].map {
+            try admin.request("POST", "\(Acme.production)/\(path)", body, headers: ["if-match": $0])
+                .status
+        }
+        #expect(statuses == [412, 400, 200])
+    }
+
+    @Test func anotherChangeSetRefusesARevision() throws {
+        let admin = try Acme.start()
+        let last = try admin.run("flag create pay")["revision"].string
+        let path = "/api/v1/organizations/acme/change-sets/\(last)/undo"
+        let answer = try admin.request("POST", path, [:], headers: ["if-match": last])
+        #expect(answer.status == 400 && answer.text.contains("takes no If-Match"))
+    }
+
     @Test func aDryRunSaysWhatWouldChange() throws {
         let admin = try Acme.start()
         try admin.run("flag create checkout")

@@ -867,10 +867,11 @@ package struct FileDrift: Hashable, Sendable {
     ///
     /// Empty = the object is not created, restored or removed.
     package var fields: [String]
-    /// `rollback` (or an undo), `scheduled`, `unchanged` (in the named source), or `ignored`
-    /// (changed there, but under `ignore`).
+    /// `rollback` (or an undo), `turned_off`, `scheduled`, `unchanged` (in the named source),
+    /// or `ignored` (changed there, but under `ignore`).
     package var cause: String
-    /// The revision of the rollback, or the ID of the scheduled change set; otherwise 0.
+    /// The revision that rolled back or turned off, or the ID of the scheduled change set;
+    /// otherwise 0.
     package var revision: Revision
 
     package init(
@@ -1715,6 +1716,10 @@ package struct ChangeTerms: Hashable, Sendable {
     package var session: Revision
     /// As in `WriteRequest`.
     package var sequence: UInt64
+    /// As in `WriteRequest`, for `SwitchFlag` and `EditSegment`.
+    ///
+    /// Other methods refuse it.
+    package var basedOn: Revision?
 
     package init(
         reason: String = "",
@@ -1724,7 +1729,8 @@ package struct ChangeTerms: Hashable, Sendable {
         digest: String = "",
         listed: UInt32 = 0,
         session: Revision = .zero,
-        sequence: UInt64 = 0
+        sequence: UInt64 = 0,
+        basedOn: Revision? = nil
     ) {
         self.reason = reason
         self.isDryRun = isDryRun
@@ -1734,6 +1740,7 @@ package struct ChangeTerms: Hashable, Sendable {
         self.listed = listed
         self.session = session
         self.sequence = sequence
+        self.basedOn = basedOn
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1742,6 +1749,7 @@ package struct ChangeTerms: Hashable, Sendable {
             && lhs.isProposal == rhs.isProposal && lhs.at.isSame(as: rhs.at)
             && lhs.digest.isSame(as: rhs.digest) && lhs.listed == rhs.listed
             && lhs.session == rhs.session && lhs.sequence == rhs.sequence
+            && lhs.basedOn == rhs.basedOn
     }
 }
 
@@ -1759,6 +1767,10 @@ extension ChangeTerms: WireStruct {
         message.listed = self.listed
         message.session = self.session.rawValue
         message.sequence = self.sequence
+        if let basedOn = self.basedOn {
+            message.basis_case = BANDERA__V1__CHANGE_TERMS__BASIS_BASED_ON
+            message.based_on = basedOn.rawValue
+        }
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ChangeTerms>) throws(WireError) {
@@ -1771,7 +1783,9 @@ extension ChangeTerms: WireStruct {
             digest: try raw.digest.identifier("digest"),
             listed: raw.listed,
             session: Revision(raw.session),
-            sequence: raw.sequence
+            sequence: raw.sequence,
+            basedOn: raw.basis_case == BANDERA__V1__CHANGE_TERMS__BASIS_BASED_ON
+                ? Revision(raw.based_on) : nil
         )
     }
 }

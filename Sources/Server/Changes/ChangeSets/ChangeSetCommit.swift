@@ -11,6 +11,7 @@ extension ChangesFeature {
         _ request: some ChangeSetRequest,
         in context: ServiceContext
     ) async throws(Status) -> ChangeResponse {
+        try request.checkTerms(in: context.store)
         if let answer = request.earlierAnswer(in: context) { return answer }
         return try await self.commit(try await request.prepare(in: context), in: context)
     }

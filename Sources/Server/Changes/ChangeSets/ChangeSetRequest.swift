@@ -12,6 +12,9 @@ package protocol ChangeSetRequest: ChangeSetMessage {
     /// Whether `draft(in:)` reads the history.
     var readsRecords: Bool { get }
 
+    /// Whether it is about one object, which `draft(in:)` compares with `terms.basedOn`.
+    var takesBasis: Bool { get }
+
     /// The changes, given the current state. It runs on a worker thread, and checks the caller's right to read.
     func draft(in context: PlanningContext) throws(Status) -> ChangeDraft
 
@@ -31,6 +34,15 @@ package enum Preparation: Sendable {
 
 extension ChangeSetRequest {
     package var readsRecords: Bool { false }
+
+    package var takesBasis: Bool { false }
+
+    /// Refuses a revision that it would ignore, or that does not exist yet.
+    func checkTerms(in store: FlagStore) throws(Status) {
+        guard let basis = self.terms.basedOn else { return }
+        guard self.takesBasis else { throw .invalid(.takesNoBasis) }
+        guard basis <= store.applied else { throw .notYet(basis, store.applied) }
+    }
 
     package func terms(in store: FlagStore) -> ChangeTerms { self.terms }
 
@@ -59,6 +71,19 @@ extension ChangeSetRequest {
         return try await context.compute(for: self.organization, isPlan: true) {
             () throws(Status) in
             try plan(nil)
+        }
+    }
+}
+
+extension ChangeTerms {
+    /// Refuses a request that is based on an earlier state of its object; `revision` is `nil` without one.
+    func checkBasis(
+        of object: Phrase,
+        changedAt revision: Revision?,
+        by actor: String
+    ) throws(Status) {
+        try Status.refusing { () throws(Refusal) in
+            try FlagStore.checkBase(self.basedOn, object, changedAt: revision, by: actor)
         }
     }
 }

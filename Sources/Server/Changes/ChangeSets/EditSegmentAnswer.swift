@@ -10,8 +10,19 @@ extension EditSegmentRequest: ChangeSetRequest {
     /// The source of its change set.
     private static let source = "list"
 
+    package var takesBasis: Bool { true }
+
     package func draft(in present: PlanningContext) throws(Status) -> ChangeDraft {
         let place = try present.readable(self.environment, of: self.organization)
+        if self.terms.basedOn != nil {
+            let lookup = { present.store.segment(place, $0) }
+            let known = lookup(self.key)?.joined(lookup)
+            try self.terms.checkBasis(
+                of: Phrase.segment(self.key),
+                changedAt: known?.revision,
+                by: known?.updatedBy ?? ""
+            )
+        }
         let context = try present.anticipating(
             self.terms,
             of: self.organization,
@@ -34,10 +45,10 @@ extension EditSegmentRequest: ChangeSetRequest {
         guard ["", attribute].contains(self.attribute) else {
             throw .invalid(.segmentHasAttribute(self.key, attribute))
         }
-        let (texts, heading) = try self.entries(of: segment.attribute)
+        let list = try self.list(of: segment.attribute)
         var seen: Set<[UInt8]> = []
         let ids = context.directory(of: self.organization).ids(
-            for: texts,
+            for: self.ids + (list?.ids ?? []),
             NameKind(attribute: attribute)
         )
         .filter { seen.insert(Array($0.utf8)).inserted }
@@ -65,7 +76,7 @@ extension EditSegmentRequest: ChangeSetRequest {
             isNew: known == nil,
             counts,
             among: ids.count,
-            heading
+            list
         )
         if self.isRemoval, !segment.rules.isEmpty {
             draft.warnings = [.rulesStillInclude(self.key)]
@@ -74,35 +85,35 @@ extension EditSegmentRequest: ChangeSetRequest {
             draft.warnings = [.addressesAsUsers]
         }
         if isOfCompanies { draft.warnings = [.listsCompanies(self.key)] }
+        draft.warnings += [list?.origin.warning].compactMap(\.self)
         return draft
     }
 
-    /// The IDs of the request and of its file, and the heading of their column.
-    private func entries(of attribute: String) throws(Status) -> (ids: [String], heading: String) {
+    /// The IDs of its file; `nil` if it has none.
+    private func list(of attribute: String) throws(Status) -> IDList? {
         guard !self.isRemoval || !self.isExclusive else { throw .invalid(.removeOrKeep) }
         guard !self.file.isEmpty else {
             guard !self.ids.isEmpty else { throw .invalid(.nameSomeIDs) }
-            return (self.ids, "")
+            return nil
         }
         do throws(SheetProblem) {
-            let list = try IDList(self.file, column: self.column, attribute: attribute)
-            return (self.ids + list.ids, list.heading)
+            return try IDList(self.file, column: self.column, attribute: attribute)
         } catch {
             throw .invalid(error.placed)
         }
     }
 
-    /// Such as `beta has 9310 IDs: 1204 added from the column "ID", 3 already there`.
+    /// Such as `beta has 9310 IDs: 1204 added (column 'ID': ana … zoe), 3 already there`.
     private func summary(
         of segment: SegmentDefinition,
         isNew: Bool,
         _ counts: (added: Int, removed: Int),
         among named: Int,
-        _ heading: String
+        _ list: IDList?
     ) -> Phrase {
         let changed = self.isRemoval ? counts.removed : counts.added
         var edit: Phrase = self.isRemoval ? .idsRemoved(changed) : .idsAdded(changed)
-        if !heading.isEmpty { edit = .fromColumn(edit, TextRules.abridged(heading)) }
+        if let list { edit = .fromFile(edit, list.phrase) }
         if named > changed {
             edit = .nextCount(
                 edit,
@@ -115,5 +126,21 @@ extension EditSegmentRequest: ChangeSetRequest {
         let name: Phrase = isNew ? .newSegment(self.key) : .verbatim(self.key)
         let size: Phrase = segment.included.count == 1 ? .oneID : .someIDs(segment.included.count)
         return self.terms.isLater ? .willList(name, size, edit) : .listsNow(name, size, edit)
+    }
+}
+
+extension IDList {
+    /// Its place in the file with its first and last ID, which show a misreading.
+    fileprivate var phrase: Phrase {
+        let ends = self.ids.prefix(1) + self.ids.dropFirst().suffix(1)
+        let ids = ends.map { TextRules.abridged($0) }.joined(
+            separator: self.ids.count > 2 ? " … " : ", "
+        )
+        let sheet = self.origin.sheet.map { Phrase.inSheet(TextRules.abridged($0)) }
+        let column =
+            self.heading.isEmpty ? nil : Phrase.inColumnNamed(TextRules.abridged(self.heading))
+        guard let first = sheet ?? column else { return .verbatim(ids) }
+        guard sheet != nil, let column else { return .idsAt(first, ids) }
+        return .idsAt(Phrase.nextCount(first, column), ids)
     }
 }

@@ -15,8 +15,17 @@ extension SwitchFlagRequest: ChangeSetRequest {
 
     package var readsRecords: Bool { self.isOn }
 
+    package var takesBasis: Bool { true }
+
     package func draft(in present: PlanningContext) throws(Status) -> ChangeDraft {
         let place = try present.readable(self.environment, of: self.organization)
+        if let known = try present.liveFlag(self.key, in: place) {
+            try self.terms.checkBasis(
+                of: Phrase.flag(self.key),
+                changedAt: known.revision,
+                by: known.updatedBy
+            )
+        }
         let context = try present.anticipating(
             self.terms,
             of: self.organization,
@@ -59,7 +68,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         commands += overrides.set.map { .setOverride(place, self.key, $0) }
         commands += patches.filter { !$0.isEmpty }.map { .updateFlag(place, self.key, $0) }
         // Nothing that a colleague does at the same time keeps a flag from being turned off.
-        let basis = self.isOn || self.namesUsers ? flag.revision : nil
+        let basis = self.isOn || self.namesUsers ? flag.revision : self.terms.basedOn
         var draft = ChangeDraft(
             commands.map { WriteRequest(command: $0, basedOn: basis) },
             source: ChangeSet.switchSource

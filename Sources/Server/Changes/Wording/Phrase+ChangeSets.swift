@@ -16,6 +16,10 @@ extension Phrase {
         en: "nothing was changed: the changes are no longer those of the plan; review them again",
         es: "no se cambió nada: los cambios ya no son los del plan; revísalos de nuevo"
     )
+    static let takesNoBasis = Phrase(
+        en: "this request is not about one object, so it takes no based_on: omit it",
+        es: "esta solicitud no trata de un solo objeto, así que no admite based_on: omítelo"
+    )
     static let onceApproved = Phrase(en: "once approved, {0}", es: "una vez aprobado, {0}")
     static let noApprover = Phrase(
         en: "no member can approve this change",

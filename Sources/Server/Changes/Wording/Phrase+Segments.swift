@@ -11,7 +11,10 @@ extension Phrase {
     static let idsRemoved = Phrase(en: "{0} removed", es: "{0} menos")
     static let idsKnown = Phrase(en: "{0} already there", es: "{0} ya en la lista")
     static let idsMissing = Phrase(en: "{0} not found", es: "{0} sin encontrar")
-    static let fromColumn = Phrase(en: "{0} (column '{1}')", es: "{0} (columna '{1}')")
+    static let fromFile = Phrase(en: "{0} ({1})", es: "{0} ({1})")
+    static let inSheet = Phrase(en: "sheet '{0}'", es: "hoja '{0}'")
+    static let inColumnNamed = Phrase(en: "column '{0}'", es: "columna '{0}'")
+    static let idsAt = Phrase(en: "{0}: {1}", es: "{0}: {1}")
     static let nextCount = Phrase(en: "{0}, {1}", es: "{0}, {1}")
     static let noSegmentIn = Phrase(
         en: "there is no segment {0} in {1}",

@@ -44,7 +44,7 @@ package enum APIRouter {
         do throws(FlagsError) {
             let parameters = try APIParameters(request, for: route, variables, present)
             var call = try route.read(try parameters.reader(of: route.names))
-                .withChannelOptions(parameters.terms)
+                .withOptions(parameters.terms)
             try parameters.terms.checkTime(of: call)
             try parameters.terms.checkConfirmation(of: call)
             var terms = parameters.terms

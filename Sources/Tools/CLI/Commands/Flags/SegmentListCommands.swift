@@ -175,12 +175,13 @@ extension EditSegmentRequest {
         let doing = Texts.cannot("change", "segment \(self.key)")
         try await ClusterSession.run(connection, doing: doing, limiting: .bulk) { session in
             let place = try session.settings.requiredEnvironment()
+            // Nodes before 0.5 ignore the revision.
             if terms.basedOn != nil {
                 let lookup = try await session.client.segments(in: place).segments.lookup
                 try lookup(self.key)?.joined(lookup).check(against: terms)
             }
             var (request, terms) = (self, terms)
-            terms.basedOn = nil
+            request.terms.basedOn = terms.basedOn
             (request.organization, request.environment) = (place.organization, place.environment)
             // The loss is what a removal asks for.
             if self.isRemoval { terms.asksBeforeLoss = false }

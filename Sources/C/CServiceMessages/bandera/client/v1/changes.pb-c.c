@@ -3187,7 +3187,7 @@ const ProtobufCMessageDescriptor bandera__v1__transfer_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__transfer_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__change_terms__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__change_terms__field_descriptors[9] =
 {
   {
     "reason",
@@ -3285,9 +3285,22 @@ static const ProtobufCFieldDescriptor bandera__v1__change_terms__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "based_on",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Bandera__V1__ChangeTerms, basis_case),
+    offsetof(Bandera__V1__ChangeTerms, based_on),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__change_terms__field_indices_by_name[] = {
   3,   /* field[3] = at */
+  8,   /* field[8] = based_on */
   4,   /* field[4] = digest */
   1,   /* field[1] = dry_run */
   5,   /* field[5] = listed */
@@ -3299,7 +3312,7 @@ static const unsigned bandera__v1__change_terms__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__v1__change_terms__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__change_terms__descriptor =
 {
@@ -3309,7 +3322,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_terms__descriptor =
   "Bandera__V1__ChangeTerms",
   "bandera.v1",
   sizeof(Bandera__V1__ChangeTerms),
-  8,
+  9,
   bandera__v1__change_terms__field_descriptors,
   bandera__v1__change_terms__field_indices_by_name,
   1,  bandera__v1__change_terms__number_ranges,

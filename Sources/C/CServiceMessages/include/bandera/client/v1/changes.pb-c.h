@@ -477,11 +477,12 @@ struct  Bandera__V1__FileDrift
   size_t n_fields;
   ProtobufCBinaryData *fields;
   /*
-   * `rollback` (or an undo), `scheduled`, `unchanged` (in the named source), or `ignored` (changed there, but under `ignore`).
+   * `rollback` (or an undo), `turned_off`, `scheduled`, `unchanged` (in the named source), or `ignored` (changed there,
+   * but under `ignore`).
    */
   ProtobufCBinaryData cause;
   /*
-   * The revision of the rollback, or the ID of the scheduled change set; otherwise 0.
+   * The revision that rolled back or turned off, or the ID of the scheduled change set; otherwise 0.
    */
   uint64_t revision;
 };
@@ -817,6 +818,12 @@ struct  Bandera__V1__TransferResponse
     , 0, 0, {0,NULL} }
 
 
+typedef enum {
+  BANDERA__V1__CHANGE_TERMS__BASIS__NOT_SET = 0,
+  BANDERA__V1__CHANGE_TERMS__BASIS_BASED_ON = 9
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__CHANGE_TERMS__BASIS__CASE)
+} Bandera__V1__ChangeTerms__BasisCase;
+
 /*
  * The options of every request that makes a change set.
  */
@@ -855,10 +862,17 @@ struct  Bandera__V1__ChangeTerms
    * As in `WriteRequest`.
    */
   uint64_t sequence;
+  Bandera__V1__ChangeTerms__BasisCase basis_case;
+  union {
+    /*
+     * As in `WriteRequest`, for `SwitchFlag` and `EditSegment`. Other methods refuse it.
+     */
+    uint64_t based_on;
+  };
 };
 #define BANDERA__V1__CHANGE_TERMS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_terms__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, 0, 0, 0 }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, 0, 0, 0, BANDERA__V1__CHANGE_TERMS__BASIS__NOT_SET, {0} }
 
 
 /*

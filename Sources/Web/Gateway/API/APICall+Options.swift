@@ -1,0 +1,38 @@
+internal import BanderaClientProtocol
+internal import Flags
+
+extension APICall {
+    /// Passes `If-Match` to the methods that take it, and refuses options that a change would ignore.
+    func withOptions(_ terms: WriteOptions) throws(FlagsError) -> APICall {
+        switch self.kind {
+        case .read(.putChannel(var request)):
+            request.basedOn = terms.basedOn ?? request.basedOn
+            return .read(request, MethodCall.putChannel)
+        case .read(.removeChannel(var request)):
+            request.basedOn = terms.basedOn ?? request.basedOn
+            return .read(request, MethodCall.removeChannel)
+        case .read(.switchFlag(var request)):
+            request.terms.basedOn = terms.basedOn
+            return .read(request, MethodCall.switchFlag)
+        case .read(.editSegment(var request)):
+            request.terms.basedOn = terms.basedOn
+            return .read(request, MethodCall.editSegment)
+        case .read(let call) where call.request is any ChangeSetMessage:
+            try terms.refuseBasis()
+            return self
+        case .read(.testChannel), .administer:
+            try terms.refuseBasis()
+            guard terms.isProposal || terms.isDryRun else { return self }
+            let option = terms.isProposal ? "proposal" : "dry_run"
+            throw FlagsError(.invalidDocument, "this request has no \(option)", member: option)
+        default: return self
+        }
+    }
+}
+
+extension WriteOptions {
+    fileprivate func refuseBasis() throws(FlagsError) {
+        guard self.basedOn != nil else { return }
+        throw FlagsError(.invalidDocument, "this request takes no If-Match: omit it")
+    }
+}
