@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import FlagStore
 package import Flags
 
@@ -28,10 +29,17 @@ extension FlagStore {
         let results = self.scheduledImpacts(about: related, in: organization, for: reader)
         guard !results.isEmpty else { return [] }
         let earlier = before.scheduledImpacts(about: related, in: organization, for: reader)
-        return results.filter { !blocked.contains($0.set.id) }.flatMap { set, impacts -> [Phrase] in
+        return results.filter { !blocked.contains($0.set.id) }.flatMap {
+            set,
+            impacts,
+            raised -> [Phrase] in
             guard set.id > before.applied else {
-                let known = earlier.first { $0.set.id == set.id }?.impacts ?? []
-                return impacts.texts(beyond: known).map { .laterResult(set.name(show: show), $0) }
+                let known = earlier.first { $0.set.id == set.id }
+                var texts = impacts.texts(beyond: known?.impacts ?? [])
+                if texts.isEmpty, raised.count > 1 {
+                    texts = raised.filter { known?.raised.contains($0) == false }
+                }
+                return texts.map { .laterResult(set.name(show: show), $0) }
             }
             var texts = impacts.texts(beyond: planned.impacts + planned.eventualGains)
             if planned.impacts.count <= Self.comparedSchedulesMax, results.count > 1 {
@@ -43,12 +51,12 @@ extension FlagStore {
         }
     }
 
-    /// The first schedules that change or use some objects, each with its impacts after those before it.
+    /// The first schedules that change or use some objects, each with its impacts after those before it, and the groups that it raises.
     private func scheduledImpacts(
         about objects: Set<ChangedObject>,
         in organization: String,
         for reader: Authority
-    ) -> [(set: ChangeSet, impacts: [FlagImpact])] {
+    ) -> [(set: ChangeSet, impacts: [FlagImpact], raised: [Phrase])] {
         var outlook = Outlook(self)
         return self.schedules(of: organization, about: objects).prefix(Self.comparedSchedulesMax)
             .compactMap { id in
@@ -68,8 +76,23 @@ extension FlagStore {
                     at: at,
                     limit: Self.comparedSchedulesMax
                 )
-                return (stored.set, impact.impacts + impact.eventualGains)
+                return (stored.set, impact.impacts + impact.eventualGains, effects.raisedGroups)
             }
+    }
+}
+
+extension [Effect] {
+    /// A sentence for each group of a flag that follows its rollout to a larger share.
+    fileprivate var raisedGroups: [Phrase] {
+        self.flatMap { effect -> [Phrase] in
+            guard case .flag(let row) = effect, let before = row.before,
+                row.after.rollout > before.rollout
+            else { return [] }
+            let old = FlagGroups(before).groups
+            return FlagGroups(row.after).groups.filter { group in
+                old.contains { $0.condition == group.condition && $0.share < group.share }
+            }.map { .raisesGroup(row.after.key, RecipientRow($0, .group).phrase { $1 }) }
+        }
     }
 }
 
@@ -104,6 +127,10 @@ extension FlagImpact {
 }
 
 extension Phrase {
+    fileprivate static let raisesGroup = Phrase(
+        en: "flag {0} will be on for {1}",
+        es: "el flag {0} estará encendido para {1}"
+    )
     fileprivate static let laterResult = Phrase(
         en: "this changes the result of {0}: {1}",
         es: "esto cambia el resultado de {0}: {1}"

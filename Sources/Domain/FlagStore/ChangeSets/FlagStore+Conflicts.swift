@@ -43,6 +43,11 @@ extension FlagStore {
             guard let stored = self.changeSets[organization, id] else { return nil }
             let set = stored.set
             let isReviewed = set.isReviewed
+            // The smaller side is searched, so that neither a large set nor many sets cost much.
+            let objects =
+                changes.count <= claims.objects.count
+                ? changes.keys.filter { claims.objects[$0] != nil } : Array(claims.objects.keys)
+            let shared = objects.flatMap { changes[$0] ?? [] }
             if let applied, applied.at != nil, set.at != nil {
                 if (applied.createdAt, applied.id) > (set.plannedAt, id),
                     let conflict = self.conflict(of: stored, withUnplanned: effects)
@@ -53,14 +58,18 @@ extension FlagStore {
                 let wasShown =
                     applied.createdAt < set.createdAt
                     && segments.allSatisfy { claims.used.contains($0.change.object) }
-                if applied.isApproved || !isReviewed || wasShown { return nil }
+                if applied.isApproved || !isReviewed || wasShown {
+                    // A schedule between the two, with which a switch was planned, can have stopped.
+                    guard set.source == ChangeSet.switchSource else { return nil }
+                    return self.conflict(of: stored, passing: shared, isPlanned: true).map {
+                        (id, $0)
+                    }
+                }
             }
-            // The smaller side is searched, so that neither a large set nor many sets cost much.
-            let objects =
-                changes.count <= claims.objects.count
-                ? Array(changes.keys) : Array(claims.objects.keys)
-            var conflicts = objects.flatMap { changes[$0] ?? [] }
-                .compactMap { claims.conflict(with: $0, isReviewed: isReviewed) }
+            var conflicts = shared.compactMap { claims.conflict(with: $0, isReviewed: isReviewed) }
+            if conflicts.isEmpty, let conflict = self.conflict(of: stored, passing: shared) {
+                conflicts = [conflict]
+            }
             for (change, dependents) in isReviewed ? segments : []
             where dependents.contains(where: claims.depends(on:)) {
                 conflicts.append(change.conflict)
@@ -111,7 +120,7 @@ extension FlagStore {
             var proposal = before
             // A change set can change one flag several times.
             while let row = rows[proposal.basedOn]?.first(where: proposal.isAboutFlag(of:)),
-                row.revision > proposal.basedOn, proposal.rebase(over: row)
+                row.revision > proposal.basedOn, proposal.rebase(over: row, under: self.rules)
             {}
             guard proposal.basedOn != before.basedOn else { return nil }
             _ = self.store(proposal)
@@ -127,7 +136,7 @@ extension Proposal {
     }
 
     /// Bases it on the flag after `row`; `false` if the two conflict.
-    fileprivate mutating func rebase(over row: HistoryRow) -> Bool {
+    fileprivate mutating func rebase(over row: HistoryRow, under rules: FormatRules) -> Bool {
         guard let before = row.before, !row.isRollback, row.action != .remove else { return false }
         let changed = FieldSet(row.after.changedFields(since: before))
         guard changed.isDisjoint(with: before.unguardedFields) else { return false }
@@ -142,6 +151,9 @@ extension Proposal {
         guard changed.isDisjoint(with: claimed) else { return false }
         for field in changed.inOrder { flag.take(field, from: row.after.definition) }
         guard (try? flag.validatedInAnyStatus()) != nil else { return false }
+        if rules.movesGroups, row.after.passesStop(since: before, with: Flag(unstored: flag)) {
+            return false
+        }
         (self.flag, self.basedOn) = (flag, row.revision)
         return true
     }

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import Flags
 
 /// A scheduled switch states whole lists, with the results of the schedules before it, so it runs only after exactly those.
@@ -7,13 +8,47 @@ extension FlagStore {
         of stored: StoredChangeSet,
         withUnplanned effects: [Effect]
     ) -> ChangeConflict? {
-        guard self.movesGroups, stored.set.source == ChangeSet.switchSource else { return nil }
+        guard self.movesGroups else { return nil }
+        let changes = effects.compactMap(Alteration.init)
+        if let conflict = self.conflict(of: stored, passing: changes) { return conflict }
+        guard stored.set.source == ChangeSet.switchSource else { return nil }
         let claims = Claims(of: stored.parts)
-        return effects.lazy.compactMap(Alteration.init).compactMap { change in
+        return changes.lazy.compactMap { change in
             claims.conflict(with: change, isReviewed: false).flatMap {
                 stored.changesLists(of: change.row?.after) ? $0 : nil
             }
         }.first
+    }
+
+    /// The conflict of any set with changes of other fields, if an exception of one side would not hold.
+    func conflict(
+        of stored: StoredChangeSet,
+        passing changes: [Alteration],
+        isPlanned: Bool = false
+    ) -> ChangeConflict? {
+        let rows = changes.filter {
+            $0.row.map { $0.before?.targeting != $0.after.targeting } == true
+        }
+        guard self.movesGroups, !rows.isEmpty else { return nil }
+        let changed = Dictionary(grouping: rows, by: \.object)
+        let parts = Dictionary(
+            grouping: stored.parts.filter { changed[$0.object] != nil },
+            by: \.object
+        )
+        return parts.compactMap { object, parts -> ChangeConflict? in
+            guard let before = changed[object]?.first?.row?.before,
+                let last = changed[object]?.last,
+                let after = last.row?.after,
+                after.passesStop(
+                    since: before,
+                    with: after.stating(parts, isExact: !stored.set.source.isEmpty),
+                    isPlanned: isPlanned
+                )
+            else { return nil }
+            var conflict = last.conflict
+            conflict.fields = after.changedFields(since: before).map(\.rawValue)
+            return conflict
+        }.min { $0.revision < $1.revision }
     }
 
     /// Whether such a set would make changes of an earlier one.
@@ -31,6 +66,31 @@ extension FlagStore {
             environment: object.environment
         )
         return later.changesLists(of: self.flag(place, FlagKey(object.subject))?.flag)
+    }
+}
+
+extension Flag {
+    /// The flag with the fields and overrides that some parts state.
+    ///
+    /// - Parameter isExact: as in `CommandStamp`.
+    fileprivate func stating(_ parts: [ChangePart], isExact: Bool) -> Flag {
+        var definition = self.definition
+        var overrides = Dictionary(self.targeting.overrides.map { ($0.place, $0) }) { $1 }
+        for command in parts.flatMap(\.command.singleChanges) {
+            switch command {
+            case .updateFlag(_, _, let patch): patch.fill(&definition)
+            case .setOverride(_, _, let override): overrides[override.place] = override
+            case .removeOverride(_, _, let level, let subject):
+                overrides[Override.Place(level: level, subject: subject)] = nil
+            default: break
+            }
+        }
+        definition.targeting.overrides = overrides.values.sorted { $0.precedes($1) }
+        var flag = self
+        flag.definition = definition
+        let added = Set(overrides.values).subtracting(self.targeting.overrides)
+        if !isExact { flag.keepExceptions(despite: Array(added)) }
+        return flag
     }
 }
 
