@@ -76,6 +76,9 @@ package struct SwitchLaws {
         return Self.rest(of: gained.intersection(excepted), self.entries(giving: true))
     }
 
+    /// Whether the flag had a list or a rule that is off.
+    var hasExceptions: Bool { !self.entries(giving: false).isEmpty }
+
     /// Law 6, after a release that has reached everybody.
     var violationByRelease: String? {
         guard !self.before.targeting.overrides.contains(where: { $0.level < .plan }) else {

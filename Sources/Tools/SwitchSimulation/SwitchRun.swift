@@ -148,7 +148,11 @@ package struct SwitchRun {
         let (had, has) = (crowd.holders(of: present), crowd.holders(of: promoted))
         var moved = had.symmetricDifference(has)
         if !staged.isEmpty {
-            let named = staged.filter { $0.goesBefore(exception) }.compactMap(\.members)
+            // Only a source that has the exception too can put somebody before it.
+            let isKnown =
+                staged.contains { !$0.request.isOn }
+                || SwitchLaws(from: source, to: source, among: crowd).hasExceptions
+            let named = staged.filter { isKnown && $0.goesBefore(exception) }.compactMap(\.members)
             moved = has.subtracting(had).intersection(exception.members ?? [])
                 .subtracting(named.joined())
         }

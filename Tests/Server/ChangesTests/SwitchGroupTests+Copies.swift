@@ -89,7 +89,7 @@ extension SwitchGroupTests {
         #expect(try self.admin.run("evaluate copy --user u --company bank")["value"] == false)
     }
 
-    @Test func aPromotionRanksItsListsAsTheSwitchDoes() throws {
+    @Test func aPromotionPutsItsListsBehindTheExceptionsOfTheTarget() throws {
         try self.admin.send("PUT", Acme.staging, [:])
         try self.admin.run("flag create dark -e staging")
         for command in [
@@ -101,7 +101,7 @@ extension SwitchGroupTests {
         let served = try ["B", "B --role GUEST", "C", "C --company bank", "D --company shop"].map {
             try self.admin.run("evaluate dark --user u --plan \($0)")["value"] == true
         }
-        #expect(served == [true, false, true, false, true])
+        #expect(served == [true, false, true, false, false])
     }
 
     @Test(arguments: [

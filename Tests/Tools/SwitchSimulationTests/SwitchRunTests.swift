@@ -11,7 +11,8 @@ struct SwitchRunTests {
             52_469, 54_756, 60_271, 112_891,
         ]
         let rarePromotions = [
-            5_394, 8_116, 9_019, 24_337, 28_228, 41_449, 42_924, 45_039, 47_316, 110_437,
+            5_394, 8_116, 9_019, 24_337, 28_228, 41_449, 42_924, 45_039, 47_316, 65_214, 75_619,
+            83_543, 86_761, 110_437,
         ]
         let seeds = Array(1...TestSize.count(3_000, small: 60)) + rareForms + rarePromotions
         let runs = try seeds.map {

@@ -76,7 +76,9 @@ extension Flag {
     static let conditionFields: FieldSet<Field> = [.plans, .roles, .companies, .regions, .rules]
 
     /// Whether a promotion to `target` cannot simply replace the audience and the rules, and keep the rollout.
-    func needsGroups(of target: Flag) -> Bool {
+    ///
+    /// - Parameter hasOwnAudience: whether the target's audience is a later decision than its own.
+    func needsGroups(of target: Flag, hasOwnAudience: Bool) -> Bool {
         let rules = self.targeting.rules + target.targeting.rules
         let isImported =
             rules.contains(where: \.hasOwnHashing)
@@ -96,6 +98,9 @@ extension Flag {
         let hasGroups =
             self.hasGroupRules
             || target.rules(withOwn: self.targeting.rules).contains(where: \.isGenerated)
-        return !isImported && (widens || hasGroups)
+        // Rules that somebody has rearranged show no groups, and stay like imported percentages.
+        let isRearranged =
+            self.audience == target.audience && [self, target].contains { !FlagGroups($0).isExact }
+        return !isImported && !isRearranged && (widens || hasGroups || hasOwnAudience)
     }
 }

@@ -5,9 +5,12 @@ package import BanderaWire
 internal import Declarative
 internal import FlagStore
 internal import Flags
+internal import Ledger
 internal import Service
 
 extension PromoteRequest: ChangeSetRequest {
+    package var readsRecords: Bool { true }
+
     package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
         let context = try context.anticipating(
             self.terms,
@@ -145,7 +148,10 @@ private struct Promotion {
             return wanted
         }
         if keepsShares,
-            original.needsGroups(of: present)
+            original.needsGroups(
+                of: present,
+                hasOwnAudience: try self.hasOwnAudience(present, original)
+            )
         {
             self.keepShares(of: present, in: &wanted, from: original)
         } else {
@@ -171,6 +177,17 @@ private struct Promotion {
         try self.keepExceptions(of: present, in: &wanted, from: original)
         if wanted.targeting.rules != own.targeting.rules { wanted.removeRepeatedLimits() }
         return wanted
+    }
+
+    /// Whether the switch or a release has chosen the target's audience since that of the source last changed.
+    private func hasOwnAudience(_ present: Flag, _ original: Flag) throws(Status) -> Bool {
+        guard present.audience != original.audience, present.rollout > .none,
+            let ledger = self.context.ledger,
+            let own = try ledger.lastAudienceChange(of: present, in: self.target),
+            own.source == ChangeSet.switchSource || own.isByRelease
+        else { return false }
+        return try own.revision > ledger.lastAudienceChange(of: original, in: self.source)?.revision
+            ?? .zero
     }
 
     private mutating func keepExceptions(

@@ -105,7 +105,8 @@ struct FlagRanking {
             )
         }
         guard contents[0] == contents[1],
-            other.rules(withOwn: self.groups.ownRules) == self.flag.targeting.rules
+            case let rules = other.rules(withOwn: self.groups.ownRules),
+            rules == self.flag.targeting.rules || rules == self.groups.stored().targeting.rules
         else { return false }
         let ranks = Ranks(self.rows)
         let rows = ranking.rows.flatMap { row in row.parts { ranks.ids[Ranks.Entry($0, of: row)] } }

@@ -47,10 +47,11 @@ extension RankingMerge {
             for follower in followers[next] { waiting[follower] -= 1 }
         }
         ranking.rows = order.flatMap { [nodes[$0].row, nodes[$0].repeated].compactMap(\.self) }
+        ranking.moveOverridesBehindWiderStops()
         return order != Array(nodes.indices)
     }
 
-    /// Two rows keep their order in the target, or else that in the source; a new pair with an exception has that of the switch.
+    /// Two rows keep their order in the target, or else that in the source; an exception of the target precedes all other new rows.
     private func swaps(_ first: Node, _ second: Node, canMove: Bool) -> Bool {
         if first.isOwn || second.isOwn, let one = first.inTarget, let other = second.inTarget {
             return other < one
@@ -63,8 +64,10 @@ extension RankingMerge {
         }
         if holds(first, second) || holds(second, first) { return !holds(first, second) }
         if let one = first.inSource, let other = second.inSource { return other < one }
+        // Whoever named a user or a company in the source did not know of the target's exception.
         let yields = { (node: Node, other: Node) in
-            other.row.outranks(node.row, movesCompanies: canMove || node.inTarget != nil)
+            !(node.isOwn && node.row.turnsOff)
+                && other.row.outranks(node.row, movesCompanies: canMove || node.inTarget != nil)
         }
         if second.row.turnsOff { return !yields(second, first) }
         return (first.row.turnsOff || first.isAdded) && yields(first, second)
@@ -108,5 +111,22 @@ extension RankingMerge {
             }
         }
         return nodes
+    }
+}
+
+extension FlagRanking {
+    /// SDKs evaluate the narrowest override first, so one that follows a wider stop must become a rule.
+    fileprivate mutating func moveOverridesBehindWiderStops() {
+        var stops: [RankedRow] = []
+        for (index, row) in self.rows.enumerated() {
+            guard let level = row.level else { continue }
+            if row.share == .none {
+                stops.append(row)
+            } else if row.form == .override,
+                stops.contains(where: { $0.level ?? .user < level && $0.opposes(row) })
+            {
+                self.rows[index] = row.stored(as: .movedOverride, in: self.flag)
+            }
+        }
     }
 }

@@ -75,7 +75,8 @@ struct RankingMerge {
     func ended(in result: FlagDefinition) -> [RecipientRow] {
         let ranking = FlagRanking(Flag(unstored: result))
         let rows = self.target.rows.filter { row in
-            guard row.part != .overrides, row.form != .copy else { return false }
+            guard row.form != .copy else { return false }
+            guard row.part != .overrides else { return row.share == .none }
             let isPilot = row.own.map { self.target.groups.isWholeGroup($0.rule) } ?? true
             return row.share == .none
                 ? row.own?.rule.isRolloutCondition != true : isPilot && self.target.flag.isServing

@@ -68,9 +68,9 @@ extension Phrase {
     )
     static let pilotsEnd = Phrase(
         en:
-            "flag {0} is no longer turned on in {1} for {2}; to keep them, exclude the targets or the rules",
+            "flag {0} is no longer turned on in {1} for {2}; to keep them, first turn it on for them in the source too",
         es:
-            "el flag {0} deja de estar encendido en {1} para {2}; para conservarlos, excluye las listas («targets») o las reglas («rules»)"
+            "el flag {0} deja de estar encendido en {1} para {2}; para conservarlos, enciéndelo antes para ellos también en el origen"
     )
     static let groupsStartEmpty = Phrase(
         en:

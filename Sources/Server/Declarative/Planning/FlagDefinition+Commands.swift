@@ -54,10 +54,15 @@ extension FlagDefinition {
         }
         guard hasGroups || flag.hasGroupRules && !stated.hasGroupRules else { return }
         // A file can lack the rollout, without which its groups cannot be read.
-        let known = Set(FlagGroups(flag).ownRules.map(\.id))
-        let own = self.targeting.rules.filter {
-            known.contains($0.id)
-                || !$0.isGenerated && !$0.isRolloutFallback
+        let present = FlagGroups(flag).ownRules
+        let known = Set(present.map(\.id))
+        let rearranged = present.filter(\.isRearranged)
+        let own = self.targeting.rules.compactMap { rule in
+            guard !known.contains(rule.id), rule.isGenerated || rule.isRolloutFallback else {
+                return rule
+            }
+            // A share that somebody has rearranged is read as an own rule, under a longer ID.
+            return rearranged.first { $0.id.hasPrefix(rule.id) }
         }
         self.targeting.rules = flag.rules(withOwn: own)
     }
