@@ -6,6 +6,7 @@ internal import SQLite
 package struct ObjectRow {
     /// The revision of the change.
     package let revision: Revision
+    package let actor: String
     /// `nil` for an action of a later release.
     package let action: HistoryAction?
     /// The object before, of a flag only the fields that changed; null if it did not exist.
@@ -45,6 +46,7 @@ extension Ledger {
                     later = values.before
                     let change = ObjectRow(
                         revision: revision,
+                        actor: try row.text("actor"),
                         action: HistoryAction(rawValue: try row.text("action")),
                         before: values.before,
                         after: values.after,

@@ -172,7 +172,7 @@ struct DriftTests {
 
     @Test func refusalsOfPipelinesNameTheCure() throws {
         let admin = try Job.unnamed.start().user
-        try admin.run("flag override set sale off --for company=bigbank")
+        try admin.run("flag override set sale on --for company=bigbank")
         let release = Repository(user: try admin.pipeline("release"))
         #expect(try release.run(status: 4).error.contains("ignore: [overrides]"))
         let read = Repository(user: try admin.pipeline("read"))

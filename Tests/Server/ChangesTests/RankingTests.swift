@@ -157,9 +157,81 @@ struct RankingTests {
         #expect(try self.served("--plan A --role GUEST") == [true])
     }
 
+    @Test(arguments: ["--plan A", "--company bank"])
+    func nobodyWhoIsPromotedPassesAnExceptionOfTheTarget(who: String) throws {
+        try self.run("off pay \(who)", "on pay --user u -e staging", self.promote)
+        #expect(try self.served("--plan A --company bank", "--plan B") == [false, true])
+    }
+
+    @Test func aPromotionKeepsAnAudienceThatTheTargetChoseLater() throws {
+        try self.run("on pay --plan A -e staging", self.promote, "on pay --everybody", self.promote)
+        #expect(try self.served("--plan B") == [true])
+        try self.run("on pay --only --plan C -e staging", self.promote)
+        #expect(try self.served("--plan B", "--plan C") == [false, true])
+    }
+
+    @Test func aListThatAnUndoRestoresGoesBehindALaterException() throws {
+        try self.run("on pay --company bank")
+        let stop = try self.admin.run("flag off pay --company bank")["id"]
+        try self.run("off pay --role GUEST")
+        try self.admin.run("undo \(stop)")
+        #expect(try self.served("--company bank", "--company bank --role GUEST") == [true, false])
+    }
+
+    @Test(arguments: ["", "--company bank", "--role GUEST"])
+    func anOldUndoEndsNoNewerStop(who: String) throws {
+        try self.run("on pay --everybody")
+        let first = try self.admin.run("flag off pay \(who)")["id"]
+        try self.run("\(who.isEmpty ? "on" : "remove-exception") pay \(who)", "off pay \(who)")
+        #expect(try self.admin.refusal("undo \(first)").contains("turned off"))
+        for _ in 0..<3 { try self.admin.run("undo") }
+        #expect(try self.served("--company bank --role GUEST") == [true])
+    }
+
+    @Test func aPromotionNamesTheOverrideThatItEnds() throws {
+        try self.run("override set pay off --for company=bank")
+        let warnings = try self.admin.command("flag \(self.promote) --include overrides").error
+        #expect(
+            warnings.contains("ends the exception of flag pay in acme/production for company bank")
+        )
+    }
+
+    @Test func theUndoOfTheFirstGroupEndsNoOther() throws {
+        try self.run("create new")
+        let first = try self.admin.run("flag on new 10% --plan A")["id"]
+        try self.run("on new --company bank")
+        #expect(try self.admin.refusal("undo \(first)").contains("nothing was"))
+        #expect(try self.served("--company bank", of: "new") == [true])
+    }
+
+    @Test(arguments: [
+        ["off pay --role GUEST --at 1h", "on pay --company bank"],
+        ["on pay --company bank --at 1h", "off pay --plan A"],
+        ["override set pay on --for user=u --at 1h", "off pay --company bank"],
+        ["override set pay on --for plan=A --at 1h", "off pay --role GUEST"],
+        ["off pay --company bank --at 1h", "override set pay on --for plan=A"],
+    ])
+    func aScheduleStopsWhereAListWouldPassAnException(commands: [String]) throws {
+        try self.run(commands[0], commands[1])
+        #expect(try self.admin.run("schedule list")["change_sets"].single()["conflict"] != .null)
+    }
+
+    @Test(arguments: ["--user u", "--company bank"])
+    func aScheduleOutlastsAListThatGoesFirstAnyway(who: String) throws {
+        try self.run("off pay --plan A --at 1h", "on pay \(who)")
+        #expect(try self.admin.run("schedule list")["change_sets"].single()["conflict"] == .null)
+    }
+
+    @Test func aNewGroupLearnsOfTheScheduleThatRaisesIt() throws {
+        try self.run("on pay --only 10% --plan A", "rollout pay 100 --at 1h")
+        let warnings = try self.admin.command("flag on pay 20% --region MX").error
+        #expect(warnings.contains("will be on for users where region in MX"))
+    }
+
     @Test func aPromotionNamesThoseWhoPassAnException() throws {
         try self.run(
             "off pay --plan A",
+            "on pay --company bank",
             "on pay --company bank -e staging",
             "override set pay on --for plan=B --locked",
             "off pay --role GUEST -e staging"

@@ -139,6 +139,7 @@ struct Undoing {
         try self.checkGroups(earlier, later, present, change, in: environment)
         var current = present.definition
         var wanted = try self.reverting(current, from: later.definition, to: earlier, change)
+        try self.keepLaterStops(of: present, in: &wanted, undoing: change, environment)
         if present.isArchived {
             if !later.isArchived, wanted == current { return }
             guard later.isArchived else { throw change.refusal(.undoConflict, "archived") }
@@ -217,6 +218,8 @@ struct Undoing {
     }
 
     /// A larger share must not return for other users, nor groups without the rollout that they follow.
+    ///
+    /// The groups that were added to the first one must not end with it either.
     private func checkGroups(
         _ earlier: Flag,
         _ later: Flag,
@@ -228,8 +231,11 @@ struct Undoing {
         let hasGroups = [earlier, later, present].contains {
             $0.targeting.storesGroups
         }
+        let wasFirstGroup =
+            !earlier.isServing && later.isServing && present.isServing
+            && !changed.isDisjoint(with: Flag.conditionFields.union([.rollout, .targets]))
         guard
-            earlier.rollout > later.rollout
+            wasFirstGroup || earlier.rollout > later.rollout
                 || hasGroups && !changed.isDisjoint(with: [.rollout, .rules])
         else { return }
         // The change has only the fields that it has set.
@@ -238,7 +244,18 @@ struct Undoing {
             in: environment,
             asOf: change.revisions.upperBound
         )
-        guard FlagGroups(then).groups != FlagGroups(present).groups else { return }
+        let known = Set(then.recipientRows.flatMap(\.singles).map(\.group.condition.key))
+        if wasFirstGroup,
+            present.recipientRows.flatMap(\.singles).contains(where: {
+                !$0.isException && !known.contains($0.group.condition.key)
+            })
+        {
+            let fields = present.definition.changes(since: then.definition)
+            try change.checkUnchanged(fields.inOrder.map(\.rawValue))
+        }
+        guard earlier.rollout > later.rollout || hasGroups,
+            FlagGroups(then).groups != FlagGroups(present).groups
+        else { return }
         let since = present.definition.changes(since: then.definition).inOrder.filter {
             Flag.conditionFields.union([.rollout]).contains($0) && !changed.contains($0)
         }
@@ -313,7 +330,7 @@ struct Undoing {
 
 extension PastChange {
     /// A refusal whose first argument is the object.
-    fileprivate func refusal(
+    func refusal(
         _ phrase: Phrase,
         _ first: some CustomStringConvertible = "",
         _ second: String = ""

@@ -16,6 +16,7 @@ extension ChangesFeature {
         guard request.comparesOnly || context.store.cluster.format >= FormatLevel.events else {
             throw .formatTooLow
         }
+        try request.checkTerms(in: context.store)
         try request.checkSourceName(at: context.store.cluster.format)
         if request.comparesOnly, !request.differences.isEmpty {
             return try await request.drift(in: context)
@@ -64,7 +65,7 @@ extension ApplyRequest: ChangeSetRequest {
         let all = try self.differences(in: context)
         let found = try FileComparison(
             all,
-            protected: all.protected.causes(reading: context.ledger),
+            protected: all.protected.result(reading: context.ledger),
             in: context
         )
         var draft = found.draft
@@ -78,7 +79,7 @@ extension ApplyRequest: ChangeSetRequest {
         let all = try await context.compute(for: scope, isPlan: true) { () throws(Status) in
             try self.differences(in: planning)
         }
-        let protected = try await all.protected.causes(in: context)
+        let protected = try await all.protected.result(in: context)
         return try await context.compute(for: scope, isPlan: true) { () throws(Status) in
             try FileComparison(all, protected: protected, in: planning)
         }
@@ -92,14 +93,17 @@ extension ApplyRequest: ChangeSetRequest {
             let protected = try ProtectedChanges(
                 among: self.differences,
                 of: owner,
-                self.terms,
+                for: self,
                 in: planning
             )
             var answer = ChangeResponse(
                 revision: planning.store.applied,
                 state: ChangeResponse.planned
             )
-            answer.drift = FileDrift.list(try protected.causes(reading: ledger), of: owner)
+            answer.drift = FileDrift.list(
+                try protected.result(reading: ledger).wholeCauses,
+                of: owner
+            )
             return answer
         }
     }
@@ -109,7 +113,7 @@ extension ApplyRequest: ChangeSetRequest {
         let (plan, owner) = try request.plan(in: context)
         let changes =
             self.overwrites ? [] : plan.differences(of: owner, in: context.readableCluster)
-        let protected = try ProtectedChanges(among: changes, of: owner, self.terms, in: context)
+        let protected = try ProtectedChanges(among: changes, of: owner, for: self, in: context)
         return FileDifferences(plan: plan, owner: owner, report: report, protected: protected)
     }
 

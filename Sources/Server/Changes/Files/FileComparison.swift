@@ -26,17 +26,27 @@ struct FileComparison: Sendable {
     /// The answer that follows from the files alone.
     private var answer: ChangeResponse
 
-    init(_ all: FileDifferences, protected: DriftCauses, in context: PlanningContext) throws(Status)
-    {
+    init(
+        _ all: FileDifferences,
+        protected: Protection,
+        in context: PlanningContext
+    ) throws(Status) {
         let source = try NamedSource(
             of: all.plan,
             owner: all.owner,
-            protected: protected,
+            protected: protected.causes,
             in: context
         )
-        let drift = FileDrift.list(source?.merge.causes ?? protected, of: all.owner)
+        let causes = source?.merge.causes ?? protected.causes
+        let drift = FileDrift.list(causes, of: all.owner)
         self.plan = try Status.declaring { () throws(FileFailure) in
-            let plan = try all.plan.keeping([all.owner: drift])
+            let plan = try all.plan.keeping([all.owner: drift]) { step, flag in
+                let object = step.change.object
+                let unchanged = (causes[object] ?? [:]).filter { $0.value == .unchanged }
+                let kept = FieldSet(unchanged.keys.compactMap(ObjectFields.field))
+                let lists = protected.amend(&flag, of: object, kept: kept)
+                return FileDrift.list([object: lists], of: all.owner)
+            }
             if !plan.request.comparesOnly {
                 try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
             }

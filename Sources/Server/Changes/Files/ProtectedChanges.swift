@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
 internal import Declarative
 internal import FlagStore
@@ -6,19 +7,19 @@ internal import Flags
 internal import Ledger
 internal import Service
 
-/// Finds the differences of files that would reverse a rollback or an undo, or make a scheduled change early.
+/// Finds the differences of files that would end an "off", reverse a rollback or an undo, or make a scheduled change early.
 struct ProtectedChanges: Sendable {
     private let owner: String
     private let context: PlanningContext
     private var searches: [ChangedObject: Search] = [:]
 
-    /// Compares differences with the schedules that run later than `terms` say.
+    /// Compares differences with the schedules that run later than the request.
     ///
-    /// The `revision` of a difference is that of its export: the file's author knows the rollbacks up to it.
+    /// The `revision` of a difference is that of its export: the file's author knows the changes up to it.
     init(
         among differences: [ObjectChange],
         of owner: String,
-        _ terms: ChangeTerms,
+        for request: ApplyRequest,
         in context: PlanningContext
     ) throws(Status) {
         self.owner = owner
@@ -34,15 +35,20 @@ struct ProtectedChanges: Sendable {
                 )
             else { continue }
             let wanted = ObjectFields(change.after)
+            let place = EnvironmentID(organization: owner, environment: object.environment)
+            let flag =
+                object.kind == .flag
+                ? context.store.flag(place, FlagKey(object.subject))?.flag : nil
             self.searches[object] = Search(
                 wanted: wanted,
                 exported: change.revision,
                 isArchived: change.before[Flag.Field.archived.rawValue] == true,
-                open: ObjectFields(change.before).written(by: wanted)
+                open: ObjectFields(change.before).written(by: wanted),
+                stops: flag.flatMap { StopSearch(change, of: $0, for: request, by: context.caller) }
             )
         }
         guard !self.searches.isEmpty else { return }
-        let time = try ScheduledTime(terms.at, of: owner, in: context)?.time
+        let time = try ScheduledTime(request.terms.at, of: owner, in: context)?.time
         for stored in context.store.schedules(of: owner) {
             if let time, let at = stored.set.at, at <= time { continue }
             for part in stored.parts { self.searches[part.object]?.take(part, of: stored.set.id) }
@@ -52,7 +58,7 @@ struct ProtectedChanges: Sendable {
     /// The objects whose history can have a rollback or an undo, each with its last revision.
     private var searched: [(object: ChangedObject, revision: Revision)] {
         let store = self.context.store
-        return self.searches.filter { !$1.open.isEmpty }.keys.compactMap { object in
+        return self.searches.filter { $1.isOpen }.keys.compactMap { object in
             let place = EnvironmentID(organization: self.owner, environment: object.environment)
             return switch object.kind {
             case .organization, .environment: nil
@@ -64,7 +70,7 @@ struct ProtectedChanges: Sendable {
     }
 
     /// The protected differences; without a ledger, only those of schedules.
-    func causes(reading ledger: Ledger?) throws(Status) -> DriftCauses {
+    func result(reading ledger: Ledger?) throws(Status) -> Protection {
         var searches = self.searches
         try Status.reading { () throws(LedgerError) in
             try ledger?.visitRows(
@@ -73,22 +79,23 @@ struct ProtectedChanges: Sendable {
                 limit: ChangeLimits.objectHistoryRowsMax
             ) { object, row in
                 searches[object]?.take(row)
-                return searches[object]?.open.isEmpty == false
+                return searches[object]?.isOpen == true
             }
         }
-        return searches.compactMapValues { search in
+        let causes: DriftCauses = searches.compactMapValues { search in
             let whole = ObjectFields.existence
             if search.isArchived, search.open.contains(whole) { return [whole: .archived] }
             if let cause = search.causes[whole] { return [whole: cause] }
             return search.causes.isEmpty ? nil : search.causes
         }
+        return Protection(causes, stops: searches.compactMapValues(\.stops))
     }
 
     /// The same, read on another thread.
-    func causes(in service: ServiceContext) async throws(Status) -> DriftCauses {
-        guard !self.searches.isEmpty else { return [:] }
+    func result(in service: ServiceContext) async throws(Status) -> Protection {
+        guard !self.searches.isEmpty else { return Protection() }
         return try await service.records(of: self.owner) { ledger throws(Status) in
-            try self.causes(reading: ledger)
+            try self.result(reading: ledger)
         }
     }
 }
@@ -100,9 +107,12 @@ private struct Search {
     let isArchived: Bool
     /// The fields that differ, and that are not decided yet.
     var open: Set<String>
+    var stops: StopSearch?
     /// The fields whose last change was a rollback or an undo, with its revision.
     var takenBack: [String: Revision] = [:]
     var causes: [String: DriftCause] = [:]
+
+    var isOpen: Bool { !self.open.isEmpty || self.stops?.isOpen == true }
 
     /// Protects the fields that a scheduled part gives the file's value.
     mutating func take(_ part: ChangePart, of set: Revision) {
@@ -121,6 +131,7 @@ private struct Search {
     ///
     /// Any earlier value counts, because people often try a fix before they roll back.
     mutating func take(_ row: ObjectRow) {
+        self.stops?.take(row)
         let before = ObjectFields(row.before)
         for name in before.differing(from: ObjectFields(row.after)).intersection(self.open) {
             // Leaving the archive is recorded as a rollback too.
@@ -142,5 +153,24 @@ private struct Search {
     private mutating func decide(_ name: String, _ cause: DriftCause?) {
         self.open.remove(name)
         self.causes[name] = cause
+    }
+}
+
+extension StopSearch {
+    /// Searches for the stops that a difference ends, and that stay: no file made them, and its export lacks them.
+    fileprivate init?(
+        _ change: ObjectChange,
+        of flag: Flag,
+        for request: ApplyRequest,
+        by caller: Caller
+    ) {
+        guard let wanted = try? FlagDefinition(document: change.after) else { return nil }
+        let (exported, actor) = (change.revision, caller.actor)
+        // The changes of others refuse such an export instead.
+        let isChecked = exported > .zero && request.sourceName.isEmpty
+        self.init(from: flag, to: Flag(unstored: wanted)) { row in
+            row.source != FilePlan.source && row.revision > exported
+                && (!isChecked || Principal(row.actor).actor.isSame(as: actor))
+        }
     }
 }

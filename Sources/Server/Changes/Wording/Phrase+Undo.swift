@@ -36,6 +36,10 @@ extension Phrase {
         en: "{1} of {0} changed again since",
         es: "{0} volvió a cambiar después ({1})"
     )
+    static let undoTurnedOffAgain = Phrase(
+        en: "revision {1} turned off {0} again; to end that, undo that revision",
+        es: "la revisión {1} volvió a apagar {0}; para cambiarlo, deshaz esa revisión"
+    )
     static let undoRemoved = Phrase(
         en: "{0} was removed since",
         es: "{0} se eliminó después"

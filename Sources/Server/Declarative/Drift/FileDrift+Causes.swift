@@ -10,17 +10,21 @@ package enum DriftCause: Hashable, Sendable {
     case ignored
     /// The rollback or the undo with this revision took the value back.
     case rollback(Revision)
+    /// With this revision, a person or a guardrail turned the flag off, for everybody or for some.
+    case turnedOff(Revision)
     /// The change set with this ID sets the value later.
     case scheduled(Revision)
     /// The flag was archived, and not by a file.
     case archived
 
+    var isStop: Bool { if case .turnedOff = self { true } else { false } }
+
     var isSchedule: Bool { if case .scheduled = self { true } else { false } }
 
-    /// Whether it is a rollback or a schedule that somebody made after a revision.
+    /// Whether it is a change or a schedule that somebody made after a revision.
     func isLater(than revision: Revision) -> Bool {
         switch self {
-        case .rollback(let own), .scheduled(let own): own > revision
+        case .rollback(let own), .turnedOff(let own), .scheduled(let own): own > revision
         case .unchanged, .ignored, .archived: false
         }
     }
@@ -58,6 +62,9 @@ extension FileDrift {
         case .rollback(let revision):
             self.cause = "rollback"
             self.revision = revision
+        case .turnedOff(let revision):
+            self.cause = Self.turnedOff
+            self.revision = revision
         case .scheduled(let id):
             self.cause = "scheduled"
             self.revision = id
@@ -66,6 +73,7 @@ extension FileDrift {
 
     /// The `cause` that refuses the files.
     static let archived = "archived"
+    private static let turnedOff = "turned_off"
 
     /// The object that differs.
     package var object: ChangedObject {
@@ -82,6 +90,7 @@ extension FileDrift {
         return switch self.cause {
         case "ignored": .editIgnored(subject)
         case "rollback": .driftOfRollback(subject, self.revision)
+        case Self.turnedOff: .driftOfStop(subject, self.revision)
         case "scheduled": .driftOfSchedule(subject, self.revision)
         default: isRolledBack ? .driftOfEmergency(subject) : .driftOfSource(subject)
         }

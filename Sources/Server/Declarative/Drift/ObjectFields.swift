@@ -72,7 +72,7 @@ package struct ObjectFields: Sendable {
     }
 
     /// The field of a flag that has a unit.
-    static func field(of name: String) -> Flag.Field? {
+    package static func field(of name: String) -> Flag.Field? {
         name.hasPrefix(Self.overridePrefix) ? .overrides : Flag.Field(rawValue: name)
     }
 }

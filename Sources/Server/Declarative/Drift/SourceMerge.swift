@@ -179,7 +179,7 @@ package struct SourceMerge: Sendable {
                 if isWhole ? base.hashes == record.hashes : base.matches(name, in: file) {
                     if let set = base.sets[key], isOwed(set, object, field) {
                         if cause?.isLater(than: set) != true { cause = nil }
-                    } else if cause == nil || cause == .archived {
+                    } else if cause == nil || cause == .archived || cause?.isStop == true {
                         cause = .unchanged
                     }
                     record.sets[key] = base.sets[key]

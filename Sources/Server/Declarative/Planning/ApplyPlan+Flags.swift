@@ -28,7 +28,7 @@ extension ApplyPlan {
             step.definition = wanted
             return [step]
         }
-        var present = FlagDefinition(known)
+        let present = FlagDefinition(known)
         var wanted = item.definition
         // Fields that cannot be changed keep their values if the file does not have them.
         if wanted.salt.isEmpty { wanted.salt = present.salt }
@@ -45,6 +45,16 @@ extension ApplyPlan {
         wanted.keepControlled(of: known)
         wanted = try self.completed(wanted, replacing: present)
         wanted.settleGroups(of: known)
+        return try self.update(of: known, to: wanted, in: place)
+    }
+
+    /// The step that gives a flag a complete definition; empty if it has that.
+    static func update(
+        of known: Flag,
+        to wanted: FlagDefinition,
+        in place: EnvironmentID
+    ) throws(FileFailure) -> [ApplyStep] {
+        var present = FlagDefinition(known)
         var before = present.document
         var commands: [Command] = []
         if known.isArchived {

@@ -48,7 +48,12 @@ package struct FilePlan: Sendable {
     }
 
     /// The complete plan, which leaves the drift of each organization as it is.
-    package func keeping(_ drift: [String: [FileDrift]]) throws(FileFailure) -> FilePlan {
+    ///
+    /// - Parameter amend: gives the flag of a step the drift within its lists, and returns that.
+    package func keeping(
+        _ drift: [String: [FileDrift]],
+        amend: (ApplyStep, inout FlagDefinition) -> [FileDrift] = { _, _ in [] }
+    ) throws(FileFailure) -> FilePlan {
         let byObject = drift.mapValues { Dictionary(grouping: $0, by: \.object) }
         let entries = { (step: ApplyStep) in byObject[step.organization]?[step.change.object] ?? []
         }
@@ -61,6 +66,7 @@ package struct FilePlan: Sendable {
             plan.steps = try self.steps { byObject[$0]?[$1].map { Set($0.flatMap(\.fields)) } }
                 .filter { !entries($0).contains(where: \.fields.isEmpty) }
         }
+        try plan.amendFlags(amend)
         if self.request.isImport {
             plan.steps =
                 try ImportMerge.detaching(before: plan.steps, in: self.current) + plan.steps
@@ -73,6 +79,24 @@ package struct FilePlan: Sendable {
             ApplyWarnings.missingLogo(in: $0, from: self.current)
         }
         return plan
+    }
+
+    private mutating func amendFlags(
+        _ amend: (ApplyStep, inout FlagDefinition) -> [FileDrift]
+    ) throws(FileFailure) {
+        var steps: [ApplyStep] = []
+        for step in self.steps {
+            guard let place = step.environment, var flag = step.definition,
+                let known = self.current.flags[place]?[flag.key],
+                case let drift = amend(step, &flag), flag != step.definition
+            else {
+                steps.append(step)
+                continue
+            }
+            self.drift += drift
+            steps += try ApplyPlan.update(of: known, to: try ApplyPlan.completed(flag), in: place)
+        }
+        self.steps = steps
     }
 
     /// Refuses archived flags, where no node can tell whether a file has pruned them.

@@ -15,6 +15,12 @@ extension Phrase {
         es:
             "drift en {0}: no se aplica, porque revertiría el rollback o undo de la revisión {1}; corrige el archivo o usa overwrite"
     )
+    static let driftOfStop = Phrase(
+        en:
+            "drift in {0}: what revision {1} turned off stays off; to end that, use 'flag on' for the same users, or overwrite",
+        es:
+            "drift en {0}: lo que apagó la revisión {1} sigue apagado; para cambiarlo, usa 'flag on' para los mismos usuarios, o bien overwrite"
+    )
     static let driftOfEmergency = Phrase(
         en:
             "drift in {0}: not applied, because the flag was rolled back; to release it again, reopen it and then use overwrite",

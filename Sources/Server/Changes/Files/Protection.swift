@@ -1,0 +1,51 @@
+internal import BanderaReleases
+internal import Declarative
+internal import FlagStore
+internal import Flags
+
+/// The differences that files must not write.
+struct Protection: Sendable {
+    /// The fields and overrides that stay as a whole.
+    private(set) var causes: DriftCauses
+    private let stops: [ChangedObject: StopSearch]
+
+    init(_ causes: DriftCauses = [:], stops: [ChangedObject: StopSearch] = [:]) {
+        self.causes = causes
+        // An object that is left out has no other drift.
+        self.stops = stops.filter {
+            !$1.found.isEmpty && causes[$0]?[ObjectFields.existence] == nil
+        }
+        self.causes = self.adding { !$0.isInList }
+    }
+
+    /// The causes for a caller who can only leave whole lists.
+    var wholeCauses: DriftCauses { self.adding(\.isInList) }
+
+    /// Gives a flag the stops of its lists, ahead of the file's new rows, and returns the causes of those that it lacked.
+    ///
+    /// - Parameter kept: the fields that it has from the cluster, and not from the file.
+    func amend(
+        _ flag: inout FlagDefinition,
+        of object: ChangedObject,
+        kept: FieldSet<Flag.Field>
+    ) -> [String: DriftCause] {
+        guard let search = self.stops[object] else { return [:] }
+        let given = Flag(unstored: flag).stops
+        flag.keep(Set(search.found.keys), of: search.present, against: search.other, kept: kept)
+        return search.causes { $0.isInList && given[$0] == nil }
+    }
+
+    private func adding(_ isCounted: (FlagStop) -> Bool) -> DriftCauses {
+        let stopped = self.stops.mapValues { $0.causes(of: isCounted) }.filter { !$1.isEmpty }
+        return self.causes.merging(stopped) { $0.merging($1) { first, _ in first } }
+    }
+}
+
+extension StopSearch {
+    /// The places of some stops, each with the revision of its last.
+    fileprivate func causes(of isCounted: (FlagStop) -> Bool) -> [String: DriftCause] {
+        let origins = self.found.filter { isCounted($0.key) }.values
+        return Dictionary(origins.map { ($0.name, $0.revision) }, uniquingKeysWith: max)
+            .mapValues(DriftCause.turnedOff)
+    }
+}

@@ -1,0 +1,57 @@
+internal import Flags
+internal import Ledger
+
+/// Finds in the history the changes that made the stops which another version of a flag lacks.
+struct StopSearch: Sendable {
+    /// A stop's name in `ObjectFields`, and the revision that made it.
+    typealias Origin = (name: String, revision: Revision)
+
+    private static let fields = [
+        Flag.Field.enabled, .status, .overrides, .targets, .rules, .variations, .onVariation,
+        .offVariation,
+    ].map(\.rawValue)
+
+    let present: Flag
+    let other: Flag
+    /// The stops that must stay.
+    private(set) var found: [FlagStop: Origin] = [:]
+    private let mustStay: @Sendable (ObjectRow) -> Bool
+    /// The members of the flag before the rows so far.
+    private var members: [String: Value]
+    /// The stops whose origin is not known yet.
+    private var open: [FlagStop: String]
+
+    /// `nil` if the other version has all stops.
+    ///
+    /// - Parameter mustStay: whether the stops that a change has made must stay.
+    init?(from present: Flag, to other: Flag, mustStay: @escaping @Sendable (ObjectRow) -> Bool) {
+        let kept = other.stops
+        self.open = present.stops.filter { kept[$0.key] == nil }
+        guard !self.open.isEmpty else { return nil }
+        self.present = present
+        self.other = other
+        self.mustStay = mustStay
+        self.members = present.document.fields
+    }
+
+    var isOpen: Bool { !self.open.isEmpty }
+
+    /// Takes the next older change of the flag.
+    mutating func take(_ row: ObjectRow) {
+        let changed = row.before.fields.filter { Self.fields.contains($0.key) }
+        guard self.isOpen, !changed.isEmpty else { return }
+        self.members.merge(changed) { $1 }
+        guard let earlier = try? Flag(members: self.members).stops else {
+            self.open = [:]
+            return
+        }
+        // The archive and a rollback have their own ways back.
+        let isChosen = ![.archive, .rollback, .emergencyRollback].contains(row.action)
+        for (stop, name) in self.open where earlier[stop] == nil {
+            self.open[stop] = nil
+            if self.mustStay(row), isChosen || !stop.isState {
+                self.found[stop] = (name, row.revision)
+            }
+        }
+    }
+}
