@@ -98,9 +98,6 @@ extension Flag {
         let hasGroups =
             self.hasGroupRules
             || target.rules(withOwn: self.targeting.rules).contains(where: \.isGenerated)
-        // Rules that somebody has rearranged show no groups, and stay like imported percentages.
-        let isRearranged =
-            self.audience == target.audience && [self, target].contains { !FlagGroups($0).isExact }
-        return !isImported && !isRearranged && (widens || hasGroups || hasOwnAudience)
+        return !isImported && (widens || hasGroups || hasOwnAudience)
     }
 }

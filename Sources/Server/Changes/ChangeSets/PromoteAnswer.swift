@@ -147,7 +147,20 @@ private struct Promotion {
             if self.kept.contains(.overrides) { wanted.removeMovedOverrides() }
             return wanted
         }
-        if keepsShares,
+        // Shares that somebody has rearranged belong to no group, so their rules cannot be merged.
+        if keepsShares, !self.included.contains(.rules),
+            FlagGroups(present).ownRules.contains(where: \.isRearranged)
+        {
+            wanted.take(.rules, from: own)
+            wanted.audience = own.audience
+            self.keepPercentages(of: present, in: &wanted, from: wanted)
+            if self.chosen.contains(present.key), !self.kept.contains(.rules),
+                source.targeting.rules != own.targeting.rules || source.audience != own.audience
+            {
+                let rules = Phrase.fieldNames(Flag.Field.rules.rawValue)
+                self.draft.warnings.append(.percentagesStay(present.key, self.target, rules))
+            }
+        } else if keepsShares,
             original.needsGroups(
                 of: present,
                 hasOwnAudience: try self.hasOwnAudience(present, original)

@@ -101,9 +101,9 @@ extension Phrase {
     )
     static let percentagesStay = Phrase(
         en:
-            "flag {0} keeps {2} in {1}, because they decide its imported percentage: include the rollout to replace them too",
+            "flag {0} keeps {2} in {1}, because they decide an imported or rearranged percentage: include the rollout to replace them too",
         es:
-            "el flag {0} conserva {2} en {1}, porque deciden su porcentaje importado: incluye el rollout para reemplazar también esa parte"
+            "el flag {0} conserva {2} en {1}, porque deciden un porcentaje importado o reordenado: incluye el rollout para reemplazar también esa parte"
     )
     static let cloneSharesUsers = Phrase(
         en:

@@ -46,6 +46,7 @@ extension FlagDefinition {
 
     /// Takes the groups that a flag stores in rules, which belong to its rollout.
     mutating func takeGroups(of flag: Flag) {
+        guard self.targeting.rules != flag.targeting.rules else { return }
         var stated = flag
         stated.definition = self
         let hasGroups = [stated, flag].contains {
@@ -54,15 +55,10 @@ extension FlagDefinition {
         }
         guard hasGroups || flag.hasGroupRules && !stated.hasGroupRules else { return }
         // A file can lack the rollout, without which its groups cannot be read.
-        let present = FlagGroups(flag).ownRules
-        let known = Set(present.map(\.id))
-        let rearranged = present.filter(\.isRearranged)
-        let own = self.targeting.rules.compactMap { rule in
-            guard !known.contains(rule.id), rule.isGenerated || rule.isRolloutFallback else {
-                return rule
-            }
-            // A share that somebody has rearranged is read as an own rule, under a longer ID.
-            return rearranged.first { $0.id.hasPrefix(rule.id) }
+        let known = Set(FlagGroups(flag).ownRules.map(\.id))
+        let own = self.targeting.rules.filter {
+            known.contains($0.id)
+                || !$0.isGenerated && !$0.isRolloutFallback
         }
         self.targeting.rules = flag.rules(withOwn: own)
     }
