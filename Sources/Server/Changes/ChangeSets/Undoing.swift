@@ -136,10 +136,12 @@ struct Undoing {
         if let id = later.release, id == earlier.release, earlier.phase != later.phase {
             try self.addGuardrails(ofRelease: id, change, in: environment)
         }
-        try self.checkGroups(earlier, later, present, change, in: environment)
+        var since = LaterChanges(to: present, in: environment, after: change, ledger: ledger)
+        try since.checkAddedGroups(undoing: earlier, later)
+        try since.checkShares(undoing: earlier, later)
         var current = present.definition
         var wanted = try self.reverting(current, from: later.definition, to: earlier, change)
-        try self.keepLaterStops(of: present, in: &wanted, undoing: change, environment)
+        try since.keepStops(in: &wanted)
         if present.isArchived {
             if !later.isArchived, wanted == current { return }
             guard later.isArchived else { throw change.refusal(.undoConflict, "archived") }
@@ -215,51 +217,6 @@ struct Undoing {
         self.stages[.archiveFlags, default: []].append(
             WriteRequest(command: .archiveFlag(environment, present.key), basedOn: present.revision)
         )
-    }
-
-    /// A larger share must not return for other users, nor groups without the rollout that they follow.
-    ///
-    /// The groups that were added to the first one must not end with it either.
-    private func checkGroups(
-        _ earlier: Flag,
-        _ later: Flag,
-        _ present: Flag,
-        _ change: PastChange,
-        in environment: EnvironmentID
-    ) throws(Status) {
-        let changed = later.definition.changes(since: earlier.definition)
-        let hasGroups = [earlier, later, present].contains {
-            $0.targeting.storesGroups
-        }
-        let wasFirstGroup =
-            !earlier.isServing && later.isServing && present.isServing
-            && !changed.isDisjoint(with: Flag.conditionFields.union([.rollout, .targets]))
-        guard
-            wasFirstGroup || earlier.rollout > later.rollout
-                || hasGroups && !changed.isDisjoint(with: [.rollout, .rules])
-        else { return }
-        // The change has only the fields that it has set.
-        let then = try self.ledger.pastFlag(
-            present.key,
-            in: environment,
-            asOf: change.revisions.upperBound
-        )
-        let known = Set(then.recipientRows.flatMap(\.singles).map(\.group.condition.key))
-        if wasFirstGroup,
-            present.recipientRows.flatMap(\.singles).contains(where: {
-                !$0.isException && !known.contains($0.group.condition.key)
-            })
-        {
-            let fields = present.definition.changes(since: then.definition)
-            try change.checkUnchanged(fields.inOrder.map(\.rawValue))
-        }
-        guard earlier.rollout > later.rollout || hasGroups,
-            FlagGroups(then).groups != FlagGroups(present).groups
-        else { return }
-        let since = present.definition.changes(since: then.definition).inOrder.filter {
-            Flag.conditionFields.union([.rollout]).contains($0) && !changed.contains($0)
-        }
-        try change.checkUnchanged(since.map(\.rawValue))
     }
 
     /// Refuses to undo rollbacks, releases and experiments, which have their own ways back.
@@ -343,7 +300,7 @@ extension PastChange {
     }
 
     /// Refuses if there are fields that somebody changed since.
-    fileprivate func checkUnchanged(_ fields: [String]) throws(Status) {
+    func checkUnchanged(_ fields: [String]) throws(Status) {
         guard fields.isEmpty else {
             throw self.refusal(.undoConflict, Phrase.fieldNames(fields.joined(separator: ", ")))
         }

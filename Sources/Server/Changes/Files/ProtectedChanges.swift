@@ -164,11 +164,10 @@ extension StopSearch {
         for request: ApplyRequest,
         by caller: Caller
     ) {
-        guard let wanted = try? FlagDefinition(document: change.after) else { return nil }
         let (exported, actor) = (change.revision, caller.actor)
         // The changes of others refuse such an export instead.
         let isChecked = exported > .zero && request.sourceName.isEmpty
-        self.init(from: flag, to: Flag(unstored: wanted)) { row in
+        self.init(from: flag, to: try? FlagDefinition(document: change.after)) { row in
             row.source != FilePlan.source && row.revision > exported
                 && (!isChecked || Principal(row.actor).actor.isSame(as: actor))
         }

@@ -12,8 +12,10 @@ extension RecipientRow {
 extension [RecipientRow] {
     /// The rows that give a flag to a group for which another flag has no row in any form.
     func groups(lackingIn flag: Flag) -> [RecipientRow] {
-        let known = Set(flag.recipientRows.map(\.group.condition.key))
-        return self.filter { !$0.isException && !known.contains($0.group.condition.key) }
+        let rows = flag.recipientRows
+        let known = Set((rows + rows.flatMap(\.singles)).map(\.group.condition.key))
+        let isKnown = { (row: RecipientRow) in known.contains(row.group.condition.key) }
+        return self.filter { !$0.isException && !isKnown($0) && !$0.singles.allSatisfy(isKnown) }
     }
 
     /// The rows of a flag that can give it to users of some exceptions.

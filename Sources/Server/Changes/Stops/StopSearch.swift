@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Flags
 internal import Ledger
 
@@ -24,9 +25,15 @@ struct StopSearch: Sendable {
     /// `nil` if the other version has all stops.
     ///
     /// - Parameter mustStay: whether the stops that a change has made must stay.
-    init?(from present: Flag, to other: Flag, mustStay: @escaping @Sendable (ObjectRow) -> Bool) {
+    init?(
+        from present: Flag,
+        to version: @autoclosure () -> FlagDefinition?,
+        mustStay: @escaping @Sendable (ObjectRow) -> Bool
+    ) {
+        let stops = present.stops
+        guard !stops.isEmpty, let other = version().map(Flag.init(unstored:)) else { return nil }
         let kept = other.stops
-        self.open = present.stops.filter { kept[$0.key] == nil }
+        self.open = stops.filter { kept[$0.key] == nil }
         guard !self.open.isEmpty else { return nil }
         self.present = present
         self.other = other
