@@ -295,8 +295,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "SwitchSimulation",
             """
-            Advice BanderaClientProtocol BanderaWire Changes FlagStore Flags Logging PeerProtocol
-            Raft Service
+            Advice BanderaClientProtocol BanderaReleases BanderaWire Changes FlagStore Flags Logging
+            PeerProtocol Raft Service
             """
         ),
         library(

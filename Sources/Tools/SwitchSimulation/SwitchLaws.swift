@@ -1,5 +1,6 @@
 internal import Advice
 internal import BanderaClientProtocol
+internal import BanderaReleases
 package import Flags
 
 /// The laws that one command must keep, judged by the values of a crowd.
@@ -40,13 +41,11 @@ package struct SwitchLaws {
         if let found = self.naming(others.subtracting(named), "law 3: changed outside the group") {
             return found
         }
+        if let found = self.violationByStoring { return found }
         guard command.request.isOn else {
             let kept = has.intersection(named)
-            let singles = self.entries(giving: true).filter {
-                ["user", "company"].contains($0.attribute) && !Self.names(command, $0)
-            }
             return self.naming(has.subtracting(had), "law 2: gained")
-                ?? self.naming(Self.rest(of: kept, singles), "law 4: still has it")
+                ?? self.naming(self.unlisted(kept, against: command), "law 4: still has it")
                 ?? self.naming(
                     answer.contains("stays on") || answer.contains("always") ? [] : kept,
                     "law 4: stays untold"
@@ -64,6 +63,20 @@ package struct SwitchLaws {
                 self.passing(has.subtracting(had), by: command),
                 "law 4: passed an exception"
             )
+    }
+
+    /// The users without those whom the flag listed as single users or companies, unless a command names these.
+    func unlisted(_ users: Set<Int>, against command: SwitchCommand) -> Set<Int> {
+        let singles = self.entries(giving: true).filter {
+            ["user", "company"].contains($0.attribute) && !Self.names(command, $0)
+        }
+        return Self.rest(of: users, singles)
+    }
+
+    /// Only a person who writes rules can take a share from its group.
+    var violationByStoring: String? {
+        self.after.hasRearrangedShares && !self.before.hasRearrangedShares
+            ? "its groups cannot be read back" : nil
     }
 
     /// The users of a named company who gained the flag within the exception of another group than a plan.

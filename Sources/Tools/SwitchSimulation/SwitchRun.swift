@@ -29,8 +29,7 @@ package struct SwitchRun {
         guard let crowd = self.world.crowd else { return }
         while self.commands < Self.length, self.violation == nil, let flag = self.world.flag {
             if self.model == nil, self.choices.chance(25) {
-                let (command, text) = try self.choices.edit(of: flag)
-                if (try? self.world.apply([command])) != nil { self.script.append(text) }
+                self.violation = try self.edit(flag, among: crowd)
             } else if self.model == nil,
                 flag.release != nil ? self.choices.chance(60) : self.choices.chance(10)
             {
@@ -57,6 +56,17 @@ package struct SwitchRun {
             crowd.holders(of: after).subtracting(crowd.holders(of: before)),
             "a promotion of the flag for everybody gave it to"
         )
+    }
+
+    /// Changes the flag beside the switch.
+    private mutating func edit(_ before: Flag, among crowd: Crowd) throws -> String? {
+        let (command, text) = try self.choices.edit(of: before)
+        guard (try? self.world.apply([command])) != nil, let after = self.world.flag else {
+            return nil
+        }
+        self.script.append(text)
+        if case .updateFlag(_, _, let patch) = command, patch.rules != nil { return nil }
+        return SwitchLaws(from: before, to: after, among: crowd).violationByStoring
     }
 
     private mutating func turn(_ before: Flag, among crowd: Crowd) throws -> String? {
@@ -119,15 +129,17 @@ package struct SwitchRun {
         let had = crowd.holders(of: before)
         let moved = had.symmetricDifference(crowd.holders(of: after))
         _ = try? world.run(request)
-        return SwitchLaws(from: before, to: after, among: crowd).naming(
+        let laws = SwitchLaws(from: before, to: after, among: crowd)
+        return laws.naming(
             moved.subtracting(members.subtracting(had)).union(
                 model?.differences(from: after, among: crowd) ?? []
             ),
             "wrong after the removal of the exception"
-        ) ?? (world.flag == after ? nil : "a repeated removal changed the flag")
+        ) ?? laws.violationByStoring
+            ?? (world.flag == after ? nil : "a repeated removal changed the flag")
     }
 
-    /// Promotes the flag from before an exception, which changes nobody; after more commands there, the exception still holds.
+    /// Promotes the flag from before an exception, which changes nobody; after more commands there, the exceptions of both hold.
     private mutating func checkPromotion(
         from start: SwitchWorld,
         over exception: SwitchCommand,
@@ -156,17 +168,31 @@ package struct SwitchRun {
             moved = has.subtracting(had).intersection(exception.members ?? [])
                 .subtracting(named.joined())
         }
-        try world.promote()
-        if world.flag != promoted || !moved.isEmpty {
-            for flag in [source, promoted, world.flag] { self.note(flag) }
+        let laws = SwitchLaws(from: present, to: promoted, among: crowd)
+        let unstopped = staged.last.flatMap { last -> Set<Int>? in
+            guard !last.request.isOn, let members = last.members else { return nil }
+            // No rule can precede a lock or an override for everybody, and those stay in the target.
+            var fixed = source
+            fixed.targeting.overrides = promoted.targeting.overrides.filter {
+                $0.isLocked || $0.level < .plan
+            }
+            let given = crowd.holders(of: source).union(crowd.holders(of: fixed))
+            let kept = has.intersection(members).subtracting(given)
+            return SwitchLaws(from: promoted, to: promoted, among: crowd).unlisted(
+                kept,
+                against: last
+            )
         }
-        let promotion =
-            "a promotion of the flag from before the exception, after \(staged.map(\.text)),"
-        return SwitchLaws(from: present, to: promoted, among: crowd).naming(
-            moved,
-            "\(promotion) moved"
-        )
-            ?? (world.flag == promoted ? nil : "\(promotion) changed it again when repeated")
+        try world.promote()
+        guard
+            let fault = laws.naming(moved, "moved")
+                ?? laws.naming(unstopped ?? [], "left on for users of the last")
+                ?? laws.violationByStoring
+                ?? (world.flag == promoted ? nil : "changed it again when repeated")
+        else { return nil }
+        for flag in [source, promoted, world.flag] { self.note(flag) }
+        return
+            "a promotion of the flag from before the exception, after \(staged.map(\.text)): \(fault)"
     }
 
     /// Law 5, for the last command and another one.
@@ -218,7 +244,7 @@ package struct SwitchRun {
             crowd.holders(of: before).subtracting(crowd.holders(of: after)),
             "a release took it"
         )
-            ?? (isForEverybody ? laws.violationByRelease : nil)
+            ?? laws.violationByStoring ?? (isForEverybody ? laws.violationByRelease : nil)
     }
 
     private mutating func note(_ flag: Flag?) {

@@ -12,7 +12,7 @@ struct SwitchRunTests {
         ]
         let rarePromotions = [
             5_394, 8_116, 9_019, 24_337, 28_228, 41_449, 42_924, 45_039, 47_316, 65_214, 75_619,
-            83_543, 86_761, 95_651, 110_437, 200_090,
+            83_543, 86_761, 95_651, 110_437, 200_090, 24_531, 31_415, 31_479, 48_427,
         ]
         let seeds = Array(1...TestSize.count(3_000, small: 60)) + rareForms + rarePromotions
         let runs = try seeds.map {

@@ -16,6 +16,9 @@ package struct FlagGroups: Sendable {
         package init(_ rule: Rule) { self.rule = rule }
     }
 
+    /// Bounds the readings that are tried; an audience has eight limits.
+    private static let ownLimitsMax = 16
+
     /// The other fields of the flag; its audience limits all rules and groups.
     package var flag: Flag
     package var rules: [OwnRule] = []
@@ -36,14 +39,12 @@ package struct FlagGroups: Sendable {
         var awake = flag
         let dormant = flag.targeting.rules.filter(\.isDormant)
         if !dormant.isEmpty { awake.targeting.rules.removeAll(where: \.isDormant) }
-        self.init(awake, readsShares: true)
-        let isExact =
-            !awake.targeting.storesGroups
-            || self.storedRules(isMeasured: false).elementsEqual(awake.targeting.rules) {
-                $0.clauses == $1.clauses && $0.serve == $1.serve
-            }
-        if !isExact { self = FlagGroups(awake, readsShares: false) }
-        self.isExact = isExact
+        if let exact = Self.exactReading(of: awake) {
+            self = exact
+        } else {
+            self.init(awake, limits: awake.lastLimits, readsShares: false)
+            self.isExact = false
+        }
         self.dormant = dormant.map {
             UserGroup(Array($0.clauses.dropFirst(Rule.never.count)), at: flag.share(of: $0.serve))
         }.filter { [main = self.main] in
@@ -51,18 +52,27 @@ package struct FlagGroups: Sendable {
         }
     }
 
-    private init(_ flag: Flag, readsShares: Bool) {
+    /// The groups whose stored form a flag has.
+    ///
+    /// Its own rules can end with limits of an earlier rollout; only the overlaps tell those from the main group's.
+    private static func exactReading(of flag: Flag) -> FlagGroups? {
+        let limits = flag.lastLimits
+        for own in 0...min(limits.count, Self.ownLimitsMax) {
+            let groups = FlagGroups(flag, limits: Array(limits[own...]), readsShares: true)
+            guard flag.targeting.storesGroups else { return groups }
+            let isExact = groups.storedRules(isMeasured: false).elementsEqual(flag.targeting.rules)
+            {
+                $0.clauses == $1.clauses && $0.serve == $1.serve
+            }
+            if isExact { return groups }
+        }
+        return nil
+    }
+
+    /// - Parameter last: the last rules that limit the main group.
+    private init(_ flag: Flag, limits last: [Rule], readsShares: Bool) {
         (self.flag, self.main) = (flag, UserGroup([], at: flag.rollout))
         var rules = flag.targeting.rules
-        let isOff = { (rule: Rule) in rule.serve == .variation(flag.offVariation) }
-        var last = Array(
-            rules.reversed().prefix { ($0.isRolloutCondition || $0.isRolloutFallback) && isOff($0) }
-                .reversed()
-        )
-        // A rule that yields to a group is not one of the last.
-        if rules.dropLast(last.count).last?.id.hasSuffix(Rule.overlapSuffix) == true {
-            last = Array(last.dropFirst())
-        }
         // A main group that no rules can limit has a rule of its own, before one for all others.
         let isClosed =
             readsShares && last.count == 1 && last[0].clauses.isEmpty
@@ -79,7 +89,9 @@ package struct FlagGroups: Sendable {
             guard rule.id.hasSuffix(Rule.groupSuffix) else { continue }
             self.others.insert(UserGroup(rule.clauses, at: flag.share(of: rule.serve)), at: 0)
         }
-        if !self.others.isEmpty, let rule = rules.last, rule.isRolloutFallback, isOff(rule) {
+        if !self.others.isEmpty, let rule = rules.last, rule.isRolloutFallback,
+            rule.serve == .variation(flag.offVariation)
+        {
             self.fallbacks.append(rules.removeLast())
         }
         if isClosed, let group = self.others.popLast() { self.main = group }
@@ -94,7 +106,7 @@ package struct FlagGroups: Sendable {
                 continue
             }
             var own = OwnRule(rule)
-            if rule.followsRollout { own.rule.id += Rule.editedSuffix }
+            if rule.followsRollout { own.rule.id = rule.rearrangedID }
             own.yieldsTo = overlaps.map { overlap in
                 let added = overlap.clauses.dropFirst(rule.clauses.count)
                 return Array(added.last?.comparison == .position ? added.dropLast() : added)
@@ -137,7 +149,7 @@ package struct FlagGroups: Sendable {
 
 extension Rule {
     /// The end of the ID of a generated rule that has become one of the flag's own.
-    static let editedSuffix = "-edited"
+    private static let editedSuffix = "-edited"
     /// A condition that nobody meets.
     static let never = [true, false].map {
         Clause(attribute: Flag.targetingKeyName, .exists, isNegated: $0)
@@ -145,6 +157,9 @@ extension Rule {
 
     /// Whether it stores a share or a condition of the rollout's groups.
     package var isGenerated: Bool { self.followsRollout || self.isRolloutCondition }
+
+    /// The ID that a generated rule gets when it becomes one of the flag's own.
+    package var rearrangedID: String { self.id + Self.editedSuffix }
 
     /// Whether it stored a group until somebody changed the order of the rules.
     package var isRearranged: Bool {
@@ -192,6 +207,23 @@ extension Flag {
 
     /// Whether rules store its groups, or the condition of its rollout.
     package var hasGroupRules: Bool { self.targeting.rules.contains(where: \.isGenerated) }
+
+    /// Whether somebody has put rules among those of its groups, so that some shares belong to no group.
+    package var hasRearrangedShares: Bool {
+        let rules = self.targeting.storesGroups ? FlagGroups(self).ownRules : self.targeting.rules
+        return rules.contains(where: \.isRearranged)
+    }
+
+    /// The last rules that keep users out of the rollout, and yield to no group.
+    fileprivate var lastLimits: [Rule] {
+        let rules = self.targeting.rules
+        let count = rules.reversed().prefix {
+            ($0.isRolloutCondition || $0.isRolloutFallback)
+                && $0.serve == .variation(self.offVariation)
+        }.count
+        let yields = rules.dropLast(count).last?.id.hasSuffix(Rule.overlapSuffix) == true
+        return Array(rules.suffix(count).dropFirst(yields ? 1 : 0))
+    }
 
     /// Its stored rules, after those that people see were replaced.
     package func rules(withOwn rules: [Rule]) -> [Rule] {

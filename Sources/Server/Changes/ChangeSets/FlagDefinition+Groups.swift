@@ -54,13 +54,15 @@ extension FlagDefinition {
         self = kept.stored().definition
     }
 
-    /// Removes the limits of the rollout that both flags have brought.
+    /// Removes the limits of the rollout that both flags have brought, unless its groups need them.
     mutating func removeRepeatedLimits() {
         var seen: Set<[Clause]> = []
-        self.targeting.rules = self.targeting.rules.filter { rule in
+        var shorter = self
+        shorter.targeting.rules = self.targeting.rules.filter { rule in
             if !rule.isRolloutCondition { seen = [] }
             return !rule.isRolloutCondition || seen.insert(rule.clauses).inserted
         }
+        if !Flag(unstored: shorter).hasRearrangedShares { self = shorter }
     }
 
     /// Removes the overrides that are stored as rules, which a new flag leaves behind like the others.

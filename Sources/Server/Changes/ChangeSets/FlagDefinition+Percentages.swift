@@ -3,17 +3,13 @@ internal import BanderaReleases
 internal import Declarative
 internal import Flags
 
-/// Imported percentages outside the field `rollout`, which stay in their environment like that field.
+/// Imported or rearranged percentages outside the field `rollout`, which stay in their environment like that field.
 extension FlagDefinition {
     /// The fields that would change such a percentage of `target` if they replaced its own.
     func fieldsWithPercentages(over target: FlagDefinition) -> [Flag.Field] {
         let hasHashedWeights = [self, target].contains { !$0.targeting.weightsHashing.isEmpty }
         let movesWeights = hasHashedWeights && self.targeting.weights != target.targeting.weights
-        let keepsPercentages =
-            self.rulesKeepPercentages(of: target)
-            || self.audience != target.audience
-                && self.withOpenAudience.rulesKeepPercentages(of: target.withOpenAudience)
-        var fields: [Flag.Field] = keepsPercentages ? [] : [.rules]
+        var fields: [Flag.Field] = self.keepsPercentages(of: target) ? [] : [.rules]
         if movesWeights { fields.append(.weights) }
         // If rules or weights serve the percentage, the on variation of an import is arbitrary.
         if !fields.isEmpty, self.onVariation != target.onVariation { fields.append(.onVariation) }
@@ -35,6 +31,17 @@ extension FlagDefinition {
         var groups = FlagGroups(Flag(unstored: self))
         groups.openAudience()
         return groups.stored().definition
+    }
+
+    private func keepsPercentages(of target: FlagDefinition) -> Bool {
+        // Any rule can decide who gets a share that belongs to no group.
+        if [self, target].contains(where: { Flag(unstored: $0).hasRearrangedShares }) {
+            return self.targeting.rules == target.targeting.rules
+                && self.audience == target.audience
+        }
+        return self.rulesKeepPercentages(of: target)
+            || self.audience != target.audience
+                && self.withOpenAudience.rulesKeepPercentages(of: target.withOpenAudience)
     }
 
     private func rulesKeepPercentages(of target: FlagDefinition) -> Bool {

@@ -147,20 +147,10 @@ private struct Promotion {
             if self.kept.contains(.overrides) { wanted.removeMovedOverrides() }
             return wanted
         }
-        // Shares that somebody has rearranged belong to no group, so their rules cannot be merged.
-        if keepsShares, !self.included.contains(.rules),
-            FlagGroups(present).ownRules.contains(where: \.isRearranged)
-        {
-            wanted.take(.rules, from: own)
-            wanted.audience = own.audience
-            self.keepPercentages(of: present, in: &wanted, from: wanted)
-            if self.chosen.contains(present.key), !self.kept.contains(.rules),
-                source.targeting.rules != own.targeting.rules || source.audience != own.audience
-            {
-                let rules = Phrase.fieldNames(Flag.Field.rules.rawValue)
-                self.draft.warnings.append(.percentagesStay(present.key, self.target, rules))
-            }
-        } else if keepsShares,
+        let mergesRules =
+            self.kept.union(self.included).contains(.rules)
+            || ![original, present].contains(where: \.hasRearrangedShares)
+        if keepsShares, mergesRules,
             original.needsGroups(
                 of: present,
                 hasOwnAudience: try self.hasOwnAudience(present, original)
@@ -311,7 +301,7 @@ private struct Promotion {
         }
     }
 
-    /// If the target keeps its rollout, it also keeps the percentages that an import has put elsewhere.
+    /// If the target keeps its rollout, it also keeps the percentages that an import or an edit has put elsewhere.
     private mutating func keepPercentages(
         of present: Flag,
         in wanted: inout FlagDefinition,
@@ -326,7 +316,7 @@ private struct Promotion {
         // The audience and the rules that store groups or lists say together who gets the rollout.
         if fields.contains(.rules), self.included.isDisjoint(with: Flag.conditionFields),
             (own.targeting.rules + source.targeting.rules).contains(where: {
-                $0.isGenerated || $0.isMovedList
+                $0.isGenerated || $0.isRearranged || $0.isMovedList
             })
         {
             wanted.audience = own.audience

@@ -54,7 +54,7 @@ extension RankingMerge {
     /// Two rows keep their order in the target, or else that in the source; an exception of the target precedes all other new rows.
     private func swaps(_ first: Node, _ second: Node, canMove: Bool) -> Bool {
         if first.isOwn || second.isOwn, let one = first.inTarget, let other = second.inTarget {
-            return other < one
+            return other < one ? !self.passes(first, second) : self.passes(second, first)
         }
         // An override of the target yields only to a promoted exception.
         let holds = { (node: Node, other: Node) in
@@ -71,6 +71,16 @@ extension RankingMerge {
         }
         if second.row.turnsOff { return !yields(second, first) }
         return (first.row.turnsOff || first.isAdded) && yields(first, second)
+    }
+
+    /// Whether an exception goes before a row that precedes it in the target, because the source has moved it up.
+    private func passes(_ exception: Node, _ other: Node) -> Bool {
+        guard exception.row.turnsOff, other.row.share > .none,
+            !self.kept.contains(exception.row.part),
+            !self.freezesOverrides || ![.override, .copy].contains(other.row.form),
+            let own = exception.inSource, let passed = other.inSource
+        else { return false }
+        return own < passed
     }
 
     /// An override that was written to repeat a target is one node with it, whichever flag the target is from now.

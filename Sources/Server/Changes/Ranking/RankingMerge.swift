@@ -38,7 +38,9 @@ struct RankingMerge {
         let own = self.target.rows.filter { $0.form != .copy && self.stays($0) }.compactMap(
             present.lacking
         )
-        let carried = self.source.rows.filter { $0.isMoved && !self.kept.contains($0.part) }
+        // The source's lists and exceptions arrive even if the target's rules stay for their percentages.
+        let carried = self.source.rows
+            .filter { ($0.isMoved || $0.isException) && !self.kept.contains($0.part) }
             .compactMap(present.lacking).map(self.withoutStopped)
         // As with the switch, an exception replaces the rules for its group.
         let ended = Set(own.filter(\.isException).compactMap { $0.own?.rule.clauses.key })

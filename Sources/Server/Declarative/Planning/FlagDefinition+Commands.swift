@@ -55,10 +55,12 @@ extension FlagDefinition {
         }
         guard hasGroups || flag.hasGroupRules && !stated.hasGroupRules else { return }
         // A file can lack the rollout, without which its groups cannot be read.
-        let known = Set(FlagGroups(flag).ownRules.map(\.id))
-        let own = self.targeting.rules.filter {
-            known.contains($0.id)
-                || !$0.isGenerated && !$0.isRolloutFallback
+        let known = Dictionary(FlagGroups(flag).ownRules.map { ($0.id, $0) }) { first, _ in first }
+        let given = Set(self.targeting.rules.map(\.id))
+        let own = self.targeting.rules.compactMap { rule -> Rule? in
+            if known[rule.id] != nil || !rule.isGenerated && !rule.isRolloutFallback { return rule }
+            // A share that belongs to no group stays under the ID that the flag has for it.
+            return given.contains(rule.rearrangedID) ? nil : known[rule.rearrangedID]
         }
         self.targeting.rules = flag.rules(withOwn: own)
     }
