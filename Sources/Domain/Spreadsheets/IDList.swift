@@ -59,10 +59,12 @@ package struct IDList: Equatable, Sendable {
         self.takesNames = ["company", "plan"].contains(attribute)
         self.areIdentifiers =
             ["", Flag.targetingKeyName, "company"].contains(attribute) || Self.endsInID(attribute)
+        var isJSON = false
         if let first = source.text.first(where: { $0 > 0x20 }), "[{".utf8.contains(first),
             let document = try? JSONReader.value(source.text)
         {
             try self.read(document)
+            isJSON = true
         } else {
             let rows = try Self.rows(of: Self.withoutBrackets(source.text), names)
             if let record = rows.first?.cells.first, record.isOfRecord {
@@ -75,6 +77,11 @@ package struct IDList: Equatable, Sendable {
             } else {
                 try self.readAll(rows, startsWithHeader: source.startsWithHeader)
             }
+        }
+        if let marked = self.ids.first(where: { $0.hasPrefix("#") }), self.areIdentifiers,
+            self.ids.contains(where: { !$0.hasPrefix("#") }), !isJSON
+        {
+            throw SheetProblem(.idOrComment(marked.prefix(40)))
         }
         guard !self.ids.isEmpty else { throw SheetProblem(self.origin.warning ?? .noIDs) }
     }
@@ -237,6 +244,11 @@ package struct IDList: Equatable, Sendable {
         if cells.count > titles + 1, Self.endsInID(cells[titles]), !Self.endsInID(cells[titles + 1])
         {
             titles += 1
+        }
+        // pandas writes `0` above a column without a name.
+        if cells.count > 1, cells[0] == "0", !cells.dropFirst().contains(where: { Int($0) != nil })
+        {
+            titles = 1
         }
         if startsWithHeader, !cells.isEmpty { titles = 1 }
         if titles > 0 { self.heading = cells[titles - 1] }

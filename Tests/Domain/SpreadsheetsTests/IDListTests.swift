@@ -23,7 +23,7 @@ struct IDListTests {
         "id|name\nana|Ana\nluis|Luis",
         "┌──────┐\n│ who  │\n├──────┤\n│ ana  │\n│ luis │\n└──────┘\n",
         "SET\n who\n-----\n ana\n luis\n", "distinct_id\nana\nluis", "tenantId\nana\nluis",
-        "account_id,email\nana,a@x\nluis,l@x",
+        "account_id,email\nana,a@x\nluis,l@x", "0\nana\nluis",
     ])
     func everyFormGivesTheSameIDs(text: String) throws {
         #expect(try self.ids(text) == ["ana", "luis"])
@@ -67,7 +67,7 @@ struct IDListTests {
         ("PK\u{3}\u{4}rest", "damaged"), ("user_id,n\n1001.0,a", "'1001.0' is a number"),
         ("id;n\n1.001;a", "'1.001' is a number"), (" id \n----\n(0 rows)", "no IDs"),
         ("id\n---\na\n1E+05", "row 4"), ("ana|Ana Paz\nluis|Luis", "the columns 'ana'"),
-        ("id = ana\n\nid = luis", "part of a record"),
+        ("id = ana\n\nid = luis", "part of a record"), ("ana\n#bob\nluis", "an ID or a comment"),
         ("-[ RECORD 1 ]\nid | ana\n-[ RECORD 2 ]\nid | luis", "part of a record"),
     ])
     func aProblemNamesItsCause(text: String, cause: String) {

@@ -71,6 +71,12 @@ extension Phrase {
         en: "'{0}' looks like the sum of the rows above: remove the row",
         es: "'{0}' parece la suma de las filas anteriores: quita la fila"
     )
+    static let idOrComment = Phrase(
+        en:
+            "'{0}' can be an ID or a comment: remove it, put a blank after the #, or use a JSON list",
+        es:
+            "'{0}' puede ser un ID o un comentario: quítalo, pon un espacio después del # o usa una lista JSON"
+    )
     static let inColumn = Phrase(en: "column '{0}': {1}", es: "columna '{0}': {1}")
     static let duplicateCompany = Phrase(
         en: "company '{0}' is in row {1}, too",
