@@ -20,7 +20,11 @@ struct FlagListChanges: Equatable {
     /// Sets in `patch` the lists of `flag` as they are after the changes.
     ///
     /// - Throws: when the patch replaces one of these lists, too.
-    func add(to patch: inout FlagPatch, for flag: Flags.Flag) throws(CommandFailure) {
+    func add(to patch: inout FlagPatch, for present: Flags.Flag) throws(CommandFailure) {
+        var flag = present
+        // Targets behind an exception are stored as rules, and still belong to the options for targets.
+        let replacesTargets = patch.targets != nil
+        var ended: [String] = []
         if !self.addedTags.isEmpty || !self.removedTags.isEmpty {
             try Self.check(patch.tags == nil, "--tag")
             try Self.check(self.removedTags, areIn: flag.labels.tags, "tag", of: flag)
@@ -31,15 +35,28 @@ struct FlagListChanges: Equatable {
         }
         if !self.addedTargets.isEmpty || !self.removedTargets.isEmpty {
             try Self.check(patch.targets == nil, "--target")
-            let users = flag.targeting.targets.filter(Self.isByKey).flatMap { target in
+            let moved = flag.targeting.rules.filter { $0.movedFrom == .targets }
+            let all = flag.targeting.targets + moved.compactMap(\.movedList)
+            let users = all.filter(Self.isByKey).flatMap { target in
                 target.values.map { (name: $0, long: "\(target.variation)=\($0)") }
             }
-            let removed = try Self.names(self.removedTargets, among: users, "target", of: flag)
-            patch.targets = self.targets(flag.targeting.targets, without: removed)
+            ended = try Self.names(self.removedTargets, among: users, "target", of: flag)
+            patch.targets = self.targets(flag.targeting.targets, without: ended)
+        }
+        flag.removeFromMovedLists { list, origin, id in
+            origin == .targets && (replacesTargets || Self.isByKey(list) && ended.contains(id))
         }
         if !self.addedRules.isEmpty || !self.removedRules.isEmpty {
             try Self.check(patch.rules == nil, "--rule")
             patch.rules = try self.rules(flag)
+        } else if let rules = patch.rules {
+            patch.rules = Self.replacingRules(
+                of: flag,
+                by: rules,
+                keepsGroups: patch.rollout == nil
+            )
+        } else if flag.targeting.rules != present.targeting.rules {
+            patch.rules = flag.targeting.rules
         }
         if !self.addedPrerequisites.isEmpty || !self.removedPrerequisites.isEmpty {
             try Self.check(patch.prerequisites == nil, "--prerequisite")
@@ -91,6 +108,22 @@ struct FlagListChanges: Equatable {
             }
         }
         return isStored ? rules : flag.rules(withOwn: rules)
+    }
+
+    /// The stored rules after `--rule`: lists and groups stay, unless the given rules state them.
+    private static func replacingRules(
+        of flag: Flags.Flag,
+        by given: [Rule],
+        keepsGroups: Bool
+    ) -> [Rule] {
+        guard !given.contains(where: { $0.isGenerated || $0.isMovedList }) else { return given }
+        var rules = given
+        let exception = rules.lastIndex { flag.share(of: $0.serve) == .none && !$0.clauses.isEmpty }
+        rules.insert(
+            contentsOf: flag.targeting.rules.filter(\.isMovedList),
+            at: exception.map { $0 + 1 } ?? 0
+        )
+        return keepsGroups && flag.hasGroupRules ? flag.rules(withOwn: rules) : rules
     }
 
     private static func isByKey(_ target: Target) -> Bool {

@@ -34,7 +34,9 @@ struct FlagUpdateCommand: AsyncParsableCommand {
             try self.patch(in: zone)
         }
         let lists = try self.lists.changes()
-        guard lists.isEmpty, self.values.isEmpty, patch.rules == nil else {
+        // A schedule can be for a flag that an earlier one creates.
+        let readsTargets = patch.targets != nil && self.terms.at.isEmpty
+        guard lists.isEmpty, self.values.isEmpty, patch.rules == nil, !readsTargets else {
             try await self.change(key, patch, lists)
             return
         }
@@ -78,15 +80,13 @@ struct FlagUpdateCommand: AsyncParsableCommand {
                 let flag = try await session.client.getFlag(key, in: environment).flag
                 var patch = patch
                 let given = patch.rules
-                // A rollout that stays keeps its groups, unless the rules state them.
-                if let rules = patch.rules, patch.rollout == nil,
-                    !rules.contains(where: \.isGenerated)
-                {
-                    patch.rules = flag.hasGroupRules ? flag.rules(withOwn: rules) : rules
-                }
-                let isStated = lists.isEmpty && self.values.isEmpty && !flag.hasGroupRules
                 try lists.add(to: &patch, for: flag)
-                let keepsGroups = patch.rules != given && flag.hasGroupRules
+                let isStated =
+                    lists.isEmpty && self.values.isEmpty && patch.rules == given
+                    && (given == nil || !flag.hasGroupRules)
+                let keepsGroups =
+                    patch.rules != given && flag.hasGroupRules
+                    && (given == nil || patch.rollout == nil)
                 try self.values.add(to: &patch, for: flag)
                 // The cluster moves groups only for a patch without rules.
                 if keepsGroups {
