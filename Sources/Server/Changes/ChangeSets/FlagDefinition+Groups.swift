@@ -77,6 +77,28 @@ extension Flag {
     /// The fields that say of which users the rollout is a share.
     static let conditionFields: FieldSet<Field> = [.plans, .roles, .companies, .regions, .rules]
 
+    /// The flag without the targets and rules that would raise a group of `target` above its share there.
+    ///
+    /// - Parameter fields: those that stay whole.
+    func yieldingToShares(of target: Flag, except fields: FieldSet<Field>) -> Flag {
+        let limited = FlagGroups(target).groups.filter {
+            $0.share > .none && $0.share < .all && !$0.condition.isEmpty
+        }
+        var flag = self
+        for group in limited where !fields.contains(.targets) {
+            guard let field = group.condition.listedField else { continue }
+            flag.unlist(group.condition[0].texts, of: field, where: self.isOn)
+        }
+        flag.targeting.overrides = self.targeting.overrides
+        guard !fields.contains(.rules) else { return flag }
+        let shares = Dictionary(limited.map { ($0.condition.key, $0.share) }, uniquingKeysWith: max)
+        let rules = FlagGroups(flag).ownRules.filter {
+            self.share(of: $0.serve) <= shares[(self.audience.clauses + $0.clauses).key] ?? .all
+        }
+        flag.targeting.rules = flag.rules(withOwn: rules)
+        return flag
+    }
+
     /// Whether a promotion to `target` cannot simply replace the audience and the rules, and keep the rollout.
     ///
     /// - Parameter hasOwnAudience: whether the target's audience is a later decision than its own.

@@ -131,31 +131,39 @@ private struct Promotion {
 
     /// The flag as the target gets it.
     private mutating func definition(
-        of original: Flag,
+        of promoted: Flag,
         over present: Flag?
     ) throws(Status) -> FlagDefinition {
-        let source = self.context.portableDefinition(of: original, in: self.source)
-        var wanted = source
-        let own = present?.definition ?? .draft(original.key)
-        for field in self.kept.inOrder { wanted.take(field, from: own) }
-        wanted.takeMark(from: own)
         let keepsShares =
             self.kept.contains(.rollout)
             && self.included.isDisjoint(with: [.plans, .roles, .companies, .regions])
-        guard let present else {
-            if keepsShares { self.clearShares(of: original, in: &wanted) }
-            if self.kept.contains(.overrides) { wanted.removeMovedOverrides() }
-            return wanted
-        }
-        let mergesRules =
+        var original = promoted
+        var keepsGroups = false
+        if let present, keepsShares,
             self.kept.union(self.included).contains(.rules)
-            || ![original, present].contains(where: \.hasRearrangedShares)
-        if keepsShares, mergesRules,
+                || ![original, present].contains(where: \.hasRearrangedShares),
             original.needsGroups(
                 of: present,
                 hasOwnAudience: try self.hasOwnAudience(present, original)
             )
         {
+            keepsGroups = true
+            original = promoted.yieldingToShares(
+                of: present,
+                except: self.kept.union(self.included)
+            )
+        }
+        let source = self.context.portableDefinition(of: original, in: self.source)
+        var wanted = source
+        let own = present?.definition ?? .draft(original.key)
+        for field in self.kept.inOrder { wanted.take(field, from: own) }
+        wanted.takeMark(from: own)
+        guard let present else {
+            if keepsShares { self.clearShares(of: original, in: &wanted) }
+            if self.kept.contains(.overrides) { wanted.removeMovedOverrides() }
+            return wanted
+        }
+        if keepsGroups {
             self.keepShares(of: present, in: &wanted, from: original)
         } else {
             self.keepPercentages(of: present, in: &wanted, from: source)
@@ -331,7 +339,7 @@ private struct Promotion {
         let given = self.kept.contains(.rules) ? [] : Set(original.targeting.segmentKeys)
         for key in flag.targeting.segmentKeys
         where given.contains(key) || self.context.store.segment(self.target, key) == nil {
-            self.addSegment(key)
+            try self.addSegment(key)
         }
         for needed in flag.targeting.prerequisites
         where original.targeting.prerequisites.contains(needed) {
@@ -339,28 +347,24 @@ private struct Promotion {
         }
     }
 
-    private mutating func addSegment(_ key: String) {
+    private mutating func addSegment(_ key: String) throws(Status) {
+        let (store, source, target) = (self.context.store, self.source, self.target)
+        let (original, own) = ({ store.segment(source, $0) }, { store.segment(target, $0) })
         guard self.visited.insert(ChangedObject(.segment, key)).inserted,
-            var wanted = self.context.store.segment(self.source, key)?.definition
+            var wanted = original(key)?.definition.joined(original)
         else { return }
-        let present = self.context.store.segment(self.target, key)
-        if let present { wanted.takeMark(from: present.definition) }
-        let differs = present?.definition != wanted
-        // A segment and its parts stay together.
-        let own = present?.definition.joined { self.context.store.segment(self.target, $0) }
-        if own != wanted.joined({ self.context.store.segment(self.source, $0) }), present != nil,
-            !self.replacesSegments
-        {
-            self.draft.warnings.append(.segmentDiffers(key, self.target))
-            return
+        if let present = own(key)?.definition.joined(own) {
+            wanted.takeMark(from: present)
+            guard present == wanted || self.replacesSegments else {
+                self.draft.warnings.append(.segmentDiffers(key, target))
+                return
+            }
         }
-        for inner in wanted.segmentKeys { self.addSegment(inner) }
-        guard differs else { return }
-        self.draft.writes.append(
-            WriteRequest(
-                command: .putSegment(self.target, wanted),
-                basedOn: present?.revision ?? .zero
-            )
-        )
+        for inner in wanted.segmentKeys { try self.addSegment(inner) }
+        do throws(FlagsError) {
+            self.draft.writes += try wanted.changes(in: target, own).map(WriteRequest.init)
+        } catch {
+            throw .invalid(error.phrase)
+        }
     }
 }

@@ -74,9 +74,9 @@ extension Phrase {
     )
     static let groupsStartEmpty = Phrase(
         en:
-            "the groups of flag {0} start at 0 % in {1}: include the rollout to take their percentages",
+            "the groups of flag {0} start at 0 % in {1}: name a percentage when you turn it on, or include the rollout to take those of the source",
         es:
-            "los grupos del flag {0} empiezan en 0 % en {1}: incluye el porcentaje («rollout») para llevar los del origen"
+            "los grupos del flag {0} empiezan en 0 % en {1}: indica un porcentaje al encenderlo, o incluye el porcentaje («rollout») para llevar los del origen"
     )
     static let butNotFor = Phrase(
         en: "{0}, but not for {1}",
